@@ -126,12 +126,24 @@ repaired() { # what, command that breaks it on node2, command that is true when 
     check "$1 is repaired" within 60 on node2 "$3"
     figure "$1: after" "$(elapsed)" s ""
 }
+runs_of_wg() { on node2 "perl /usr/lib/weft/ask /run/weft/weft/weft.sock /metrics" | grep '^weft_command_seconds_count.*"wg"'; }
+
 part_drift() {
+    local runs
     repaired "a peer that was taken away" 'wg set wg0 peer "$(wg show wg0 peers | head -n 1)" remove' '[ "$(wg show wg0 peers | wc -l)" = 2 ]'
     repaired "an address" "ip -4 addr flush dev wg0" "ip -4 addr show dev wg0 | grep -q inet"
     repaired "the interface" "ip link del wg0" '[ "$(wg show wg0 peers | wc -l)" = 2 ]'
     await_whole
     check "the journal tells of drift" on node2 "journalctl --no-pager -o cat -u $unit | grep event=drift"
+    [[ $kind == machines ]] || return 0
+    runs=$(runs_of_wg)
+    sleep 10
+    check "at rest the agent does not start wg" [ "${runs:-none}" = "$(runs_of_wg)" ]
+    # The kernel lists such a peer in several messages.
+    repaired "a foreign peer with 2,000 addresses" \
+        'wg set wg0 peer "$(wg genkey | wg pubkey)" endpoint "[fd00::1]:9" allowed-ips "$(seq -s , -f "fd00::%g/128" 2000)"' \
+        '[ "$(wg show wg0 peers | wc -l)" = 2 ]'
+    check "it started wg only to remove that peer" within 10 eval '[ "$(runs_of_wg)" = "${runs% *} $((${runs##* } + 1))" ]'
 }
 
 part_rotate_key() {

@@ -52,7 +52,7 @@ public final class LibC {
     public static native NativeLong sendto(
             int socket, byte[] data, NativeLong length, int flags, byte[] address, int addressLength);
 
-    public static native NativeLong recv(int socket, byte[] data, NativeLong length, int flags);
+    public static native NativeLong recv(int socket, Pointer data, NativeLong length, int flags);
 
     /** @param descriptors one {@code struct pollfd}: fd, events, revents */
     public static native int poll(byte[] descriptors, NativeLong count, int timeoutMillis);

@@ -13,7 +13,7 @@ import dev.weft.agent.wireguard.WireGuardState;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the interface as it is: without any process, or by one, {@code wg}, where WireGuard is in the kernel. */
+/** Reads the interface as it is. It starts {@code wg} only where WireGuard does not answer directly. */
 final class ActualReader {
     /** Not every change of a link shows by an event. */
     static final long LINK_KNOWN_MILLIS = 15_000;
@@ -98,7 +98,10 @@ final class ActualReader {
     }
 
     private WireGuardState told() {
-        return machine.userSpaceWireguard(name).map(userSpaceAnswer::parse).orElseGet(this::fromDump);
+        return machine.userSpaceWireguard(name)
+                .map(userSpaceAnswer::parse)
+                .or(() -> machine.kernelWireguard(name))
+                .orElseGet(this::fromDump);
     }
 
     private WireGuardState fromDump() {

@@ -40,6 +40,11 @@ public record PeerState(
                 : new PeerState(key, endpoint, allowedIps, seconds, receivedBytes, sentBytes, keepaliveSeconds);
     }
 
+    public PeerState withAllowedIps(SortedSet<IpPrefix> prefixes) {
+        return new PeerState(
+                key, endpoint, prefixes, latestHandshakeSeconds, receivedBytes, sentBytes, keepaliveSeconds);
+    }
+
     public boolean hasHandshake() {
         return latestHandshakeSeconds > 0;
     }

@@ -3,6 +3,7 @@ package dev.weft.agent.os;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import com.sun.jna.Memory;
 import com.sun.jna.NativeLong;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -64,8 +65,8 @@ class ServiceManagerTest {
     }
 
     private static String receive(int socket) {
-        byte[] text = new byte[200];
-        int length = LibC.recv(socket, text, new NativeLong(text.length), 0).intValue();
-        return new String(text, 0, Math.max(0, length), StandardCharsets.UTF_8);
+        Memory text = new Memory(200);
+        int length = LibC.recv(socket, text, new NativeLong(text.size()), 0).intValue();
+        return new String(text.getByteArray(0, Math.max(0, length)), StandardCharsets.UTF_8);
     }
 }

@@ -7,6 +7,7 @@ import dev.weft.agent.os.PortHolder;
 import dev.weft.agent.os.Privileges;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.ProgramMissingException;
+import dev.weft.agent.os.netlink.KernelWireGuard;
 import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.os.network.Link;
@@ -17,6 +18,7 @@ import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.SourceAddresses;
+import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.PrivateKey32;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The network of this machine, or of the namespace that the runner acts in. */
@@ -38,7 +41,20 @@ public final class Machine {
     private final InterfaceMaker maker;
     private final SourceAddresses sources;
 
+    private final Function<String, Optional<WireGuardState>> kernel;
+
+    /** A machine whose kernel is asked about WireGuard by {@code wg} alone. */
     public Machine(CommandRunner runner, NetworkState network, Nudger nudger, UserSpaceWireGuard userSpace) {
+        this(runner, network, nudger, userSpace, name -> Optional.empty());
+    }
+
+    private Machine(
+            CommandRunner runner,
+            NetworkState network,
+            Nudger nudger,
+            UserSpaceWireGuard userSpace,
+            Function<String, Optional<WireGuardState>> kernel) {
+        this.kernel = kernel;
         this.runner = runner;
         this.network = network;
         this.nudger = nudger;
@@ -54,7 +70,8 @@ public final class Machine {
 
     /** This very machine, its programs run by somebody. */
     public static Machine local(CommandRunner runner) {
-        return new Machine(runner, new Netlink(), new DatagramNudger(), UserSpaceWireGuard.local());
+        return new Machine(
+                runner, new Netlink(), new DatagramNudger(), UserSpaceWireGuard.local(), new KernelWireGuard()::read);
     }
 
     /** @throws MachineException when a privilege or a program that the agent needs is missing */
@@ -94,6 +111,11 @@ public final class Machine {
      */
     public OptionalInt mtuTo(InetAddress address) {
         return network.mtuTo(address);
+    }
+
+    /** Whether a route leads to that address. Nothing is sent. */
+    public boolean hasRouteTo(InetAddress address) {
+        return network.sourceTo(address).isPresent();
     }
 
     /** Whether the kernel passes on packets of IPv6; an interface's own flag says nothing of that. */
@@ -209,6 +231,11 @@ public final class Machine {
      */
     public boolean setUserSpaceWireguard(String name, String lines) {
         return userSpace.set(name, lines);
+    }
+
+    /** What the kernel's WireGuard says of an interface; empty where {@link #wireguardDump} is to be asked. */
+    public Optional<WireGuardState> kernelWireguard(String name) {
+        return kernel.apply(name);
     }
 
     /** What {@code wg show NAME dump} prints. Its first line holds the private key: parse it, never show it. */

@@ -55,8 +55,12 @@ public final class UserSpaceWireGuard implements AutoCloseable {
 
     private Optional<String> ask(String name, byte[] question) {
         Path socket = folder.resolve(name + ".sock");
+        if (!Files.exists(socket)) {
+            close();
+            return Optional.empty();
+        }
         UserSpaceConnection kept = connection;
-        if (kept != null && kept.leadsTo(socket) && Files.exists(socket)) {
+        if (kept != null && kept.leadsTo(socket)) {
             try {
                 return answer(kept, question);
             } catch (IOException e) {

@@ -1,21 +1,25 @@
 package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.MachineException;
+import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Gives an interface of the kernel's WireGuard its private key, by generic netlink as {@code wg} does. {@code wg}
- * itself wants a file, and a security profile may keep it from reading any but its own.
+ * The kernel's WireGuard, asked by generic netlink as {@code wg} does. Reading this way starts no process. For the
+ * private key {@code wg} wants a file, and a security profile may keep it from reading any but its own.
  */
-final class KernelWireGuard {
+public final class KernelWireGuard implements AutoCloseable {
     private static final int ANSWER_WITHIN_MILLIS = 2_000;
     private static final int REQUEST_AND_ACKNOWLEDGE = 0x5;
-    private static final int GENERIC_HEADER_BYTES = 4;
+    private static final int REQUEST_AND_DUMP = 0x301;
     private static final int MAX_BYTES = 256;
 
     /** GENL_ID_CTRL, CTRL_CMD_GETFAMILY, CTRL_ATTR_FAMILY_NAME, CTRL_ATTR_FAMILY_ID */
@@ -25,33 +29,64 @@ final class KernelWireGuard {
     private static final int FAMILY_NAME = 2;
     private static final int FAMILY_ID = 1;
 
-    /** WG_CMD_SET_DEVICE, WGDEVICE_A_IFNAME, WGDEVICE_A_PRIVATE_KEY of wireguard.h */
+    /** WG_CMD_GET_DEVICE, WG_CMD_SET_DEVICE, WGDEVICE_A_IFNAME, WGDEVICE_A_PRIVATE_KEY of wireguard.h */
+    private static final int GET_DEVICE = 0;
+
     private static final int SET_DEVICE = 1;
 
     private static final int INTERFACE_NAME = 2;
     private static final int PRIVATE_KEY = 3;
 
+    private @Nullable NetlinkSocket socket;
+
+    /** The number that WireGuard goes by; asked for with each new socket. */
+    private int family;
+
     private int sequence;
 
-    /** @return false when this kernel has no WireGuard, or the interface is none of it */
-    boolean setPrivateKey(String name, PrivateKey32 key) {
-        try (NetlinkSocket socket = NetlinkSocket.openGeneric()) {
-            Optional<Integer> family = ask(socket, request(CONTROLLER, GET_FAMILY, FAMILY_NAME, text("wireguard")))
-                    .map(KernelWireGuard::familyId);
-            if (family.isEmpty()) {
-                return false;
+    /** @return false when this kernel has no WireGuard, or the interface is not one of it */
+    synchronized boolean setPrivateKey(String name, PrivateKey32 key) {
+        ByteBuffer request = request(REQUEST_AND_ACKNOWLEDGE, SET_DEVICE, INTERFACE_NAME, text(name));
+        add(request, PRIVATE_KEY, key.toBytes());
+        return ask(request).isPresent();
+    }
+
+    /** An interface with its peers; empty when the kernel does not tell, for whatever reason. */
+    public synchronized Optional<WireGuardState> read(String name) {
+        return ask(request(REQUEST_AND_DUMP, GET_DEVICE, INTERFACE_NAME, text(name)))
+                .flatMap(WireGuardMessages::read);
+    }
+
+    private Optional<List<NetlinkMessage>> ask(ByteBuffer request) {
+        try {
+            NetlinkSocket open = socket;
+            if (open == null) {
+                open = NetlinkSocket.openGeneric();
+                socket = open;
+                family = familyId(ask(
+                        open,
+                        CONTROLLER,
+                        request(REQUEST_AND_ACKNOWLEDGE, GET_FAMILY, FAMILY_NAME, text("wireguard"))));
             }
-            ByteBuffer request = request(family.get(), SET_DEVICE, INTERFACE_NAME, text(name));
-            add(request, PRIVATE_KEY, key.toBytes());
-            Optional<NetlinkMessage> unused = ask(socket, request);
-            return true;
+            return Optional.of(ask(open, family, request));
         } catch (MachineException | NetlinkSocket.OverrunException e) {
-            return false;
+            close(); // the rest of this answer would be taken for the next one
+            return Optional.empty();
         }
     }
 
-    private static int familyId(NetlinkMessage message) {
-        Map<Integer, ByteBuffer> attributes = message.attributes(GENERIC_HEADER_BYTES);
+    /** Closes the socket; the next question opens another. */
+    @Override
+    public synchronized void close() {
+        if (socket != null) {
+            socket.close();
+            socket = null;
+        }
+    }
+
+    private static int familyId(List<NetlinkMessage> answer) {
+        Map<Integer, ByteBuffer> attributes =
+                answer.isEmpty() ? Map.of() : answer.get(0).attributes(WireGuardMessages.GENERIC_HEADER_BYTES);
         ByteBuffer id = attributes.get(FAMILY_ID);
         if (id == null || id.remaining() < Short.BYTES) {
             throw new MachineException("the kernel does not say by which number WireGuard goes");
@@ -59,14 +94,17 @@ final class KernelWireGuard {
         return Short.toUnsignedInt(id.getShort(0));
     }
 
-    /** The first message of the answer besides the one that ends it. */
-    private Optional<NetlinkMessage> ask(NetlinkSocket socket, ByteBuffer request)
+    /** The messages of the answer, without the one that ends it. */
+    private List<NetlinkMessage> ask(NetlinkSocket socket, int type, ByteBuffer request)
             throws NetlinkSocket.OverrunException {
         sequence++;
         byte[] bytes = new byte[request.position()];
-        request.putInt(0, bytes.length).putInt(8, sequence).get(0, bytes);
+        request.putInt(0, bytes.length)
+                .putShort(4, (short) type)
+                .putInt(8, sequence)
+                .get(0, bytes);
         socket.send(bytes);
-        Optional<NetlinkMessage> first = Optional.empty();
+        List<NetlinkMessage> answer = new ArrayList<>();
         while (true) {
             var messages = socket.receive(ANSWER_WITHIN_MILLIS);
             if (messages.isEmpty()) {
@@ -74,16 +112,16 @@ final class KernelWireGuard {
             }
             for (NetlinkMessage message : messages) {
                 if (message.endsAnswer()) {
-                    return first;
+                    return answer;
                 }
-                first = first.isPresent() ? first : Optional.of(message);
+                answer.add(message);
             }
         }
     }
 
-    private static ByteBuffer request(int type, int command, int attribute, byte[] value) {
+    private static ByteBuffer request(int flags, int command, int attribute, byte[] value) {
         ByteBuffer request = ByteBuffer.allocate(MAX_BYTES).order(ByteOrder.nativeOrder());
-        request.putInt(0).putShort((short) type).putShort((short) REQUEST_AND_ACKNOWLEDGE);
+        request.putInt(0).putShort((short) 0).putShort((short) flags);
         request.putInt(0).putInt(0);
         request.put((byte) command).put((byte) 1).putShort((short) 0);
         add(request, attribute, value);

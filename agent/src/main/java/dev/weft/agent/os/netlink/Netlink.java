@@ -154,7 +154,9 @@ public final class Netlink implements NetworkState {
 
     @Override
     public boolean setPrivateKey(String name, PrivateKey32 key) {
-        return new KernelWireGuard().setPrivateKey(name, key);
+        try (KernelWireGuard kernel = new KernelWireGuard()) {
+            return kernel.setPrivateKey(name, key);
+        }
     }
 
     @Override

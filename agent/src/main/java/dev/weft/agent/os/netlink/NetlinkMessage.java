@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One message of the kernel, as netlink(7) lays it out: a header, a struct that depends on the type, then attributes.
@@ -69,19 +71,41 @@ record NetlinkMessage(int type, int flags, int sequence, ByteBuffer payload) {
 
     /** The attributes behind a struct of that size, by their type. */
     Map<Integer, ByteBuffer> attributes(int structBytes) {
+        return attributes(payload, aligned(structBytes));
+    }
+
+    /** The attributes inside an attribute, by their type. */
+    static Map<Integer, ByteBuffer> nested(ByteBuffer value) {
+        return attributes(value, 0);
+    }
+
+    /** The items of an attribute that is a list; none when it is missing. */
+    static List<ByteBuffer> items(@Nullable ByteBuffer list) {
+        List<ByteBuffer> items = new ArrayList<>();
+        if (list != null) {
+            forEach(list, 0, (type, item) -> items.add(item));
+        }
+        return items;
+    }
+
+    private static Map<Integer, ByteBuffer> attributes(ByteBuffer bytes, int from) {
         Map<Integer, ByteBuffer> attributes = new TreeMap<>();
-        int at = aligned(structBytes);
-        while (payload.limit() - at >= ATTRIBUTE_HEADER_BYTES) {
-            int size = Short.toUnsignedInt(payload.getShort(at));
-            if (size < ATTRIBUTE_HEADER_BYTES || size > payload.limit() - at) {
+        forEach(bytes, from, attributes::put);
+        return attributes;
+    }
+
+    private static void forEach(ByteBuffer bytes, int from, BiConsumer<Integer, ByteBuffer> taker) {
+        int at = from;
+        while (bytes.limit() - at >= ATTRIBUTE_HEADER_BYTES) {
+            int size = Short.toUnsignedInt(bytes.getShort(at));
+            if (size < ATTRIBUTE_HEADER_BYTES || size > bytes.limit() - at) {
                 break;
             }
-            attributes.put(
-                    payload.getShort(at + 2) & ATTRIBUTE_TYPE_MASK,
-                    part(payload, at + ATTRIBUTE_HEADER_BYTES, size - ATTRIBUTE_HEADER_BYTES));
+            taker.accept(
+                    bytes.getShort(at + 2) & ATTRIBUTE_TYPE_MASK,
+                    part(bytes, at + ATTRIBUTE_HEADER_BYTES, size - ATTRIBUTE_HEADER_BYTES));
             at += aligned(size);
         }
-        return attributes;
     }
 
     static Optional<Integer> number(Map<Integer, ByteBuffer> attributes, int type) {

@@ -1,11 +1,11 @@
 package dev.weft.agent.os.netlink;
 
+import com.sun.jna.Memory;
 import com.sun.jna.NativeLong;
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.MachineException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.List;
 
 /** A socket to the kernel, mostly to its routing part (NETLINK_ROUTE). For one thread. */
@@ -28,7 +28,9 @@ final class NetlinkSocket implements AutoCloseable {
     private static final int MAX_DATAGRAM_BYTES = 1 << 16;
 
     private final int descriptor;
-    private final byte[] datagram = new byte[MAX_DATAGRAM_BYTES];
+    /** Outside the heap: JNA would copy a whole array to and fro for every datagram. */
+    private final Memory datagram = new Memory(MAX_DATAGRAM_BYTES);
+
     private final byte[] kernel = address(0);
     private boolean closed;
 
@@ -88,7 +90,7 @@ final class NetlinkSocket implements AutoCloseable {
         if (ready == 0 || (ready < 0 && LibC.errorNumber() == LibC.EINTR)) {
             return List.of();
         }
-        int length = LibC.recv(descriptor, datagram, new NativeLong(datagram.length), 0)
+        int length = LibC.recv(descriptor, datagram, new NativeLong(MAX_DATAGRAM_BYTES), 0)
                 .intValue();
         if (length < 0) {
             int error = LibC.errorNumber();
@@ -97,13 +99,14 @@ final class NetlinkSocket implements AutoCloseable {
             }
             throw failure("be read", error);
         }
-        return NetlinkMessage.split(Arrays.copyOf(datagram, length), length);
+        return NetlinkMessage.split(datagram.getByteArray(0, length), length);
     }
 
     @Override
     public void close() {
         if (!closed) {
             closed = true;
+            datagram.close();
             LibC.close(descriptor);
         }
     }
