@@ -181,9 +181,12 @@ final class ChangeLog {
     }
 
     private static Optional<Member> withKey(View view, PublicKey32 key) {
-        return view.members().stream()
-                .filter(member -> member.wireguardKey().equals(key))
-                .findFirst();
+        for (Member member : view.members()) {
+            if (member.wireguardKey().equals(key)) {
+                return Optional.of(member);
+            }
+        }
+        return Optional.empty();
     }
 
     /**

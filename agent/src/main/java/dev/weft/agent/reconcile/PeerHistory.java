@@ -71,7 +71,7 @@ public final class PeerHistory {
         if (step instanceof Step.AddPeer add) {
             return Optional.of(
                     isRemoved
-                            ? "this machine made its WireGuard peer anew, so that a handshake begins at once"
+                            ? "this machine recreated its WireGuard peer, so that a handshake begins at once"
                             : "this machine added its WireGuard peer" + at(add.endpoint()));
         } else if (step instanceof Step.ChangePeer change) {
             return change.allowedIps()

@@ -46,7 +46,7 @@ final class RefusedAddresses {
             // An agent that was killed may have left some.
             view.members().stream()
                     .filter(member -> desired.peers().containsKey(member.wireguardKey()))
-                    .filter(member -> machine.mtuTo(address(member)).isEmpty())
+                    .filter(member -> !machine.hasRouteTo(address(member)))
                     .flatMap(RefusedAddresses::addresses)
                     .forEach(refused::add);
         }

@@ -7,7 +7,9 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,19 +18,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads what a WireGuard that is a process says of its interface: lines {@code name=value}, first the interface's, then
  * each peer's, which begin with its key. It gives the same as {@link WireGuardDump} does of {@code wg}: a peer with a
- * line that is not as it should be is left out and reported, the rest counts. Pre-shared keys are skipped at once.
+ * line that is not as it should be is left out and reported, the rest counts. Pre-shared keys are not passed on.
  *
- * <p>It is asked every other second, and of hundreds of peers hardly anything has changed then: what would be made of
- * the same texts again and again is kept, and no line is copied only to be looked at.
+ * <p>It is asked every other second, and of hundreds of peers hardly anything has changed then: a peer whose lines are
+ * the same as before is not read again.
  */
 public final class UserSpaceAnswer {
+    /** "public_key=" and the key. */
+    private static final int FIRST_LINE_CHARACTERS = 75;
+
     private final Crypto crypto = new BouncyCastleCrypto();
     private final Remembered<IpPrefix> prefixes = new Remembered<>(IpPrefix::parse);
     private final Remembered<Endpoint> endpoints = new Remembered<>(WireGuardDump::endpoint);
     /** Only the private key is told, and the public one takes long to compute: it is kept for the next answer. */
     private @Nullable KeyPair known;
 
-    private SortedMap<PublicKey32, PeerState> before = new TreeMap<>();
+    /** The peers of the last answer, by their first line. */
+    private Map<String, Told> before = Map.of();
+
+    /** A peer, and the lines that it was read from. */
+    private record Told(String lines, PeerState peer) {}
 
     private record KeyPair(PrivateKey32 privateKey, PublicKey32 publicKey) {}
 
@@ -41,28 +50,37 @@ public final class UserSpaceAnswer {
         if (own.isMalformed()) {
             malformed.add("the interface with " + own.lines() + " fields");
         }
+
+        Map<String, Told> now = new HashMap<>(2 * before.size());
         for (int number = 1; end < answer.length(); number++) {
-            UserSpacePart part = new UserSpacePart(prefixes, endpoints);
-            end = part.read(answer, end);
-            Optional<PeerState> peer = part.peer().map(this::sameAsBefore);
-            if (peer.isEmpty() || peers.putIfAbsent(peer.get().key(), peer.get()) != null) {
-                malformed.add("peer " + number + " with " + part.lines() + " fields");
+            int start = end;
+            String first = answer.substring(start, Math.min(start + FIRST_LINE_CHARACTERS, answer.length()));
+            Told told = before.get(first);
+            if (told != null
+                    && answer.startsWith(told.lines, start)
+                    && UserSpacePart.beginsPeer(answer, start + told.lines.length())) {
+                end = start + told.lines.length();
+            } else {
+                UserSpacePart part = new UserSpacePart(prefixes, endpoints);
+                end = part.read(answer, start);
+                String lines = answer.substring(start, end);
+                told = part.peer().map(peer -> new Told(lines, peer)).orElse(null);
+            }
+            if (told == null || peers.putIfAbsent(told.peer.key(), told.peer) != null) {
+                malformed.add("peer " + number + " with "
+                        + answer.substring(start, end).lines().count() + " fields");
+            } else {
+                now.put(first, told);
             }
         }
         prefixes.endRound();
         endpoints.endRound();
-        before = peers;
+        before = now;
         return new WireGuardState(
                 own.isMalformed() ? Optional.empty() : own.privateKey().map(this::publicKey),
                 own.listenPort(),
                 peers,
                 malformed);
-    }
-
-    /** Hardly any peer has changed: the same objects stay, and there is less to collect. */
-    private PeerState sameAsBefore(PeerState peer) {
-        PeerState last = before.get(peer.key());
-        return last != null && last.equals(peer) ? last : peer;
     }
 
     private PublicKey32 publicKey(PrivateKey32 privateKey) {

@@ -39,13 +39,17 @@ final class UserSpacePart {
      */
     int read(String text, int start) {
         int from = start;
-        while (from < text.length() && (from == start || !isNamed(text, from, PEER))) {
+        while (from < text.length() && (from == start || !beginsPeer(text, from))) {
             int newline = text.indexOf('\n', from);
             int to = newline < 0 ? text.length() : newline;
             line(text, from, to);
             from = Math.min(to + 1, text.length());
         }
         return from;
+    }
+
+    static boolean beginsPeer(String text, int from) {
+        return isNamed(text, from, PEER);
     }
 
     private void line(String text, int from, int to) {

@@ -48,7 +48,7 @@ class PeerHistoryTest {
         assertThat(texts())
                 .containsExactly(
                         "this machine added its WireGuard peer at 192.0.2.1:7",
-                        "this machine made its WireGuard peer anew, so that a handshake begins at once",
+                        "this machine recreated its WireGuard peer, so that a handshake begins at once",
                         "this machine took all addresses from its WireGuard peer",
                         "this machine lets its WireGuard peer carry 10.86.0.7",
                         "this machine removed its WireGuard peer");

@@ -78,6 +78,7 @@ class UserSpaceAnswerTest {
             {"198.18.0.2:51820", "198.18.0.3:51820"},
             {"10.86.0.17/32", "10.86.0.18/32"},
             {"allowed_ip=fd11::1/128\n", ""},
+            {"fd11::1/128\n", "fd11::1/128\nallowed_ip=fd11::2/128\n"},
             {"interval=25", "interval=0"},
             {"time_sec=1795251828", "time_sec=1795251829"},
             {"listen_port=51820", "listen_port=1"},

@@ -88,7 +88,18 @@ final class ReconcileBench extends BenchCommand {
             addOne(reconcilePass, many, far, into);
             reconcilePass.tearDown(null);
         }
+        peersOnly(machine, many, into);
         syncconf(many, into);
+    }
+
+    /** The job that {@code wg syncconf} is given. */
+    private void peersOnly(Machine machine, ManyPeers many, Figures into) {
+        ReconcilePass reconcilePass = new ReconcilePass(machine, many.config(), new SteadyTime(Clock.system()));
+        reconcilePass.check(many.snapshot(0));
+        reconcilePass.pass(many.snapshot(0));
+        Snapshot all = many.snapshot(peers);
+        into.add("peersMillis", "all peers, to an interface that exists: ms", 0, timed(() -> reconcilePass.pass(all)));
+        reconcilePass.tearDown(null);
     }
 
     private void first(ReconcilePass reconcilePass, Snapshot snapshot, Figures into) {
@@ -111,7 +122,8 @@ final class ReconcileBench extends BenchCommand {
     private void addOne(ReconcilePass reconcilePass, ManyPeers many, FarEnds far, Figures into) {
         far.awaitHandshakes();
         Map<PublicKey32, FarEnds.Session> before = far.sessions();
-        double millis = timed(() -> reconcilePass.pass(many.snapshot(peers + 1)));
+        Snapshot more = many.snapshot(peers + 1);
+        double millis = timed(() -> reconcilePass.pass(more));
         into.add("addMillis", "one peer more: ms", 1, millis);
         into.add("addProcesses", "one peer more: processes", 0, runner.count());
         into.add("addNamed", "one peer more: peers named to wg", 0, 1, (double) runner.peersNamed());

@@ -98,15 +98,20 @@ public final class Planner {
         boolean sessionsAreOver = actual.publicKey()
                 .filter(key -> !key.equals(desired.config().ownKey()))
                 .isPresent();
-        SortedSet<PublicKey32> keys = new TreeSet<>(actual.peers().keySet());
-        keys.addAll(desired.peers().keySet());
+        List<PeerState> unwanted = new ArrayList<>(actual.peers().values());
+        unwanted.removeIf(peer -> desired.peers().containsKey(peer.key()));
+        Set<PublicKey32> keys = desired.peers().keySet();
+        if (!unwanted.isEmpty()) {
+            keys = new TreeSet<>(keys);
+            keys.addAll(actual.peers().keySet());
+        }
         for (PublicKey32 key : keys) {
             DesiredPeer wanted = desired.peers().get(key);
             PeerState present = actual.peers().get(key);
             if (wanted == null) {
                 steps.add(new Step.RemovePeer(key, names.apply(key)));
             } else if (present == null) {
-                steps.add(new Step.AddPeer(wanted, endpointOfFormerKey(wanted, desired, actual)));
+                steps.add(new Step.AddPeer(wanted, endpointOfFormerKey(wanted, unwanted)));
             } else if (sessionsAreOver || dead.contains(key)) {
                 steps.add(new Step.RemovePeer(key, wanted.label()));
                 // Without a handshake, where it was is only where it was tried last.
@@ -118,10 +123,9 @@ public final class Planner {
     }
 
     /** A member with a new key is where it was: its former key's peer, which has its addresses, knows that best. */
-    private static Optional<Endpoint> endpointOfFormerKey(DesiredPeer wanted, Desired desired, Actual actual) {
-        return actual.peers().values().stream()
+    private static Optional<Endpoint> endpointOfFormerKey(DesiredPeer wanted, List<PeerState> unwanted) {
+        return unwanted.stream()
                 .filter(former -> former.allowedIps().equals(wanted.allowedIps()))
-                .filter(former -> !desired.peers().containsKey(former.key()))
                 .findFirst()
                 .flatMap(PeerState::endpoint);
     }
