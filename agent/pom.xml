@@ -193,6 +193,13 @@
                   <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
                   <excludes>
                     <exclude>META-INF/services/**</exclude>
+                    <exclude>org/bouncycastle/crypto/agreement/**</exclude>
+                    <exclude>org/bouncycastle/crypto/ec/**</exclude>
+                    <exclude>org/bouncycastle/crypto/examples/**</exclude>
+                    <exclude>org/bouncycastle/crypto/hpke/**</exclude>
+                    <exclude>org/bouncycastle/crypto/kems/**</exclude>
+                    <exclude>org/bouncycastle/crypto/signers/**</exclude>
+                    <exclude>org/bouncycastle/math/ec/custom/**</exclude>
                     <exclude>org/bouncycastle/jcajce/**</exclude>
                     <exclude>org/bouncycastle/jce/**</exclude>
                     <exclude>org/bouncycastle/pqc/**</exclude>

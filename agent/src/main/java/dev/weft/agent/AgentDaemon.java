@@ -54,10 +54,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     static final int NAMES_SETTLE_MILLIS = 200;
     static final int ANNOUNCE_SECONDS = 5;
     static final int INTERFACE_LOOK_MILLIS = 200;
-    /** A start is over by then, and what only it needed can go. */
-    static final int SETTLED_SECONDS = 30;
 
-    /** Whatever is done since brings some of it back. */
+    /** A start, an open page or a busy time brings in pages that an agent at rest does not need. */
     static final int GIVE_BACK_SECONDS = 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentDaemon.class);
@@ -103,6 +101,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private volatile List<Service> services = List.of();
 
     private volatile Set<NodeId> unreached = Set.of();
+
     private volatile Reach reach = Reach.NONE;
     private final OwnAddresses addresses;
     private volatile Runnable loopListener = () -> {};
@@ -145,18 +144,19 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.dataplane().onPaths(path -> {
             unreached = path.unreached();
             controlPlane().see(path);
-            // Who is reached tells which of the addresses lead to others.
-            lookAtAddressesSoon();
+            if (addresses.mayChangeWith(path)) {
+                lookAtAddressesSoon();
+            }
         });
         subscription = controlPlane().subscribe((snapshot, events) -> changed(snapshot));
         server = AgentServer.start(this, listen);
-        every(LOOK_AROUND_SECONDS, LOOK_AROUND_SECONDS, this::lookAround);
-        every(ADDRESSES_SECONDS, ADDRESSES_SECONDS, addresses::mayHaveChanged);
-        every(SETTLED_SECONDS, GIVE_BACK_SECONDS, ReadOnlyMappings::giveBack);
+        every(LOOK_AROUND_SECONDS, this::lookAround);
+        every(ADDRESSES_SECONDS, addresses::mayHaveChanged);
+        every(GIVE_BACK_SECONDS, ReadOnlyMappings::giveBack);
     }
 
-    private void every(int firstSeconds, int seconds, Runnable task) {
-        var unused = worker.scheduleWithFixedDelay(task, firstSeconds, seconds, TimeUnit.SECONDS);
+    private void every(int seconds, Runnable task) {
+        var unused = worker.scheduleWithFixedDelay(task, seconds, seconds, TimeUnit.SECONDS);
     }
 
     /** The ledger remembers over restarts what this node offered. */

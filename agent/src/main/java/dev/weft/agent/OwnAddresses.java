@@ -1,7 +1,11 @@
 package dev.weft.agent;
 
+import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.NodeId;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +17,7 @@ final class OwnAddresses {
     private final FactsSource facts;
     private @Nullable List<InetAddress> known;
     private volatile boolean areOld = true;
+    private volatile Map<NodeId, Endpoint> sessions = Map.of();
 
     OwnAddresses(Dataplane dataplane, FactsSource facts) {
         this.dataplane = dataplane;
@@ -21,6 +26,13 @@ final class OwnAddresses {
 
     void mayHaveChanged() {
         areOld = true;
+    }
+
+    /** Who is reached, and where, tells which of the addresses lead to others. The same is reported again and again. */
+    boolean mayChangeWith(DataPath path) {
+        boolean isNews = !path.sessions().equals(sessions);
+        sessions = path.sessions();
+        return isNews;
     }
 
     synchronized List<InetAddress> now() {

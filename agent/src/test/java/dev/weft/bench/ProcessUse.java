@@ -63,6 +63,11 @@ public final class ProcessUse {
         return number("VmRSS:", status) / 1024.0;
     }
 
+    /** What no other process can share, and the kernel cannot read again from a file; in million bytes. */
+    public static double privateMegabytes(long pid) {
+        return number("RssAnon:", lines("/proc/" + pid + "/status")) * 1024 / 1e6;
+    }
+
     public static int threads(long pid) {
         return (int) number("Threads:", lines("/proc/" + pid + "/status"));
     }

@@ -2,7 +2,9 @@ package dev.weft.agent.os;
 
 import com.sun.jna.NativeLong;
 import com.sun.jna.Pointer;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,12 +20,15 @@ import org.slf4j.LoggerFactory;
  * in from the kernel's cache again when it is touched.
  */
 public final class ReadOnlyMappings {
+
     private static final Logger LOG = LoggerFactory.getLogger(ReadOnlyMappings.class);
     private static final Path SELF = Path.of("/proc/self/smaps");
+
     private static final Pattern HEAD = Pattern.compile("([0-9a-f]+)-([0-9a-f]+) (\\S+) \\S+ \\S+ \\S+ *(.*)");
-    private static final Pattern READ_ONLY = Pattern.compile("r-[-x]p");
-    /** All were mapped before the first line of this program ran, and none is ever mapped otherwise. */
-    private static final Pattern FILES = Pattern.compile(".*(\\.jsa|/lib/modules|/libjvm\\.so)");
+    private static final Pattern READ_ONLY = Pattern.compile("r-[-x][ps]");
+    /** All were mapped before the agent was ready, and none is ever mapped otherwise. */
+    private static final Pattern FILES =
+            Pattern.compile(".*(\\.jsa|/lib/modules|/lib(jvm|sqlitejdbc|stdc\\+\\+)\\.so[.\\d]*)");
 
     /** Pages of this process that are not the file's any more: giving them back would lose what was written. */
     private static final String OWN_PAGES = "Anonymous:";
@@ -37,9 +42,10 @@ public final class ReadOnlyMappings {
 
     /** Gives back what can be read again from its file. */
     public static void giveBack() {
-        try {
+        // Line by line: all of them at once would make Java collect its whole heap, which touches most pages again.
+        try (BufferedReader smaps = Files.newBufferedReader(SELF, StandardCharsets.ISO_8859_1)) {
             // Looked at anew each time: what was given back after somebody has written there would be lost.
-            for (Range range : unchanged(Files.readAllLines(SELF))) {
+            for (Range range : unchanged(smaps)) {
                 NativeLong length = new NativeLong(range.to - range.from);
                 if (LibC.madvise(new Pointer(range.from), length, LibC.MADV_DONTNEED) != 0) {
                     LOG.atDebug().addKeyValue("error", LibC.errorNumber()).log("memory.kept");
@@ -51,12 +57,12 @@ public final class ReadOnlyMappings {
     }
 
     /** Those of the mappings in {@code /proc/self/smaps} that hold nothing but their file. */
-    static List<Range> unchanged(List<String> smaps) {
+    static List<Range> unchanged(BufferedReader smaps) throws IOException {
         List<Range> unchanged = new ArrayList<>();
         Range current = null;
-        for (String line : smaps) {
-            Matcher head = HEAD.matcher(line);
-            if (head.matches()) {
+        Matcher head = HEAD.matcher("");
+        for (String line = smaps.readLine(); line != null; line = smaps.readLine()) {
+            if (line.indexOf('-') > 0 && head.reset(line).matches()) {
                 boolean isMeant = READ_ONLY.matcher(head.group(3)).matches()
                         && FILES.matcher(head.group(4)).matches();
                 current = isMeant

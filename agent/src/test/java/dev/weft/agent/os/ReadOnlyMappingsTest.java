@@ -3,7 +3,9 @@ package dev.weft.agent.os;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.ReadOnlyMappings.Range;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,12 +18,15 @@ class ReadOnlyMappingsTest {
         return List.of(head, "Size:  64 kB", "Rss:  64 kB", "Anonymous:    " + ownKilobytes + " kB", "VmFlags: rd mr");
     }
 
-    private static List<Range> unchanged(String head, int ownKilobytes) {
-        return ReadOnlyMappings.unchanged(mapping(head, ownKilobytes));
+    private static List<Range> unchanged(String head, int ownKilobytes) throws IOException {
+        return ReadOnlyMappings.unchanged(
+                new BufferedReader(new StringReader(String.join("\n", mapping(head, ownKilobytes)))));
     }
 
     @Test
-    void whatWasNeverWrittenCanGo() {
+    void whatWasNeverWrittenCanGo() throws IOException {
+        assertThat(unchanged("7f00-7f10 r--s 00000000 fe:00 12 /usr/lib/jvm/lib/modules", 0))
+                .hasSize(1);
         assertThat(unchanged("8012ca000-802f27000 r--p 012cb000 fe:00 55801   /usr/lib/weft/weft.jsa", 0))
                 .containsExactly(new Range(0x8012ca000L, 0x802f27000L));
         assertThat(unchanged("7f00-7f10 r-xp 00000000 fe:00 12 /usr/lib/jvm/java 17/lib/server/libjvm.so", 0))
@@ -29,7 +34,7 @@ class ReadOnlyMappingsTest {
     }
 
     @Test
-    void allElseStays() {
+    void allElseStays() throws IOException {
         assertThat(unchanged("800000000-8012ca000 rw-p 00001000 fe:00 5580 /usr/lib/weft/weft.jsa", 0))
                 .as("may be written at any moment")
                 .isEmpty();

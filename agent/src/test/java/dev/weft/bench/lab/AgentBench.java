@@ -41,7 +41,7 @@ final class AgentBench extends MeshBench {
     private static final double MAX_CPU_HELLOS_A_MINUTE = 5;
     private static final int HELLOS = 5;
     private static final int SECONDS_A_MINUTE = 60;
-    private static final double MAX_MEGABYTES = 100;
+    private static final double MAX_MEGABYTES = 80;
 
     @Option(
             names = "--runs",
@@ -153,6 +153,7 @@ final class AgentBench extends MeshBench {
                     1,
                     MAX_MEGABYTES,
                     ProcessUse.residentMegabytes(pid));
+            figures.add("privateMegabytes", "of that, private", 1, ProcessUse.privateMegabytes(pid));
         }
     }
 

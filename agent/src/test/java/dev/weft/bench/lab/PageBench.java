@@ -94,11 +94,13 @@ final class PageBench extends MeshBench {
         figures.add(key + "CpuPercent", when + ": CPU, % of a core", 2, percent);
         figures.add(
                 key + "Megabytes", when + ": resident memory, million bytes", 1, ProcessUse.residentMegabytes(agent));
+        figures.add(key + "PrivateMegabytes", when + ": of that, private", 1, ProcessUse.privateMegabytes(agent));
         figures.add(
                 key + "UnseenCpuPercent",
                 "    another agent meanwhile, whose page nobody opens: CPU",
                 2,
                 100 * (ProcessUse.cpuSecondsWithChildren(unseen) - unseenBefore) / seconds);
         figures.add(key + "UnseenMegabytes", "    its resident memory", 1, ProcessUse.residentMegabytes(unseen));
+        figures.add(key + "UnseenPrivateMegabytes", "    of that, private", 1, ProcessUse.privateMegabytes(unseen));
     }
 }

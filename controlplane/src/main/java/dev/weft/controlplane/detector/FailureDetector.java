@@ -128,7 +128,11 @@ public final class FailureDetector {
         expireProbes(now);
         expireSuspicions(now);
         checkDeaths(now);
-        rounds.due(now, wallMillis).stream().filter(opinions::isPresent).forEach(node -> probes.begin(node, now));
+        for (NodeId node : rounds.due(now, wallMillis)) {
+            if (opinions.isPresent(node)) {
+                probes.begin(node, now);
+            }
+        }
         contacts.due(now, members).ifPresent(actions::contact);
     }
 

@@ -134,6 +134,9 @@ final class Suspicions {
     }
 
     List<NodeId> due(long now) {
+        if (suspicions.isEmpty()) {
+            return List.of();
+        }
         return suspicions.entrySet().stream()
                 .filter(entry -> now >= entry.getValue().plannedAt)
                 .map(Map.Entry::getKey)
@@ -141,10 +144,11 @@ final class Suspicions {
     }
 
     long nextMillis() {
-        return suspicions.values().stream()
-                .mapToLong(suspicion -> Math.min(suspicion.plannedAt, suspicion.checkAt))
-                .min()
-                .orElse(Long.MAX_VALUE);
+        long next = Long.MAX_VALUE;
+        for (Suspicion suspicion : suspicions.values()) {
+            next = Math.min(next, Math.min(suspicion.plannedAt, suspicion.checkAt));
+        }
+        return next;
     }
 
     private long overAt(NodeId target, Suspicion suspicion) {

@@ -42,15 +42,15 @@ public final class CborWriter {
 
     /** Starts an array of exactly {@code size} items; the items follow, and {@link #end} closes it. */
     public CborWriter array(int size) {
-        return step(() -> generator.writeStartArray(null, size));
+        return step((out, items) -> out.writeStartArray(null, items), size);
     }
 
     public CborWriter end() {
-        return step(generator::writeEndArray);
+        return step((out, unused) -> out.writeEndArray(), this);
     }
 
     public CborWriter bytes(byte[] value) {
-        return step(() -> generator.writeBinary(value));
+        return step(CBORGenerator::writeBinary, value);
     }
 
     /** @throws IllegalArgumentException when the text is not Unicode */
@@ -60,7 +60,7 @@ public final class CborWriter {
         }
         try {
             ByteBuffer utf8 = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(value));
-            return step(() -> generator.writeUTF8String(utf8.array(), utf8.arrayOffset(), utf8.remaining()));
+            return step((out, text) -> out.writeUTF8String(text.array(), text.arrayOffset(), text.remaining()), utf8);
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("not a text: " + e.getMessage(), e);
         }
@@ -71,7 +71,7 @@ public final class CborWriter {
      * form. For reading what has it.
      */
     public CborWriter textAsBefore(String value) {
-        return step(() -> generator.writeString(value));
+        return step(CBORGenerator::writeString, value);
     }
 
     /** @param value 0 to 2^63 − 1 */
@@ -79,23 +79,26 @@ public final class CborWriter {
         if (value < 0) {
             throw new IllegalArgumentException("negative number " + value);
         }
-        return step(() -> generator.writeNumber(value));
+        return step((out, number) -> out.writeNumber(number.longValue()), value);
     }
 
     public CborWriter bool(boolean value) {
-        return step(() -> generator.writeBoolean(value));
+        return step(CBORGenerator::writeBoolean, value);
     }
 
-    private CborWriter step(Step step) {
+    /**
+     * The value is passed, not captured: with the quick compiler, each lambda that captures costs a call into the JVM.
+     */
+    private <T> CborWriter step(Step<T> step, T value) {
         try {
-            step.run();
+            step.run(generator, value);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return this;
     }
 
-    private interface Step {
-        void run() throws IOException;
+    private interface Step<T> {
+        void run(CBORGenerator out, T value) throws IOException;
     }
 }

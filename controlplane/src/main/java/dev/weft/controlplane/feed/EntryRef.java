@@ -25,4 +25,15 @@ public record EntryRef(NodeId author, long sequence) implements Comparable<Entry
     public String shortText() {
         return author.shortText() + "/" + sequence;
     }
+
+    /** Written out: a record's own goes through method handles, which are slow where it is the key of busy maps. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof EntryRef ref && sequence == ref.sequence && author.equals(ref.author);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * author.hashCode() + Long.hashCode(sequence);
+    }
 }

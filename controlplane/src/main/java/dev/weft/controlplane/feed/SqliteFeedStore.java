@@ -74,6 +74,7 @@ public final class SqliteFeedStore implements FeedStore {
         config.setJournalMode(JournalMode.WAL);
         config.setSynchronous(SynchronousMode.FULL);
         config.setBusyTimeout(2_000);
+        config.setGetGeneratedKeys(false); // else the driver runs a query after every insert
         Connection connection = null;
         try {
             syncLog(file);
