@@ -18,7 +18,10 @@ import java.util.Optional;
 record Sighting(String observer, long atMillis, Kind kind, String member, int count) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** What a node can say: the changes of members, which Serf tells as well, and what only a bench asks for. */
+    /**
+     * What a node can say: the changes of members, which Serf tells as well, and what only a bench asks for. An enum
+     * cannot extend that of the contract.
+     */
     enum Kind {
         /** It has loaded what it needs and waits for the word to start. */
         READY,

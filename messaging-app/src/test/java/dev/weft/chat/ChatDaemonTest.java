@@ -17,38 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Whole daemons with real sockets and stores, beside agents that do as the test says. */
 @Tag("slow")
 @Timeout(180)
-class ChatDaemonTest {
-    @TempDir
-    Path folder;
-
-    private FakeMesh mesh;
-    private TestDaemon alpha;
-    private TestDaemon beta;
-
-    @BeforeEach
-    void start() {
-        mesh = new FakeMesh(folder);
-        alpha = TestDaemon.on(mesh.join("alpha"), folder);
-        beta = TestDaemon.on(mesh.join("beta"), folder);
-        alpha.awaitConnection(beta);
-    }
-
-    @AfterEach
-    void stop() {
-        alpha.close();
-        beta.close();
-        mesh.close();
-    }
+class ChatDaemonTest extends TwoDaemons {
 
     @Test
     void threeTalkAndADirectMessageIsForOneAlone() {

@@ -5,6 +5,7 @@ import dev.weft.agent.cli.command.RootCommand;
 import dev.weft.agent.cli.command.Version;
 import dev.weft.agent.cli.text.PathConverter;
 import dev.weft.program.command.ExitCode;
+import dev.weft.program.command.ProgramContext;
 import dev.weft.program.command.ProgramOptions;
 import dev.weft.program.command.Terminal;
 import dev.weft.program.command.WrongUsage;
@@ -39,11 +40,8 @@ import picocli.CommandLine.Spec;
             "  weft members                    who is there, and how",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-public final class Weft implements Runnable, RootCommand {
+public final class Weft extends ProgramContext implements Runnable, RootCommand {
     private static final Set<String> VERSION = Set.of("--version", "-V");
-
-    private final InputStream input;
-    private final Map<String, String> environment;
 
     @Mixin
     private Locations locations;
@@ -55,8 +53,7 @@ public final class Weft implements Runnable, RootCommand {
     ProgramOptions options;
 
     Weft(InputStream input, Map<String, String> environment) {
-        this.input = input;
-        this.environment = environment;
+        super(input, environment);
     }
 
     public static void main(String[] arguments) {
@@ -119,15 +116,5 @@ public final class Weft implements Runnable, RootCommand {
     @Override
     public boolean hasPerson() {
         return input == System.in && Terminal.is(Terminal.INPUT);
-    }
-
-    @Override
-    public InputStream input() {
-        return input;
-    }
-
-    @Override
-    public Map<String, String> environment() {
-        return environment;
     }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 class OwnNetworkLabTest {
     private static final List<Integer> BOTH = List.of(1, 2);
 
+    // Other lab tests declare the same fields: they are static, so a base class would share one lab among all.
     @FromLab
     private static Lab lab;
 

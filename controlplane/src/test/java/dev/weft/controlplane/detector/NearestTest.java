@@ -3,7 +3,6 @@ package dev.weft.controlplane.detector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.identity.NodeId;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +17,7 @@ class NearestTest {
     @Test
     void everyMemberFindsOutWhatALookAtAllWouldSay() {
         for (int round = 0; round < 200; round++) {
-            List<NodeId> ring = ring(2 + random.nextInt(60));
+            List<NodeId> ring = Rings.ring(random, 2 + random.nextInt(60));
             NodeId target = ring.get(random.nextInt(ring.size()));
             int count = 1 + random.nextInt(12);
             List<NodeId> nearest = ring.stream()
@@ -50,14 +49,5 @@ class NearestTest {
         assertThat(Arrays.stream(drawn)).allMatch(count -> count > 1_850 && count < 2_150);
         assertThat(Shuffle.some(list, 9, random)).containsExactlyInAnyOrderElementsOf(list);
         assertThat(Shuffle.some(List.of(), 3, random)).isEmpty();
-    }
-
-    private List<NodeId> ring(int count) {
-        List<NodeId> ring = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            ring.add(new NodeId(random.nextLong(), random.nextLong()));
-        }
-        ring.sort(null);
-        return ring;
     }
 }

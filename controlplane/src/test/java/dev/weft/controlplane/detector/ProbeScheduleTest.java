@@ -17,15 +17,6 @@ class ProbeScheduleTest {
 
     private final Random random = new Random(11);
 
-    private List<NodeId> ring(int count) {
-        List<NodeId> ring = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            ring.add(new NodeId(random.nextLong(), random.nextLong()));
-        }
-        ring.sort(null);
-        return ring;
-    }
-
     private static List<NodeId> othersOf(NodeId self, List<NodeId> ring) {
         return ring.stream().filter(node -> !node.equals(self)).toList();
     }
@@ -47,7 +38,7 @@ class ProbeScheduleTest {
     @Test
     void everyMemberIsProbedOnceAPeriod() {
         for (int count = 2; count <= 20; count++) {
-            List<NodeId> ring = ring(count);
+            List<NodeId> ring = Rings.ring(random, count);
             long period = CONFIG.roundMillis(count);
             Map<Long, List<NodeId>> targets = new HashMap<>();
             for (NodeId node : ring) {
@@ -65,7 +56,7 @@ class ProbeScheduleTest {
 
     @Test
     void aMemberIsProbedAtEvenDistances() {
-        List<NodeId> ring = ring(7);
+        List<NodeId> ring = Rings.ring(random, 7);
         NodeId probed = ring.get(4);
         List<Long> times = ring.stream()
                 .filter(node -> !node.equals(probed))
@@ -82,7 +73,7 @@ class ProbeScheduleTest {
     @Test
     void everyNodeGoesThroughAllOthers() {
         for (int count = 2; count <= 20; count++) {
-            List<NodeId> ring = ring(count);
+            List<NodeId> ring = Rings.ring(random, count);
             NodeId self = ring.get(random.nextInt(count));
             List<NodeId> targets = slots(self, ring, 4 * (count - 1)).stream()
                     .map(ProbeSchedule.Slot::target)
@@ -96,7 +87,7 @@ class ProbeScheduleTest {
 
     @Test
     void aClockBefore1970IsNoReasonToStop() {
-        List<NodeId> ring = ring(5);
+        List<NodeId> ring = Rings.ring(random, 5);
         ProbeSchedule schedule = new ProbeSchedule(ring.get(0), CONFIG);
         for (long wall = -5_000; wall < 5_000; wall += 37) {
             assertThat(schedule.after(wall, ring.subList(1, 5)).atWallMillis())

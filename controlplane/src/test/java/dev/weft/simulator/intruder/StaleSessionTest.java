@@ -38,13 +38,17 @@ class StaleSessionTest extends BadInput {
     @Test
     void twoThatKnowALaterSessionOfEachOtherHearEachOtherAgain() {
         hearCopyThenOriginal();
+        answersInALaterSession(new Stale(LATER));
+    }
+
+    private void answersInALaterSession(Object expected) {
         core.receive(seal(new Stale(LATER)), anna.address, now());
         List<Step.Send> answer = core.takeStep().sends();
         assertThat(answer)
                 .singleElement()
                 .satisfies(send -> assertThat(sessionOf(send.datagram())).isEqualTo(LATER + 1))
                 .satisfies(send ->
-                        assertThat(anna.open(send.datagram(), controlKey)).isEqualTo(new Stale(LATER)));
+                        assertThat(anna.open(send.datagram(), controlKey)).isEqualTo(expected));
     }
 
     /**
@@ -78,13 +82,7 @@ class StaleSessionTest extends BadInput {
         List<Step.Send> told = core.takeStep().sends();
         assertThat(told).allMatch(send -> sessionOf(send.datagram()) < LATER);
 
-        core.receive(seal(new Stale(LATER)), anna.address, now());
-        List<Step.Send> answer = core.takeStep().sends();
-        assertThat(answer)
-                .singleElement()
-                .satisfies(send -> assertThat(sessionOf(send.datagram())).isEqualTo(LATER + 1))
-                .satisfies(send ->
-                        assertThat(anna.open(send.datagram(), controlKey)).isEqualTo(new Refused("revoked")));
+        answersInALaterSession(new Refused("revoked"));
         assertThat(core.counters()).containsEntry(DropReason.REVOKED_SENDER.counter(), 1L);
     }
 

@@ -2,6 +2,7 @@ package dev.weft.chat.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.cli.command.ChatCommand;
+import dev.weft.chat.cli.command.ListOptions;
 import dev.weft.chat.cli.text.Correspondent;
 import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.cli.text.Place;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shows the conversation. */
@@ -35,12 +37,8 @@ import picocli.CommandLine.Option;
             "  weft-chat log --json | jq -r .text",
         })
 final class LogCommand extends ChatCommand {
-    @Option(
-            names = "--limit",
-            paramLabel = "N",
-            defaultValue = "50",
-            description = "How many, 1 to 500 (default: ${DEFAULT-VALUE}).")
-    private int limit;
+    @Mixin
+    private final ListOptions list = new ListOptions();
 
     @Option(
             names = "--with",
@@ -57,15 +55,12 @@ final class LogCommand extends ChatCommand {
     @Option(names = "--events", description = "Show each arrival and departure of a machine, with its reason.")
     private boolean events;
 
-    @Option(names = "--json", description = "Print one line of JSON for each item.")
-    private boolean json;
-
     @Override
     protected void run() throws Exception {
-        requireLimit(limit);
+        requireLimit(list.limit);
         DaemonClient daemon = daemon();
         Map<String, String> parameters = new LinkedHashMap<>();
-        parameters.put("limit", Integer.toString(limit));
+        parameters.put("limit", Integer.toString(list.limit));
         if (with != null) {
             parameters.put("with", with.equals("group") ? with : Correspondent.chatId(daemon, with));
         }
@@ -75,7 +70,7 @@ final class LogCommand extends ChatCommand {
         JsonNode page = daemon.get("/v1/conversation", parameters);
         List<JsonNode> run = new ArrayList<>();
         for (JsonNode item : page.path("items")) {
-            if (json) {
+            if (list.json) {
                 out().println(item);
             } else if (!events && item.path("kind").asText().equals("membership")) {
                 run.add(item);
@@ -86,7 +81,7 @@ final class LogCommand extends ChatCommand {
         }
         printRun(run);
         // For whoever looks at it: a script knows what it asked for.
-        if (page.path("more").asBoolean() && !json && Terminal.is(Terminal.OUTPUT)) {
+        if (page.path("more").asBoolean() && !list.json && Terminal.is(Terminal.OUTPUT)) {
             err().println("There is more: weft-chat log --before \""
                     + ItemLine.time(page.at("/items/0/at").asText()) + "\"");
         }

@@ -2,12 +2,13 @@ package dev.weft.chat.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.cli.command.ChatCommand;
+import dev.weft.chat.cli.command.ListOptions;
 import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.cli.text.TextArguments;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Finds messages. */
@@ -21,22 +22,15 @@ final class SearchCommand extends ChatCommand {
     @Parameters(arity = "1..*", paramLabel = "WORD", description = "What to look for.")
     private List<String> words;
 
-    @Option(
-            names = "--limit",
-            paramLabel = "N",
-            defaultValue = "50",
-            description = "How many, 1 to 500 (default: ${DEFAULT-VALUE}).")
-    private int limit;
-
-    @Option(names = "--json", description = "Print one line of JSON for each item.")
-    private boolean json;
+    @Mixin
+    private final ListOptions list = new ListOptions();
 
     @Override
     protected void run() throws Exception {
-        requireLimit(limit);
-        Map<String, String> parameters = Map.of("q", String.join(" ", words), "limit", Integer.toString(limit));
+        requireLimit(list.limit);
+        Map<String, String> parameters = Map.of("q", String.join(" ", words), "limit", Integer.toString(list.limit));
         for (JsonNode item : daemon().get("/v1/search", parameters).path("items")) {
-            out().println(json ? item.toString() : ItemLine.of(item));
+            out().println(list.json ? item.toString() : ItemLine.of(item));
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.weft.chat.cli.text.TypedArguments;
 import dev.weft.chat.terminal.TerminalInterface;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
+import dev.weft.program.command.ProgramContext;
 import dev.weft.program.command.ProgramOptions;
 import dev.weft.program.command.WrongUsage;
 import java.io.InputStream;
@@ -65,13 +66,10 @@ import picocli.CommandLine.Mixin;
             "  weft-chat log                   the newest messages",
             "  weft-chat                       talk",
         })
-public final class WeftChat implements Callable<Integer>, Invocation {
+public final class WeftChat extends ProgramContext implements Callable<Integer>, Invocation {
     static final String DEFAULT_INSTANCE = "weft";
     private static final String INSTANCE = "WEFT_INSTANCE";
     private static final Pattern INSTANCE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,29}[a-z0-9])?");
-
-    private final InputStream input;
-    private final Map<String, String> environment;
 
     @Mixin
     private final PlaceOptions place = new PlaceOptions();
@@ -80,8 +78,7 @@ public final class WeftChat implements Callable<Integer>, Invocation {
     final ProgramOptions options = new ProgramOptions();
 
     WeftChat(InputStream input, Map<String, String> environment) {
-        this.input = input;
-        this.environment = environment;
+        super(input, environment);
     }
 
     public static void main(String[] arguments) {
@@ -114,16 +111,6 @@ public final class WeftChat implements Callable<Integer>, Invocation {
     public Integer call() throws Exception {
         TerminalInterface.run(new DaemonFile(stateFolder(null, null)).read());
         return ExitCode.DONE;
-    }
-
-    @Override
-    public InputStream input() {
-        return input;
-    }
-
-    @Override
-    public Map<String, String> environment() {
-        return environment;
     }
 
     /** What the option says, after or before the command; else the environment; else the usual place. */

@@ -3,8 +3,8 @@ package dev.weft.chat.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weft.chat.FakeMesh;
 import dev.weft.chat.TestDaemon;
+import dev.weft.chat.TwoDaemons;
 import dev.weft.chat.cli.command.DaemonFile;
 import dev.weft.chat.web.WebServer;
 import java.nio.file.Path;
@@ -12,28 +12,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs commands as a script does, with a whole daemon behind them. */
 @Tag("slow")
 @Timeout(120)
-abstract class CommandRunning {
+abstract class CommandRunning extends TwoDaemons {
     static final ObjectMapper JSON = new ObjectMapper();
 
-    @TempDir
-    Path folder;
-
-    private FakeMesh mesh;
-    TestDaemon alpha;
-    TestDaemon beta;
     WebServer web;
 
     @BeforeEach
     void start() {
-        mesh = new FakeMesh(folder);
-        alpha = TestDaemon.on(mesh.join("alpha"), folder);
-        beta = TestDaemon.on(mesh.join("beta"), folder);
-        alpha.awaitConnection(beta);
+
         DaemonFile file = new DaemonFile(state());
         web = WebServer.start(alpha.daemon(), file.token(), DaemonFile.newRun(), "test", 0);
         file.write(web.url(), file.token());
@@ -54,9 +44,6 @@ abstract class CommandRunning {
     @AfterEach
     void stop() {
         web.close();
-        alpha.close();
-        beta.close();
-        mesh.close();
     }
 
     Outcome run(String... arguments) {

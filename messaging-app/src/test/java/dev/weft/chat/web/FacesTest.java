@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weft.chat.FakeMesh;
-import dev.weft.chat.TestDaemon;
+import dev.weft.chat.TwoDaemons;
 import dev.weft.chat.terminal.DaemonAddress;
 import dev.weft.chat.terminal.DaemonClient;
 import java.io.BufferedReader;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,30 +23,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Several faces of one daemon: what one does, the others hear. */
 @Timeout(120)
 @Tag("slow")
-class FacesTest {
+class FacesTest extends TwoDaemons {
     private static final String TOKEN = "0123456789abcdef0123456789abcdef";
 
-    @TempDir
-    Path folder;
-
     private final List<String> heard = new CopyOnWriteArrayList<>();
-    private FakeMesh mesh;
-    private TestDaemon alpha;
-    private TestDaemon beta;
+
     private WebServer web;
     private DaemonClient face;
 
     @BeforeEach
     void start() throws Exception {
-        mesh = new FakeMesh(folder);
-        alpha = TestDaemon.on(mesh.join("alpha"), folder);
-        beta = TestDaemon.on(mesh.join("beta"), folder);
-        alpha.awaitConnection(beta);
+
         web = WebServer.start(alpha.daemon(), TOKEN, "run", "test", 0);
         face = new DaemonClient(new DaemonAddress(web.url(), TOKEN));
         listen();
@@ -81,9 +70,6 @@ class FacesTest {
     @AfterEach
     void stop() {
         web.close();
-        alpha.close();
-        beta.close();
-        mesh.close();
     }
 
     private void awaitHeard(String name, String part) {

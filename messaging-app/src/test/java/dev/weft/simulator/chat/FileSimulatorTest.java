@@ -174,14 +174,19 @@ class FileSimulatorTest {
                 .toList();
     }
 
-    @Test
-    void whatIsRemovedDoesNotComeAgainAndWhatIsTakenBackGoesEverywhere() {
+    private Circle.Chat beginAroundAlpha() {
         begin(1, FileLimits.USUAL);
         Circle.Chat alpha = circle.get("alpha");
+        join(alpha, circle.get("beta"));
+        join(alpha, circle.get("gamma"));
+        return alpha;
+    }
+
+    @Test
+    void whatIsRemovedDoesNotComeAgainAndWhatIsTakenBackGoesEverywhere() {
+        Circle.Chat alpha = beginAroundAlpha();
         Circle.Chat beta = circle.get("beta");
         Circle.Chat gamma = circle.get("gamma");
-        join(alpha, beta);
-        join(alpha, gamma);
         FileId file = new FileId(offer(alpha, 100_000).hash());
         circle.pass(1_000);
         assertThat(holders(alpha, file)).containsExactlyInAnyOrder("beta", "gamma");
@@ -218,12 +223,9 @@ class FileSimulatorTest {
 
     @Test
     void whoWasNotToldOfAFileGetsNothingOfIt() {
-        begin(1, FileLimits.USUAL);
-        Circle.Chat alpha = circle.get("alpha");
+        Circle.Chat alpha = beginAroundAlpha();
         Circle.Chat beta = circle.get("beta");
         Circle.Chat gamma = circle.get("gamma");
-        join(alpha, beta);
-        join(alpha, gamma);
         byte[] secret = {1, 2, 3};
         FileId file = FileDisk.idOf(secret);
         disk(alpha).whole.put(file, secret);

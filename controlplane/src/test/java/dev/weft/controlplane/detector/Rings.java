@@ -1,0 +1,21 @@
+package dev.weft.controlplane.detector;
+
+import dev.weft.controlplane.identity.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Members for tests of who probes whom. */
+final class Rings {
+    private Rings() {}
+
+    /** So many random ids, sorted. */
+    static List<NodeId> ring(Random random, int count) {
+        return Stream.generate(() -> new NodeId(random.nextLong(), random.nextLong()))
+                .limit(count)
+                .sorted()
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+}
