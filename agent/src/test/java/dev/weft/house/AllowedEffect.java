@@ -64,6 +64,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.CLOCK, "chat.cli.FollowCommand", "waits for a daemon that is restarted"),
             allow(Effect.CONSOLE, "chat.cli.RunCommand", "the daemon's log is its standard error"),
             allow(Effect.SOCKET, "program.http.LoopbackJetty", "interfaces for browsers on this machine"),
+            allow(Effect.CLOCK, "chat.ChatLoop", "the edge of the chat: pauses while nobody watches"),
             allow(Effect.SOCKET, "chat.web.WebServer", "the chat's interface on loopback"),
             allow(Effect.SOCKET, "chat.agent.AgentHttp", "asks the agent over its Unix socket"),
             allow(Effect.SOCKET, "chat.net.MeshListeners", "listens on the mesh addresses"),

@@ -10,4 +10,7 @@ public interface ChatListener {
 
     /** What was told before may be outdated: the chat has begun anew from its store. */
     void restarted();
+
+    /** Whether a page, a terminal or a program is waiting for events. */
+    boolean isWatched();
 }

@@ -23,6 +23,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -148,6 +150,7 @@ final class ChatLoop {
         Session current = session;
         if (current != null) {
             current.network().wakeUp();
+            LockSupport.unpark(thread);
         }
         return accepted;
     }
@@ -209,6 +212,10 @@ final class ChatLoop {
             command = commands.poll(POSTPONED_MILLIS, TimeUnit.MILLISECONDS);
             reopen();
         } else {
+            ChatListener face = listener;
+            if (commands.isEmpty() && (face == null || !face.isWatched())) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(current.pauseMillis()));
+            }
             current.await(!commands.isEmpty() ? 0 : postponed.isEmpty() ? TURN_MILLIS : POSTPONED_MILLIS);
             current.turn();
             command = commands.poll();
@@ -293,14 +300,10 @@ final class ChatLoop {
                 view.self().map(self -> self.incarnation()).orElse(0L));
     }
 
-    private interface SessionTask {
-        void run(Session session);
-    }
-
-    private void inSession(SessionTask task) {
+    private void inSession(Consumer<Session> task) {
         Session current = session;
         if (current != null) {
-            task.run(current);
+            task.accept(current);
         }
     }
 

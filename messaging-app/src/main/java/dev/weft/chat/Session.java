@@ -47,6 +47,7 @@ final class Session implements AutoCloseable {
     private List<Notice> notices = new ArrayList<>();
     private List<Promise> promises = new ArrayList<>();
     private int gathered;
+    private final IntakePause pause = new IntakePause();
 
     /** An answer that waits for the disk. */
     private record Promise(Runnable kept, Consumer<ChatException> broken) {}
@@ -114,8 +115,18 @@ final class Session implements AutoCloseable {
 
     /** Waits until something is to be done, at most for so long. */
     void await(long maximumMillis) throws IOException {
-        long next = Math.min(core.nextWakeMillis(), network.nextWakeMillis());
-        network.await(Math.min(maximumMillis, next - SystemTime.now().millis()));
+        network.await(maximumMillis > 0 ? Math.min(maximumMillis, untilDueMillis()) : 0);
+    }
+
+    private long untilDueMillis() {
+        return Math.min(core.nextWakeMillis(), network.nextWakeMillis())
+                - SystemTime.now().millis();
+    }
+
+    /** How long connections may be left unread if nobody watches; see {@link IntakePause}. */
+    long pauseMillis() {
+        long left = pause.leftMillis(SystemTime.now().millis());
+        return left > 0 ? Math.min(left, untilDueMillis()) : 0;
     }
 
     /** Takes what came. What it leads to is gathered until {@link #carryOut}. */
@@ -176,6 +187,7 @@ final class Session implements AutoCloseable {
         long now = SystemTime.now().millis();
         for (ChatStep.Outgoing send : step.sends()) {
             network.send(send.connection(), send.frame(), now);
+            pause.saw(send.frame(), now);
         }
         network.flush(now);
         for (ChatStep.Closing closing : step.closes()) {
@@ -216,7 +228,9 @@ final class Session implements AutoCloseable {
 
         @Override
         public void received(long connection, byte[] frame) {
-            core.received(connection, frame, SystemTime.now());
+            Moment now = SystemTime.now();
+            pause.saw(frame, now.millis());
+            core.received(connection, frame, now);
             gathered++;
             if (gathered >= MAX_GATHERED_FRAMES) {
                 carryOut();

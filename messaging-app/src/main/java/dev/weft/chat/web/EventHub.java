@@ -76,6 +76,11 @@ final class EventHub implements ChatListener {
         listeners.remove(listener);
     }
 
+    @Override
+    public boolean isWatched() {
+        return !listeners.isEmpty();
+    }
+
     /** Nobody has listened for so long that nobody will come back for what was missed. */
     private boolean isAsleep() {
         return listeners.isEmpty() && unheard >= EventHistory.CAPACITY;
