@@ -26,8 +26,8 @@ import picocli.CommandLine.Parameters;
                     + " takes from one node to the event stream of another, beside a TCP echo over the same mesh; how many"
                     + " messages a second all nodes together write until all have all; how long a node takes to get what it"
                     + " missed; memory.",
-            "Java compiles while it runs. So before anything counts, runs of --messages go until one is hardly faster than"
-                    + " the fastest before it: at most " + ChatBenchRun.MAX_WARM_UPS + ".",
+            "Java compiles while it runs, so " + ChatBenchRun.WARM_UPS
+                    + " runs of --messages go before those that count.",
             "It takes about ten minutes."
         },
         footer = {

@@ -33,11 +33,8 @@ final class ChatBenchRun implements AutoCloseable {
     /** Messages of one request, where a program writes many. */
     static final int TOGETHER = 20;
 
-    /** Runs before those that count, at most. */
-    static final int MAX_WARM_UPS = 12;
-
-    /** One that is not faster than the fastest before it by so much shows that the rate no longer rises. */
-    private static final double RISE = 1.05;
+    /** Runs before those that count. */
+    static final int WARM_UPS = 12;
 
     /** So many messages go before those that are timed one by one: nobody listened until then. */
     private static final int FIRST_SINGLE = 150;
@@ -109,11 +106,8 @@ final class ChatBenchRun implements AutoCloseable {
 
     /** Java gets faster while it runs, and ten chats on few cores take long for that. */
     private void warmUp() {
-        double best = 0;
-        double rate = 0;
-        for (int run = 1; run <= MAX_WARM_UPS && rate >= best * RISE; run++) {
-            best = Math.max(best, rate);
-            rate = rate(all("warm" + run, settings.messages(), everybody()));
+        for (int run = 1; run <= WARM_UPS; run++) {
+            double rate = rate(all("warm" + run, settings.messages(), everybody()));
             say("to warm up: %.0f messages a second".formatted(rate));
         }
     }

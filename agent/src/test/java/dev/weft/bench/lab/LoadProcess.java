@@ -37,9 +37,6 @@ final class LoadProcess implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx96m",
-                // As many connections as there are threads; and a message that failed is not sent again unnoticed.
-                "-Dhttp.maxConnections=64",
-                "-Dsun.net.http.retryPost=false",
                 "-cp",
                 code(),
                 ChatLoad.class.getName(),

@@ -7,7 +7,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,20 +22,9 @@ final class Daemon {
         this.file = stateFolder.resolve("daemon.json");
     }
 
-    /** Posts messages to all in one request, and returns when the daemon says that they are stored. */
-    void send(List<String> texts) throws IOException {
-        HttpURLConnection connection = open("/v1/messages");
-        connection.setRequestMethod("POST");
-        connection.setDoOutput(true);
-        connection.setRequestProperty("Content-Type", "application/json");
-        connection.setRequestProperty("X-Weft-Chat", "1");
-        String json = texts.size() == 1
-                ? "{\"text\":\"" + texts.get(0) + "\"}"
-                : "{\"texts\":[\"" + String.join("\",\"", texts) + "\"]}";
-        byte[] body = json.getBytes(StandardCharsets.UTF_8);
-        connection.setFixedLengthStreamingMode(body.length);
-        connection.getOutputStream().write(body);
-        String unused = answer(connection);
+    Poster poster() throws IOException {
+        String address = Files.readString(file);
+        return new Poster(URI.create(field(address, "url")), field(address, "token"), LIMIT_MILLIS);
     }
 
     String get(String path) throws IOException {

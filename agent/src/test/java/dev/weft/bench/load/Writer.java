@@ -34,8 +34,10 @@ final class Writer {
             List<Future<?>> writing = new ArrayList<>();
             for (int i = 0; i < outstanding; i++) {
                 writing.add(threads.submit(() -> {
-                    for (int id = next.getAndAdd(together); id < count; id = next.getAndAdd(together)) {
-                        send(tag, id, Math.min(together, count - id));
+                    try (Poster poster = daemon.poster()) {
+                        for (int id = next.getAndAdd(together); id < count; id = next.getAndAdd(together)) {
+                            send(poster, tag, id, Math.min(together, count - id));
+                        }
                     }
                     return null;
                 }));
@@ -54,21 +56,23 @@ final class Writer {
     List<Long> pace(String tag, int count, long periodMicros) throws IOException {
         List<Long> micros = new ArrayList<>();
         long start = System.nanoTime();
-        for (int id = 0; id < count; id++) {
-            Pace.until(start + id * periodMicros * 1_000);
-            long before = System.nanoTime();
-            send(tag, id, 1);
-            micros.add((System.nanoTime() - before) / 1_000);
+        try (Poster poster = daemon.poster()) {
+            for (int id = 0; id < count; id++) {
+                Pace.until(start + id * periodMicros * 1_000);
+                long before = System.nanoTime();
+                send(poster, tag, id, 1);
+                micros.add((System.nanoTime() - before) / 1_000);
+            }
         }
         return micros;
     }
 
-    private void send(String tag, int first, int count) throws IOException {
+    private void send(Poster poster, String tag, int first, int count) throws IOException {
         List<String> texts = new ArrayList<>();
         for (int id = first; id < first + count; id++) {
             texts.add(Texts.of(tag, node + "-" + id, System.nanoTime(), bytes));
         }
-        daemon.send(texts);
+        poster.send(texts);
     }
 
     /** Waiting for a moment. */
