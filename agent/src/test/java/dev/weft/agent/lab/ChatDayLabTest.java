@@ -140,7 +140,7 @@ class ChatDayLabTest {
 
         Path recording = recording();
         sendFile(recording);
-        second.awaitText(".file .state", "not fetched");
+        second.awaitText(".file .state", "not downloaded");
         second.click(".file.offered .choice");
         lab.breakUp(faults -> faults.withGroups(new NodeNames(ALL.size()).groups("1,3/2,4")));
         talk(judge, ALL, MESSAGES / 5, "noon, apart");

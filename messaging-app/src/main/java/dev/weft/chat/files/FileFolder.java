@@ -201,7 +201,7 @@ public final class FileFolder {
 
     private void requireRoom(long bytes) throws IOException {
         if (folder.toFile().getUsableSpace() - bytes < leftFree) {
-            throw new IOException("the disk is nearly full: " + FileLink.size(leftFree) + " of it are left free");
+            throw new IOException("the disk is nearly full: " + FileLink.size(leftFree) + " must stay free");
         }
     }
 

@@ -61,7 +61,7 @@ final class FakeFiles {
                 .put("size", size)
                 .put("state", state)
                 .put("here", here)
-                .put("problem", state.equals("failed") ? "the disk is nearly full: 1.0 GB of it are left free" : "")
+                .put("problem", state.equals("failed") ? "the disk is nearly full: 1.0 GB must stay free" : "")
                 .put("of", 3);
         for (String holder : holders) {
             file.withArray("storedBy").add(holder);

@@ -55,12 +55,12 @@ class PageFilesTest extends PageInBrowser {
                 3,
                 3));
         open();
-        browser.awaitText("#items", "coming, 43 %");
+        browser.awaitText("#items", "downloading, 43 %");
         assertThat(browser.text("#items"))
                 .contains(
                         "The new rack:",
                         "1.5 MB",
-                        "not fetched",
+                        "not downloaded",
                         "the disk is nearly full",
                         "2 of 3 have it: beta and delta")
                 .doesNotContain("weft-file");

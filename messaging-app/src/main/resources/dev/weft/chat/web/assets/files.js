@@ -40,7 +40,7 @@ function one(file, own, want, drop) {
     const bar = el('progress', '');
     bar.max = file.size;
     bar.value = file.here;
-    bar.ariaLabel = `${file.name} is coming`;
+    bar.ariaLabel = `${file.name} is downloading`;
     row.append(bar);
   }
   return isPicture ? el('div', 'picture', preview(file, row), row) : row;
@@ -49,7 +49,7 @@ function one(file, own, want, drop) {
 function state(file, own) {
   const percent = Math.floor((100 * file.here) / Math.max(1, file.size));
   const words = {
-    here: '', coming: `coming, ${percent} %`, waiting: 'waiting for somebody who has it', offered: 'not fetched', removed: 'removed here', failed: file.problem,
+    here: '', coming: `downloading, ${percent} %`, waiting: 'waiting for somebody who has it', offered: 'not downloaded', removed: 'removed here', failed: file.problem,
   }[file.state] ?? file.state;
   const holders = own ? holding(file) : '';
   return [size(file.size), words, holders].filter(Boolean).join(' · ');
@@ -79,7 +79,7 @@ function action(file, want) {
     return save;
   }
   if (file.state === 'coming' || !want) return null;
-  return button('choice', () => want(file.hash), ['offered', 'removed'].includes(file.state) ? 'Get' : 'Try again');
+  return button('choice', () => want(file.hash), ['offered', 'removed'].includes(file.state) ? 'Download' : 'Try again');
 }
 
 /** It has its height before it is there, so that nothing moves when it comes. */

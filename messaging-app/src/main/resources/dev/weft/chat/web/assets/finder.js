@@ -3,6 +3,7 @@
 import * as api from './api.js';
 import { button, el, isolated, say } from './dom.js';
 import { roomName } from './rooms.js';
+import { colourOf } from './timeline.js';
 import * as words from './words.js';
 
 const PAUSE_MILLIS = 200;
@@ -82,7 +83,7 @@ export class Finder {
 
   #result(item, query) {
     const to = item.room ? [item.room.with ? ' with ' : ' in ', isolated(roomName(item.room))] : item.kind === 'direct' ? [' to ', isolated(item.author?.self ? words.whereOf(item.to, '') : 'you')] : [];
-    const head = el('span', 'head', isolated(words.whoOf(item.author, ''), 'author'), ...to,
+    const head = el('span', 'head', isolated(words.whoOf(item.author, ''), `author ${colourOf(item.author, '')}`), ...to,
       el('time', '', words.momentOf(item.at)));
     const text = el('span', 'text', ...marked(item.text ?? '', query));
     text.dir = 'auto';

@@ -167,7 +167,7 @@ function written(item, follows, open, inCode, { answer, lead, want, drop, react,
   const name = words.whoOf(item.author);
   const isHere = item.author?.self === true;
   const own = isHere || item.author?.yours === true;
-  const author = isolated(name, 'author');
+  const author = isolated(name, `author ${colourOf(item.author, name)}`);
   author.title = words.whereOf(item.author);
   const head = el('p', 'head', author, ' ', time(item, open));
   const text = item.replyTo?.answer ?? item.text ?? '';
@@ -257,9 +257,14 @@ function time(item, open) {
 
 function avatar(author) {
   const name = author?.person ?? author?.name ?? '?';
-  const element = el('span', `avatar hue${hueOf(author?.person ?? author?.chatId ?? name)}`, words.initials(name));
+  const element = el('span', `avatar ${colourOf(author, name)}`, words.initials(name));
   element.ariaHidden = 'true';
   return element;
+}
+
+/** Names have the colour of their avatars, for which phones have no room. */
+export function colourOf(author, name) {
+  return `hue${hueOf(author?.person ?? author?.chatId ?? name)}`;
 }
 
 export function hueOf(text) {

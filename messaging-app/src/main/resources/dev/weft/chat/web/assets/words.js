@@ -164,8 +164,9 @@ export function memberState(member) {
 
 function standing(member) {
   const since = member.since ? ` since ${momentOf(member.since)}` : '';
-  if (member.status === 'left') return ['gone', `left${since}`];
-  if (member.status === 'revoked') return ['gone', `removed${since}`];
+  const when = member.since ? ` · ${momentOf(member.since)}` : '';
+  if (member.status === 'left') return ['gone', `left${when}`];
+  if (member.status === 'revoked') return ['gone', `removed${when}`];
   if (member.status === 'dead') return ['dead', member.reason || `no answer${since}`];
   if (member.status === 'suspect') return ['suspect', member.reason || 'does not answer just now'];
   if (member.self) return ['alive', 'this machine'];
