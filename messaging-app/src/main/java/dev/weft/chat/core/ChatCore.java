@@ -76,6 +76,7 @@ public final class ChatCore {
         now = time;
         isAgentReachable = roster.isAgentReachable();
         parts.ownFeed.rosterCame();
+        parts.pulls.rosterCame();
         parts.rosterChanges.take(roster, now);
         for (Connection connection : parts.connections.list()) {
             if (!parts.peers.isWelcome(connection.peer)) {

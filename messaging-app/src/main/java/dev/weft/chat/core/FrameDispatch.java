@@ -120,6 +120,7 @@ final class FrameDispatch {
             }
         }
         parts.marks.said(connection);
+        parts.pulls.said(connection);
         parts.changed();
     }
 

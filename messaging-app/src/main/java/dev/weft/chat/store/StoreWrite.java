@@ -127,7 +127,10 @@ public sealed interface StoreWrite {
         }
     }
 
-    /** A peer says, over that connection, that it has these of the own group messages on its disk. */
+    /**
+     * A peer says, over that connection, that it has these of the own group messages on its disk. The ranges of one
+     * peer do not overlap.
+     */
     record HeldElsewhere(NodeId peer, long first, long last, long atMillis, long connection) implements StoreWrite {
         @Override
         public Kind kind() {

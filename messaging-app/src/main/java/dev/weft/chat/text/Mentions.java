@@ -56,7 +56,9 @@ public final class Mentions {
             boolean isAnswered = Reply.in(text)
                     .filter(reply -> shortIds.contains(reply.reference().replaceFirst("/.*", "")))
                     .isPresent();
-            return isAnswered || in(text).stream().anyMatch(name -> names.contains(name) || isEverybody(name));
+            return isAnswered
+                    || (text.contains(SIGN)
+                            && in(text).stream().anyMatch(name -> names.contains(name) || isEverybody(name)));
         }
     }
 }

@@ -22,6 +22,9 @@ public record Reply(String author, String reference, String excerpt, String answ
 
     /** Whether a text answers something, and what. */
     public static Optional<Reply> in(String text) {
+        if (!text.startsWith("> ")) {
+            return Optional.empty();
+        }
         Matcher form = FORM.matcher(text);
         return form.matches()
                 ? Optional.of(new Reply(form.group(1), form.group(2), form.group(3), form.group(4)))

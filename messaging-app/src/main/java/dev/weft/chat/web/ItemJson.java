@@ -41,11 +41,15 @@ final class ItemJson {
     private final Additions additions;
 
     ItemJson(ChatAccess chat) {
+        this(chat, new Names(chat.view()));
+    }
+
+    ItemJson(ChatAccess chat, Names names) {
         this.self = chat.view().self();
         this.chat = chat;
         this.view = chat.view();
         this.store = chat.store();
-        this.names = new Names(chat.view());
+        this.names = names;
         this.additions = chat.core().additions();
     }
 

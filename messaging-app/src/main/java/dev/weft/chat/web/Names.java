@@ -24,6 +24,7 @@ final class Names {
     private final Labels labels;
     private final PersonLabels people;
     private final Mentions.Callee self;
+    private final List<MemberView> others;
     private final Map<NodeId, MemberView> byChatId = new HashMap<>();
 
     Names(ChatView view) {
@@ -31,11 +32,20 @@ final class Names {
         this.people = new PersonLabels(view.people(), view.members());
         this.labels = people.machines();
         this.self = people.callee(view.self());
+        this.others = view.members().stream()
+                .filter(member -> member.chatId() != null && !member.isSelf())
+                .filter(Names::isExpected)
+                .toList();
         for (MemberView member : view.members()) {
             if (member.chatId() != null) {
                 byChatId.put(member.chatId(), member);
             }
         }
+    }
+
+    /** These names, unless members or persons have changed. */
+    Names updatedTo(ChatView now) {
+        return now.members().equals(view.members()) && now.people().equals(view.people()) ? this : new Names(now);
     }
 
     /** What to call it so that nobody else is meant. */
@@ -122,10 +132,7 @@ final class Names {
 
     /** The others that messages go to: present or not, but not gone for good. */
     List<MemberView> others() {
-        return view.members().stream()
-                .filter(member -> member.chatId() != null && !member.isSelf())
-                .filter(Names::isExpected)
-                .toList();
+        return others;
     }
 
     private static boolean isExpected(MemberView member) {

@@ -45,6 +45,9 @@ final class Routes {
     private final String version;
     private final EventRoute events;
 
+    /** Requests that are answered together share them. For the owner thread. */
+    private @Nullable Names names;
+
     Routes(ChatDaemon daemon, String version, EventRoute events) {
         this.daemon = daemon;
         this.version = version;
@@ -140,7 +143,7 @@ final class Routes {
         List<String> texts = new ArrayList<>();
         for (JsonNode each : several) {
             if (!each.isTextual()) {
-                throw new Problem(400, "'texts' has something in it that is no text");
+                throw new Problem(400, "'texts' may hold only texts");
             }
             texts.add(said(each.asText()));
         }
@@ -183,8 +186,9 @@ final class Routes {
     }
 
     /** The first of them, with the ids of all when there are more. */
-    private static ObjectNode written(ChatAccess chat, List<? extends ConversationItem> items) {
-        ObjectNode first = new ItemJson(chat).of(items.get(0));
+    private ObjectNode written(ChatAccess chat, List<? extends ConversationItem> items) {
+        names = names == null ? new Names(chat.view()) : names.updatedTo(chat.view());
+        ObjectNode first = new ItemJson(chat, names).of(items.get(0));
         if (items.size() > 1) {
             ArrayNode ids = first.putArray("parts");
             items.forEach(item -> ids.add(item.key()));

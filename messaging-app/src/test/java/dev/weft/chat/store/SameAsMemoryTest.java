@@ -142,9 +142,9 @@ class SameAsMemoryTest {
             case 15 -> {
                 // What peers say of the own feed is compared as long as none of it is dropped.
                 Samples.Author other = samples.authors.get(1 + samples.random.nextInt(3));
+                long first = samples.arrival - samples.arrival % 3; // ranges of one peer never overlap
                 return samples.random.nextInt(3) > 0 || other.sequence < 3
-                        ? new StoreWrite.HeldElsewhere(
-                                other.id, samples.arrival, samples.arrival + 2, samples.arrival, samples.arrival % 9)
+                        ? new StoreWrite.HeldElsewhere(other.id, first, first + 2, first, first % 9)
                         : new StoreWrite.FeedDropped(other.id, 1 + other.sequence / 2);
             }
             case 16 -> {

@@ -26,7 +26,10 @@ public final class RequestBody {
 
     /** An empty body is read as an empty object. */
     public static <T> T read(Context context, Class<T> type, int maximumBytes) throws IOException {
-        byte[] body = context.req().getInputStream().readNBytes(maximumBytes + 1);
+        int announced = context.req().getContentLength();
+        byte[] body = context.req()
+                .getInputStream()
+                .readNBytes((announced < 0 ? maximumBytes : Math.min(announced, maximumBytes)) + 1);
         if (body.length > maximumBytes) {
             throw new Problem(413, "the body is larger than " + maximumBytes + " bytes");
         }

@@ -6,7 +6,6 @@ import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** What one chat node says to another. {@link FrameCodec} has their form. */
 public sealed interface Frame {
@@ -29,6 +28,8 @@ public sealed interface Frame {
         /** Of any other type. */
         UNKNOWN(-1);
 
+        private static final List<Kind> ALL = List.of(values());
+
         public final int type;
 
         Kind(int type) {
@@ -36,10 +37,12 @@ public sealed interface Frame {
         }
 
         static Kind of(int type) {
-            return Stream.of(values())
-                    .filter(kind -> kind.type == type)
-                    .findFirst()
-                    .orElse(UNKNOWN);
+            for (Kind kind : ALL) {
+                if (kind.type == type) {
+                    return kind;
+                }
+            }
+            return UNKNOWN;
         }
     }
 

@@ -43,4 +43,16 @@ final class AuthorFeed {
     long known() {
         return Math.max(held.last(), named);
     }
+
+    /** Which of these numbers are wanted here: not held, not dropped, and not known to be unfit. */
+    Ranges missingOf(Ranges offered) {
+        if (offered.isEmpty() || held.containsAll(offered.first(), offered.last())) {
+            return new Ranges();
+        }
+        Ranges missing = offered.copy();
+        missing.remove(0, base - 1);
+        missing.removeAll(held);
+        missing.removeAll(misfits);
+        return missing;
+    }
 }

@@ -5,7 +5,6 @@ import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.GroupBody;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Origin;
-import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.Connections;
@@ -106,13 +105,12 @@ public final class OwnFeed {
     /** Whether somebody who is connected says to have more of it. */
     private boolean isOwnMissing() {
         AuthorFeed own = feeds.of(context.self);
-        return connections.all().stream().anyMatch(connection -> {
-            Ranges there = connection.heldOf(context.self).copy();
-            there.remove(0, own.base - 1);
-            there.removeAll(own.held);
-            there.removeAll(own.misfits);
-            return !there.isEmpty();
-        });
+        for (Connection connection : connections.all()) {
+            if (!own.missingOf(connection.heldOf(context.self)).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -153,8 +151,8 @@ public final class OwnFeed {
         context.outbox.write(new StoreWrite.ItemAdded(item));
         context.outbox.notice(new Notice.ItemAdded(item));
         MessageId.Group id = item.id();
+        context.outbox.sendToAll(connections.all(), context.start(), new Frame.Live(entry.wire()));
         for (Connection connection : connections.all()) {
-            context.send(connection, new Frame.Live(entry.wire()));
             context.evidence(id, Evidence.What.SENT, now, connection.peer, connection.id, "");
         }
         return item;

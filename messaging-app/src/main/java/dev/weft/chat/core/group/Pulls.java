@@ -12,10 +12,12 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,12 @@ public final class Pulls {
 
     private long lastRequest;
 
+    /**
+     * Connections that had nothing to give. Looking costs a step for each author, so only news makes it worth
+     * repeating.
+     */
+    private final Set<Long> exhausted = new HashSet<>();
+
     /** Something that was asked for. */
     private record Open(long connection, NodeId author, long first, long last, long untilMillis) {}
 
@@ -54,6 +62,9 @@ public final class Pulls {
         while (hasAsked) {
             hasAsked = false;
             for (Connection connection : connections.all()) {
+                if (exhausted.contains(connection.id)) {
+                    continue;
+                }
                 long openThere = open.values().stream()
                         .filter(pull -> pull.connection == connection.id)
                         .count();
@@ -79,7 +90,18 @@ public final class Pulls {
                 return true;
             }
         }
+        exhausted.add(connection.id);
         return false;
+    }
+
+    /** The other side has said what it has. */
+    public void said(Connection connection) {
+        exhausted.remove(connection.id);
+    }
+
+    /** Authors may be known now that were not before. */
+    public void rosterCame() {
+        exhausted.clear();
     }
 
     /**
@@ -87,14 +109,10 @@ public final class Pulls {
      */
     private Optional<Ranges.Range> next(Connection connection, NodeId author) {
         AuthorFeed feed = feeds.of(author);
-        Ranges there = connection.heldOf(author);
-        if (there.isEmpty() || feed.held.containsAll(there.first(), there.last())) {
+        Ranges wanted = feed.missingOf(connection.heldOf(author));
+        if (wanted.isEmpty()) {
             return Optional.empty();
         }
-        Ranges wanted = there.copy();
-        wanted.remove(0, feed.base - 1);
-        wanted.removeAll(feed.held);
-        wanted.removeAll(feed.misfits);
         wanted.removeAll(asked(connection, author));
         if (wanted.isEmpty()) {
             return Optional.empty();
@@ -184,6 +202,7 @@ public final class Pulls {
     private void close(long request) {
         Open pull = open.remove(request);
         if (pull != null) {
+            exhausted.clear();
             Ranges left = new Ranges();
             open.values().stream()
                     .filter(other -> other.author.equals(pull.author))
@@ -197,6 +216,7 @@ public final class Pulls {
     }
 
     public void disconnected(long connection) {
+        exhausted.remove(connection);
         List.copyOf(open.entrySet()).stream()
                 .filter(pull -> pull.getValue().connection == connection)
                 .forEach(pull -> close(pull.getKey()));

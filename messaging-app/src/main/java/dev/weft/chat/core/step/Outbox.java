@@ -4,6 +4,7 @@ import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.frame.FrameCodec;
 import dev.weft.chat.store.StoreWrite;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,12 @@ public final class Outbox {
 
     public void send(long connection, long start, Frame frame) {
         sends.add(new ChatStep.Outgoing(connection, FrameCodec.encode(start, frame)));
+    }
+
+    /** The same frame to several; it is encoded once. */
+    public void sendToAll(Collection<Connection> connections, long start, Frame frame) {
+        byte[] bytes = FrameCodec.encode(start, frame);
+        connections.forEach(connection -> sends.add(new ChatStep.Outgoing(connection.id, bytes)));
     }
 
     public void close(long connection, String reason) {

@@ -21,10 +21,22 @@ final class EvidenceTable {
     /** Each number of lines is a statement of its own, which is kept. */
     private static final int MAX_AT_ONCE = 16;
 
+    /** The ranges of a peer do not overlap, so one row of each peer is read, however many messages there are. */
+    private static final String HOLDERS = """
+            WITH RECURSIVE peers(id) AS (SELECT MIN(peer) FROM held
+                UNION ALL SELECT (SELECT MIN(peer) FROM held WHERE peer > id) FROM peers WHERE id IS NOT NULL)
+            SELECT peer, first, last, at, connection FROM peers CROSS JOIN held ON peer = id
+                AND first = (SELECT MAX(first) FROM held WHERE peer = id AND first <= ?)
+            WHERE last >= ? ORDER BY at, peer""";
+
     private final Sql sql;
 
-    EvidenceTable(Sql sql) {
+    /** No peer has said that it holds a later message; the answer to a message just written needs no query. */
+    private long highestHeld;
+
+    EvidenceTable(Sql sql) throws SQLException {
         this.sql = sql;
+        this.highestHeld = sql.number("SELECT MAX(last) FROM held");
     }
 
     /** Lines go in together, as far as one statement takes them: each message to all has one for each connection. */
@@ -77,6 +89,7 @@ final class EvidenceTable {
     }
 
     void add(HeldElsewhere held) throws SQLException {
+        highestHeld = Math.max(highestHeld, held.last());
         int unused = sql.update(
                 "INSERT OR IGNORE INTO held (peer, first, last, at, connection) VALUES (?, ?, ?, ?, ?)",
                 held.peer().toBytes(),
@@ -102,8 +115,11 @@ final class EvidenceTable {
     }
 
     List<HeldElsewhere> heldElsewhere(long sequence) throws SQLException {
+        if (sequence > highestHeld) {
+            return List.of();
+        }
         return sql.query(
-                "SELECT peer, first, last, at, connection FROM held WHERE first <= ? AND last >= ? ORDER BY at, peer",
+                HOLDERS,
                 row -> new HeldElsewhere(
                         Columns.id(row, "peer"),
                         row.getLong("first"),

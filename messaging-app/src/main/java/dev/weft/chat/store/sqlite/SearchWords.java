@@ -1,5 +1,6 @@
 package dev.weft.chat.store.sqlite;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -35,7 +36,8 @@ final class SearchWords {
 
     /** Whether the index has such a text in another form than the text itself. */
     static boolean isSpecial(String text) {
-        return text.codePoints().anyMatch(point -> isAlone(point) || isEmoji(point));
+        boolean isAscii = text.getBytes(StandardCharsets.UTF_8).length == text.length();
+        return !isAscii && text.codePoints().anyMatch(point -> isAlone(point) || isEmoji(point));
     }
 
     /** A text as SQLite is to take it apart. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConnection;
 
 /** One connection, with its statements kept prepared: they are few, all constant texts of this package. */
 final class Sql implements AutoCloseable {
@@ -20,8 +21,10 @@ final class Sql implements AutoCloseable {
     private boolean isSyncing = true;
     private boolean isBehind;
 
-    Sql(Connection connection) {
+    Sql(Connection connection) throws SQLException {
         this.connection = connection;
+        // Transactions begin and end here. The driver would else try one of its own after every statement.
+        connection.unwrap(SQLiteConnection.class).getConnectionConfig().setAutoCommit(false);
     }
 
     /** Makes something of the row that the cursor is at. */
@@ -44,7 +47,16 @@ final class Sql implements AutoCloseable {
 
     /** How many rows it changed. */
     int update(String sql, @Nullable Object... arguments) throws SQLException {
-        return bind(sql, arguments).executeUpdate();
+        try {
+            return bind(sql, arguments).executeUpdate();
+        } catch (SQLException e) {
+            // The driver closes a statement that has failed.
+            PreparedStatement failed = prepared.remove(sql);
+            if (failed != null) {
+                afterFailure(failed::close, e);
+            }
+            throw e;
+        }
     }
 
     <T> List<T> query(String sql, Row<T> row, @Nullable Object... arguments) throws SQLException {
@@ -88,16 +100,14 @@ final class Sql implements AutoCloseable {
 
     /** All or nothing. */
     void transaction(Changes changes) throws SQLException {
-        connection.setAutoCommit(false);
+        update("BEGIN");
         try {
             changes.run();
-            connection.commit();
+            update("COMMIT");
         } catch (SQLException | RuntimeException e) {
-            afterFailure(connection::rollback, e);
-            afterFailure(() -> connection.setAutoCommit(true), e);
+            afterFailure(() -> execute("ROLLBACK"), e);
             throw e;
         }
-        connection.setAutoCommit(true);
     }
 
     /** A full disk has ended the transaction already: that there is none must not hide why. */

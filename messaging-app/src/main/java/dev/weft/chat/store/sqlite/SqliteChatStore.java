@@ -81,6 +81,7 @@ public final class SqliteChatStore implements ChatStore {
         config.setJournalMode(JournalMode.WAL);
         config.setSynchronous(SynchronousMode.FULL);
         config.setBusyTimeout(2_000);
+        config.setGetGeneratedKeys(false); // else the driver runs a query after every insert
         config.setTempStore(SQLiteConfig.TempStore.MEMORY);
         Sql sql = null;
         try {
