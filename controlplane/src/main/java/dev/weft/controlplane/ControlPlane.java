@@ -66,7 +66,7 @@ public interface ControlPlane extends AutoCloseable {
     /**
      * Issues an invite.
      *
-     * @return the token's text, a secret; fails with {@link ControlPlaneException} when this node is no admin
+     * @return the token's text, a secret; fails with {@link ControlPlaneException} when this node is not an admin
      */
     CompletableFuture<String> invite(InviteRequest request);
 

@@ -72,7 +72,7 @@ final class InviteRoutes {
         try {
             return InviteToken.parse(token, new BouncyCastleCrypto());
         } catch (MalformedException e) {
-            throw new IllegalStateException("the control plane issued a token that is none", e);
+            throw new IllegalStateException("the control plane issued an invalid token", e);
         }
     }
 

@@ -57,7 +57,7 @@ final class RulesRoutes {
         String to = needed(context, "to");
         String port = context.queryParam("port");
         if (port != null && (!port.matches("[0-9]{1,5}") || Integer.parseInt(port) > MAX_PORT)) {
-            throw Problem.ofField("port", "'" + port + "' is no port: use a number from 1 to " + MAX_PORT);
+            throw Problem.ofField("port", "'" + port + "' is not a port: use a number from 1 to " + MAX_PORT);
         }
         int number = port == null ? 0 : Integer.parseInt(port);
         Answers.json(context, Routes.checked("from", () -> agent.rules().explain(from, to, number)));

@@ -49,7 +49,7 @@ class LedgerCommandsTest {
                 .startsWith("2026-01-02T03:04:09Z  " + suspicion)
                 .endsWith("  node1 pinged it, and its host refused");
         assertThat(lines.get(5))
-                .isEqualTo("2026-01-02T03:04:09Z  aaaaaaaa/3  this machine made its WireGuard peer anew");
+                .isEqualTo("2026-01-02T03:04:09Z  aaaaaaaa/3  this machine recreated its WireGuard peer");
         assertThat(lines.get(6))
                 .startsWith("2026-01-02T03:04:10Z  " + suspicion)
                 .endsWith("  node1 could not reach it (host refused for 1000 ms)");

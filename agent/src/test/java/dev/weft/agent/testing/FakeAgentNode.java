@@ -39,7 +39,7 @@ public final class FakeAgentNode implements AgentNode {
             Map.of(Samples.key(2), new TunnelJson("up", null, "2026-01-02T03:04:06Z", 3L, 10, 20));
     public volatile List<StatusJson.WarningJson> warnings = List.of();
     public volatile List<ExplanationJson.PeerChangeJson> peerChanges = List.of(new ExplanationJson.PeerChangeJson(
-            "2026-01-02T03:04:09Z", "aaaaaaaa/3", "this machine made its WireGuard peer anew"));
+            "2026-01-02T03:04:09Z", "aaaaaaaa/3", "this machine recreated its WireGuard peer"));
     public volatile String interfaceProblem = "";
     public volatile @Nullable RuntimeException refusal;
     public volatile PlanJson plan = new PlanJson(List.of(), List.of());

@@ -96,7 +96,7 @@ public final class CoordinatorPlane extends LedPlane {
                     .with(new NamedCoordinator(address.place(), address.key()))
                     .toText();
         } catch (MalformedException e) {
-            throw new IllegalStateException("this node has issued a token that is none", e);
+            throw new IllegalStateException("this node has issued an invalid token", e);
         }
     }
 

@@ -80,7 +80,7 @@ final class LineParser {
 
     private static String label(String word, String what) {
         if (!LABEL.matcher(word).matches()) {
-            throw new IllegalArgumentException("'" + word + "' is no name for a " + what
+            throw new IllegalArgumentException("'" + word + "' is not a valid name for a " + what
                     + ": use up to 32 letters, digits and '-', and no '-' at the start or the end");
         }
         return word;
@@ -109,7 +109,7 @@ final class LineParser {
                 return PortSet.of(first, last);
             }
         }
-        throw new IllegalArgumentException("'" + word + "' is no port: use numbers from 1 to " + PortSet.MAX_PORT
+        throw new IllegalArgumentException("'" + word + "' is not a port: use numbers from 1 to " + PortSet.MAX_PORT
                 + ", or a range such as 8000-8100");
     }
 

@@ -76,15 +76,15 @@ class RuleFileTest {
                 "allow laptop to 10.1.2.3|no member is called '10.1.2.3'; 'weft members' lists them",
                 "allow laptop to server 22|after the receiver comes 'port' or nothing, not '22'",
                 "allow laptop to server port|say which port",
-                "allow laptop to server port 70000|'70000' is no port: use numbers from 1 to 65535",
-                "allow laptop to server port 90-80|'90-80' is no port",
-                "allow laptop to server port ssh|'ssh' is no port",
+                "allow laptop to server port 70000|'70000' is not a port: use numbers from 1 to 65535",
+                "allow laptop to server port 90-80|'90-80' is not a port",
+                "allow laptop to server port ssh|'ssh' is not a port",
                 "allow tag:boss to server|nobody has the tag 'boss'; add a line such as: tag boss = laptop, anna",
                 "allow service:chat to server|a service only receives",
                 "allow all to service:chat port 80|a service has a port of its own",
                 "allow all to service:chat|no line closes the others; add one",
                 "tag staff|say who gets which tag",
-                "tag -x = anna|'-x' is no name for a tag",
+                "tag -x = anna|'-x' is not a valid name for a tag",
             })
     void whatMakesNoSenseIsRefusedWithTheWayOut(String line, String reason) {
         assertThat(refusal("# first\n" + line))

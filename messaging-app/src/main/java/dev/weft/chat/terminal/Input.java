@@ -15,7 +15,7 @@ sealed interface Input {
             new Help("/rename #NAME: NEW NAME", "call a room otherwise"),
             new Help("/leave #NAME", "leave a room"),
             new Help("/reply N TEXT", "answer the message N lines of talk ago (1: the newest)"),
-            new Help("/edit N TEXT", "say the own message N lines of talk ago anew; /delete N takes it back"),
+            new Help("/edit N TEXT", "change your message N lines back; /delete N takes it back"),
             new Help("/file PATH", "send a file"),
             new Help("/get N", "save the files of the message N lines of talk ago in the folder of this terminal"),
             new Help("/search WORDS", "messages with these words"),

@@ -18,7 +18,7 @@ public final class AccessQuestion {
     public AccessQuestion(String from, String place) {
         Matcher matcher = PLACE.matcher(place);
         if (!matcher.matches()) {
-            throw new CliException("'" + place + "' is no member with a port: write server:22, or server alone");
+            throw new CliException("'" + place + "' is not a member with a port: write server:22, or server alone");
         }
         this.from = from;
         this.to = matcher.group(1);

@@ -105,7 +105,7 @@ final class ObserveVerb extends LabVerb {
             }
             boolean isSame = ObservedPage.story(page).equals(ObservedPage.story(Files.readString(file)));
             err().println(file
-                    + (isSame ? " tells the same story" : " tells another story: write it anew without --check"));
+                    + (isSame ? " tells the same story" : " tells another story: write it again without --check"));
             return isSame;
         } catch (IOException e) {
             throw new LabException("cannot use %s: %s".formatted(file, e), e);

@@ -21,7 +21,7 @@ import java.util.Set;
 public final class Invites {
     /** Whether anybody can still join with an invite; the first that holds. */
     public enum State {
-        /** Its issuer is no admin, so nobody could ever join with it. */
+        /** Its issuer is not an admin, so nobody could ever join with it. */
         VOID,
         WITHDRAWN,
         USED_UP,

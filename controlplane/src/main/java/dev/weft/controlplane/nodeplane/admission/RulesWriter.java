@@ -37,8 +37,9 @@ public final class RulesWriter {
         List<AccessRules> parts = RulesText.split(text, trialMillis);
         boolean isAdmin = ledger.record(self).filter(NodeRecord::isAdmin).isPresent();
         if (!isAdmin && parts.size() > RulesText.MAX_OWN_PARTS) {
-            throw new ControlPlaneException("the rules take " + parts.size() + " entries, and a member that is no admin"
-                    + " has " + RulesText.MAX_OWN_PARTS + ": its rules bind this machine alone, so a few lines do");
+            throw new ControlPlaneException(
+                    "the rules take " + parts.size() + " entries, and a member that is not an admin" + " has "
+                            + RulesText.MAX_OWN_PARTS + ": its rules bind this machine alone, so a few lines do");
         }
         parts.forEach(intake::publish);
     }
