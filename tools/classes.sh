@@ -73,5 +73,9 @@ record_all() { # weft, weft-chat, folder: inside namespaces of its own, which en
     # Most of an agent's work is with others. The lab gives its agents options of its own, but not these.
     JDK_JAVA_OPTIONS="-XX:DumpLoadedClassList=$folder/%p" "$weft" lab up --nodes 2
     sleep 15
+    # A restart finds a ledger and an interface, and takes other ways than a first start.
+    "$weft" lab stop node2
+    JDK_JAVA_OPTIONS="-XX:DumpLoadedClassList=$folder/%p" "$weft" lab start node2
+    sleep 3
     "$weft" lab down
 }

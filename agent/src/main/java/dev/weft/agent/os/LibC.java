@@ -38,6 +38,8 @@ public final class LibC {
         if (System.getProperty("jna.tmpdir") == null) {
             System.setProperty("jna.tmpdir", System.getProperty("java.io.tmpdir", "/tmp"));
         }
+        // It would also run ldconfig to learn where libraries are; this one is loaded already.
+        System.setProperty("jna.platform.library.path", "");
         Native.register(LibC.class, "c");
     }
 
