@@ -13,7 +13,7 @@ classes() {
         bash -euc "$(declare -f record within_seconds record_all); record_all \"\$@\"" bash \
         "$root/$launcher" "$root/$chat_launcher" "$folder"
     # What Java makes up while it runs has other names the next time.
-    with_users "$folder"/* | grep -vE '^. #|\$Proxy|/LambdaForm\$|^. @lambda-proxy [^ ]*\$\$' | LC_ALL=C sort -u |
+    with_users "$folder"/* | grep -vE '^. #|\$Proxy[0-9]|/LambdaForm\$|^. @lambda-proxy [^ ]*\$\$' | LC_ALL=C sort -u |
         awk '{ user = $1; sub(/^. /, ""); users[$0] = users[$0] user } END { for (name in users) print users[name], name }' |
         LC_ALL=C sort -k 2 >"$list"
     as_root rm -rf "$folder"
