@@ -31,6 +31,18 @@ public final class Figures {
         row(key, words, decimals, limit).series().add(value);
     }
 
+    /** How many times as large a percentile of one figure is as that of another, which was measured beside it. */
+    public void compare(String key, String peerKey, int percent, String words, double limit) {
+        add(key + "RatioP" + percent, words, 2, limit, percentile(key, percent) / percentile(peerKey, percent));
+    }
+
+    private double percentile(String key, int percent) {
+        List<Long> millionths = java.util.Objects.requireNonNull(rows.get(key)).series().values().stream()
+                .map(value -> Math.round(value * 1e6))
+                .toList();
+        return Percentile.of(millionths, percent) / 1e6;
+    }
+
     private Row row(String key, String words, int decimals, @Nullable Double limit) {
         return rows.computeIfAbsent(key, same -> new Row(words, decimals, limit, new Series()));
     }
@@ -56,12 +68,11 @@ public final class Figures {
     public String spread(String key) {
         Row row = java.util.Objects.requireNonNull(rows.get(key));
         List<Double> values = row.series().values();
-        List<Long> micros =
-                values.stream().map(value -> Math.round(value * 1_000)).toList();
+
         StringBuilder text = new StringBuilder();
         for (int percent : new int[] {50, 90, 99, 100}) {
             text.append(percent == 100 ? "worst" : "p" + percent)
-                    .append(String.format(Locale.ROOT, " %.1f, ", Percentile.of(micros, percent) / 1e3));
+                    .append(String.format(Locale.ROOT, " %.1f, ", percentile(key, percent)));
         }
         Double limit = row.limit();
         return limit == null

@@ -72,6 +72,7 @@ final class AgentBench extends MeshBench {
         Lab lab = LabUp.run(place, nodes, System.err::println);
         try {
             restarts(lab);
+            figures.compare("readySeconds", "helloSeconds", 50, "ready, in hellos of Java", MAX_READY_HELLOS);
             rest(lab);
         } finally {
             LabDown.run(place);
@@ -99,12 +100,7 @@ final class AgentBench extends MeshBench {
             }
             double readySeconds = ready.get(ready.size() - 1) / 1000.0;
             figures.add("readySeconds", "process started -> ready, s", 2, readySeconds);
-            figures.add(
-                    "readyHellos",
-                    "the same, in hellos of Java",
-                    1,
-                    MAX_READY_HELLOS,
-                    readySeconds / JavaHello.run().seconds());
+            figures.add("helloSeconds", "Java's hello, s", 3, JavaHello.run().seconds());
             if (!Deadline.of(SEEN_LIMIT).until(() -> mesh.allAlive(all))) {
                 throw new LabException("not all are alive again after " + SEEN_LIMIT.toSeconds() + " s");
             }

@@ -36,7 +36,12 @@ final class ReconcileBench extends BenchCommand {
 
     private static final double MAX_FIRST_PROCESSES = 4;
     private static final double MAX_QUIET_PROCESSES = 2;
-    private static final double MAX_QUIET_MILLIS = 20;
+
+    /** Times as long as {@code wg syncconf} in the same run, which neither looks for drift nor reads back. */
+    private static final double MAX_QUIET_RATIO = 1;
+
+    private static final double MAX_ALL_PEERS_RATIO = 2;
+    private static final double MAX_ONE_PEER_RATIO = 3;
 
     @Parameters(hidden = true, description = "An empty folder.")
     private Path folder;
@@ -68,6 +73,10 @@ final class ReconcileBench extends BenchCommand {
             System.err.println("run " + run + " of " + runs);
             measure(many, figures);
         }
+        figures.compare("quietMillis", "syncQuietMillis", 50, "nothing to do, times wg syncconf", MAX_QUIET_RATIO);
+        figures.compare("quietMillis", "syncQuietMillis", 99, "  p99", MAX_QUIET_RATIO);
+        figures.compare("peersMillis", "syncFirstMillis", 50, "all peers, times wg syncconf", MAX_ALL_PEERS_RATIO);
+        figures.compare("addMillis", "syncAddMillis", 50, "one peer more, times wg syncconf", MAX_ONE_PEER_RATIO);
         System.out.println();
         figures.table().forEach(System.out::println);
         System.out.println();
@@ -114,7 +123,7 @@ final class ReconcileBench extends BenchCommand {
     private void quiet(ReconcilePass reconcilePass, Snapshot snapshot, Figures into) {
         for (int pass = 0; pass < QUIET_PASSES; pass++) {
             double millis = timed(() -> reconcilePass.pass(snapshot));
-            into.add("quietMillis", "pass with nothing to do: ms", 1, MAX_QUIET_MILLIS, millis);
+            into.add("quietMillis", "pass with nothing to do: ms", 1, millis);
             into.add("quietProcesses", "pass with nothing to do: processes", 0, MAX_QUIET_PROCESSES, runner.count());
         }
     }
