@@ -33,7 +33,10 @@ public final class ReadOnlyMappings {
     /** Pages of this process that are not the file's any more: giving them back would lose what was written. */
     private static final String OWN_PAGES = "Anonymous:";
 
-    private static final String NONE = "0 kB";
+    /** The same, while they are swapped out; the kernel tells these after the others. */
+    private static final String SWAPPED_PAGES = "Swap:";
+
+    private static final String NONE = " 0 kB";
 
     private ReadOnlyMappings() {}
 
@@ -68,9 +71,9 @@ public final class ReadOnlyMappings {
                 current = isMeant
                         ? new Range(Long.parseLong(head.group(1), 16), Long.parseLong(head.group(2), 16))
                         : null;
-            } else if (current != null
-                    && line.startsWith(OWN_PAGES)
-                    && line.substring(OWN_PAGES.length()).strip().equals(NONE)) {
+            } else if (line.startsWith(OWN_PAGES) && !line.endsWith(NONE)) {
+                current = null;
+            } else if (current != null && line.startsWith(SWAPPED_PAGES) && line.endsWith(NONE)) {
                 unchanged.add(current);
             }
         }

@@ -14,13 +14,20 @@ import org.junit.jupiter.api.Test;
 class ReadOnlyMappingsTest {
     private static final Path SMAPS = Path.of("/proc/self/smaps");
 
-    private static List<String> mapping(String head, int ownKilobytes) {
-        return List.of(head, "Size:  64 kB", "Rss:  64 kB", "Anonymous:    " + ownKilobytes + " kB", "VmFlags: rd mr");
+    private static List<Range> unchanged(String head, int ownKilobytes) throws IOException {
+        return unchanged(head, ownKilobytes, 0);
     }
 
-    private static List<Range> unchanged(String head, int ownKilobytes) throws IOException {
-        return ReadOnlyMappings.unchanged(
-                new BufferedReader(new StringReader(String.join("\n", mapping(head, ownKilobytes)))));
+    private static List<Range> unchanged(String head, int ownKilobytes, int swappedKilobytes) throws IOException {
+        String smaps = "%s\nSize:  64 kB\nAnonymous:    %d kB\nSwap:    %d kB\nSwapPss:    0 kB\nVmFlags: rd mr\n"
+                .formatted(head, ownKilobytes, swappedKilobytes);
+        return ReadOnlyMappings.unchanged(new BufferedReader(new StringReader(smaps)));
+    }
+
+    @Test
+    void whatWasWrittenAndSwappedOutStays() throws IOException {
+        assertThat(unchanged("7f00-7f10 r--p 00000000 fe:00 12 /usr/lib/jvm/lib/server/libjvm.so", 0, 20))
+                .isEmpty();
     }
 
     @Test
