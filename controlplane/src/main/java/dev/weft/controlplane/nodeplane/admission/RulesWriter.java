@@ -38,7 +38,7 @@ public final class RulesWriter {
         boolean isAdmin = ledger.record(self).filter(NodeRecord::isAdmin).isPresent();
         if (!isAdmin && parts.size() > RulesText.MAX_OWN_PARTS) {
             throw new ControlPlaneException(
-                    "the rules take " + parts.size() + " entries, and a member that is not an admin" + " has "
+                    "the rules take " + parts.size() + " entries, and a member that is not an admin has "
                             + RulesText.MAX_OWN_PARTS + ": its rules bind this machine alone, so a few lines do");
         }
         parts.forEach(intake::publish);
