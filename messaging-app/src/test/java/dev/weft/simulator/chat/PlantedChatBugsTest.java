@@ -132,9 +132,9 @@ class PlantedChatBugsTest extends PlantedBugs {
                         "if (chatId.high() == 0) {"),
                 bug(
                         "what was dropped is asked for again",
-                        "core/group/Pulls.java",
-                        "wanted.remove(0, feed.base - 1);",
-                        "wanted.remove(0, 0);"),
+                        "core/group/AuthorFeed.java",
+                        "missing.remove(0, base - 1);",
+                        "missing.remove(0, 0);"),
                 bug(
                         "the numbers of an author need not fit the order",
                         "core/group/GroupIntake.java",
