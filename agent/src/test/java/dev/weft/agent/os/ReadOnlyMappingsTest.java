@@ -6,13 +6,21 @@ import dev.weft.agent.os.ReadOnlyMappings.Range;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ReadOnlyMappingsTest {
     private static final Path SMAPS = Path.of("/proc/self/smaps");
+
+    /** Stays mapped until the process ends, as Java's own archives do. */
+    private static @Nullable ByteBuffer mapped;
 
     private static List<Range> unchanged(String head, int ownKilobytes) throws IOException {
         return unchanged(head, ownKilobytes, 0);
@@ -56,25 +64,28 @@ class ReadOnlyMappingsTest {
                 .isEmpty();
     }
 
-    /** This very process goes on as if nothing had happened. */
+    /** A file of the test's own: Java's compiler touches Java's pages again whenever it likes. */
     @Test
-    void givesBackMostOfJavasOwnCode() throws IOException {
-        long before = residentKilobytesOfJava();
+    void anArchiveLeavesMemoryAndCanStillBeRead(@TempDir Path folder) throws IOException {
+        byte[] content = "classes ".repeat(32_768).getBytes(StandardCharsets.US_ASCII);
+        Path archive = Files.write(folder.resolve("classes.jsa"), content).toRealPath();
+        try (FileChannel file = FileChannel.open(archive)) {
+            mapped = file.map(FileChannel.MapMode.READ_ONLY, 0, content.length).load();
+        }
+        assertThat(residentKilobytes(archive)).isPositive();
+
         ReadOnlyMappings.giveBack();
-        assertThat(residentKilobytesOfJava()).isLessThan(before * 3 / 4);
+
+        assertThat(residentKilobytes(archive)).isZero();
+        assertThat(mapped).isEqualTo(ByteBuffer.wrap(content));
     }
 
-    private static long residentKilobytesOfJava() throws IOException {
-        long sum = 0;
-        boolean isJava = false;
-        for (String line : Files.readAllLines(SMAPS)) {
-            if (line.matches("[0-9a-f]+-[0-9a-f]+ .*")) {
-                isJava = line.endsWith("/libjvm.so") && line.contains(" r-xp ");
-            } else if (isJava && line.startsWith("Rss:")) {
-                sum += Long.parseLong(line.replaceAll("\\D", ""));
-            }
-        }
-        assertThat(sum).isPositive();
-        return sum;
+    private static long residentKilobytes(Path file) throws IOException {
+        String resident = Files.readAllLines(SMAPS, StandardCharsets.ISO_8859_1).stream()
+                .dropWhile(line -> !line.endsWith(" " + file))
+                .filter(line -> line.startsWith("Rss:"))
+                .findFirst()
+                .orElseThrow();
+        return Long.parseLong(resident.replaceAll("\\D", ""));
     }
 }
