@@ -17,9 +17,16 @@ make_network() {
     ip link set lan0 up
 }
 
+# Inside another virtual machine, KVM may be there and still never get a kernel going. Without a disk this one ends by itself.
+kvm_works() {
+    [[ -w /dev/kvm ]] && timeout 10 qemu-system-x86_64 -M q35 -accel kvm -cpu host -m 256 -nodefaults -no-user-config -display none \
+        -no-reboot -kernel "$image/kernel" -append panic=-1 &>/dev/null
+}
+
 power_on() { # nodes…
     local node folder processor=(-accel 'tcg,thread=multi,tb-size=256' -cpu max) settings
-    [[ ! -w /dev/kvm ]] || processor=(-accel kvm -cpu host)
+    [[ -n ${has_kvm:-} ]] || has_kvm=$(kvm_works && echo true || echo false)
+    ! $has_kvm || processor=(-accel kvm -cpu host)
     for node; do
         folder=$machines/$node
         if [[ ! -d $folder ]]; then

@@ -126,7 +126,10 @@ repaired() { # what, command that breaks it on node2, command that is true when 
     check "$1 is repaired" within 60 on node2 "$3"
     figure "$1: after" "$(elapsed)" s ""
 }
-runs_of_wg() { on node2 "perl /usr/lib/weft/ask /run/weft/weft/weft.sock /metrics" | grep '^weft_command_seconds_count.*"wg"'; }
+runs_of_wg() {
+    on node2 'exec 3<>/dev/tcp/127.0.0.1/51822; printf "GET /metrics HTTP/1.0\r\nHost: localhost\r\n\r\n" >&3; cat <&3' |
+        grep '^weft_command_seconds_count.*"wg"'
+}
 
 part_drift() {
     local runs
