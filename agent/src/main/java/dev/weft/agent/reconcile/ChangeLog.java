@@ -1,24 +1,22 @@
 package dev.weft.agent.reconcile;
 
+import static dev.weft.agent.reconcile.StepCauses.LOCAL;
+
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.reconcile.plan.Actual;
 import dev.weft.agent.reconcile.plan.DesiredBuilder;
 import dev.weft.agent.reconcile.plan.DesiredPeer;
 import dev.weft.agent.reconcile.plan.Plan;
-import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
-import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,9 +30,6 @@ import org.slf4j.spi.LoggingEventBuilder;
 final class ChangeLog {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
     private static final int MAX_CHANGES_SHOWN = 10;
-    private static final int MAX_CAUSES_SHOWN = 5;
-    private static final String DRIFT = "drift";
-    private static final String LOCAL = "local";
 
     private final String interfaceName;
     private final PeerHistory history = new PeerHistory();
@@ -51,20 +46,21 @@ final class ChangeLog {
     /**
      * Something was carried out.
      *
-     * @param before the view of the pass before, null in the first one: it knows whose a peer was that nobody has now
+     * @param before the view of the pass before, null in the first one
      */
     void applied(Plan plan, View view, @Nullable View before, long durationMillis, long epochSeconds) {
+        StepCauses causes = new StepCauses(drift, view, before);
         LOG.atInfo()
                 .addKeyValue("interface", interfaceName)
                 .addKeyValue("steps", plan.steps().size())
                 .addKeyValue("durationMillis", durationMillis)
-                .addKeyValue("cause", causes(plan, drift, view, before))
+                .addKeyValue("cause", causes.of(plan.steps()))
                 .addKeyValue("changes", changes(plan))
                 .log("plan.applied");
         history.applied(
                 plan,
-                key -> owner(view, before, key).map(Member::id),
-                step -> causes(new Plan(List.of(step)), drift, view, before),
+                key -> causes.owner(key).map(Member::id),
+                step -> causes.of(List.of(step)),
                 Instant.ofEpochSecond(epochSeconds));
     }
 
@@ -85,15 +81,16 @@ final class ChangeLog {
                 .addKeyValue("found", shortened(DriftText.of(plan, found)))
                 .addKeyValue("repair", changes(plan))
                 // No entry made this drift; these say how it should be.
-                .addKeyValue("restores", causes(plan, Plan.empty(), view, null))
+                .addKeyValue("restores", new StepCauses(Plan.empty(), view, null).of(plan.steps()))
                 .log("drift");
     }
 
     void dead(Set<PublicKey32> peers, View view) {
+        StepCauses causes = new StepCauses(Plan.empty(), view, null);
         for (PublicKey32 key : peers) {
             LOG.atWarn()
                     .addKeyValue("interface", interfaceName)
-                    .addKeyValue("peer", nameOf(view, view, key))
+                    .addKeyValue("peer", causes.nameOf(key))
                     .addKeyValue("cause", LOCAL)
                     .addKeyValue("reason", "its member is alive, and nothing comes back through its tunnel")
                     .log("tunnel.dead");
@@ -166,70 +163,6 @@ final class ChangeLog {
                 .map(member -> member.cause().shortText())
                 .findFirst()
                 .orElse(LOCAL);
-    }
-
-    /** The name of the member that has this key, or had it before; empty when nobody has or had. */
-    static String nameOf(View view, @Nullable View before, PublicKey32 key) {
-        return owner(view, before, key).map(Member::name).orElse("");
-    }
-
-    private static Optional<Member> owner(View view, @Nullable View before, PublicKey32 key) {
-        Optional<Member> now = withKey(view, key);
-        return now.isPresent() || before == null
-                ? now
-                : withKey(before, key).flatMap(former -> view.member(former.id()));
-    }
-
-    private static Optional<Member> withKey(View view, PublicKey32 key) {
-        for (Member member : view.members()) {
-            if (member.wireguardKey().equals(key)) {
-                return Optional.of(member);
-            }
-        }
-        return Optional.empty();
-    }
-
-    /**
-     * The entries of the members whose peers come, go, or get what they announce, and of this node for what is its own.
-     * What follows from the settings, or from how packets get through, has none, and neither has what repairs drift.
-     */
-    static String causes(Plan plan, Plan drift, View view, @Nullable View before) {
-        String causes = plan.steps().stream()
-                .flatMap(step -> isAmong(drift, step)
-                        ? Stream.of(DRIFT)
-                        : step instanceof Step.SetAccess access
-                                ? access.table().sources().stream()
-                                : concerned(step, view, before)
-                                        .map(member -> member.cause().shortText()))
-                .distinct()
-                .limit(MAX_CAUSES_SHOWN)
-                .collect(Collectors.joining(","));
-        return causes.isEmpty() ? LOCAL : causes;
-    }
-
-    /** A step of the drift may have been planned with another endpoint. */
-    private static boolean isAmong(Plan drift, Step step) {
-        return drift.steps().stream()
-                .anyMatch(other -> other.equals(step)
-                        || (other instanceof Step.OfPeer one
-                                && step instanceof Step.OfPeer another
-                                && one.getClass() == another.getClass()
-                                && one.key().equals(another.key())));
-    }
-
-    private static Stream<Member> concerned(Step step, View view, @Nullable View before) {
-        if (step instanceof Step.ChangePeer change && change.endpoint().isEmpty()) {
-            return Stream.empty();
-        } else if (step instanceof Step.OfPeer peer) {
-            return owner(view, before, peer.key()).stream();
-        } else if (step instanceof Step.SetKeyAndPort key) {
-            return withKey(view, key.publicKey()).stream();
-        } else if (step instanceof Step.AddAddress add) {
-            InetAddress address = add.address().address();
-            return view.members().stream()
-                    .filter(member -> address.equals(member.meshIp4()) || address.equals(member.meshIp6()));
-        }
-        return Stream.empty();
     }
 
     private static String changes(Plan plan) {

@@ -387,7 +387,7 @@ public final class ReconcilePass {
         return Planner.plan(
                 reader.carriesIpv6() ? desired : desired.withoutIpv6(),
                 actual,
-                key -> ChangeLog.nameOf(view, lastView, key),
+                new StepCauses(Plan.empty(), view, lastView)::nameOf,
                 (wanted, present) -> tries.next(wanted, present, seconds, millis),
                 dead);
     }

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Which entries the log names for a change. */
-class ChangeLogTest {
+class StepCausesTest {
     private static final Member OWN = Worlds.member(1, MemberStatus.ALIVE);
     private static final Member OTHER = Worlds.member(2, MemberStatus.ALIVE);
     private static final View VIEW = Worlds.view(OWN, OTHER);
@@ -37,13 +37,15 @@ class ChangeLogTest {
         Member after = Worlds.member(2, MemberStatus.ALIVE, Worlds.key(77), Endpoint.parse("192.0.2.1:7"));
         View later = Worlds.view(OWN, after);
         Plan plan = new Plan(List.of(new Step.RemovePeer(OTHER.wireguardKey(), "")));
-        assertThat(ChangeLog.causes(plan, Plan.empty(), later, VIEW))
+        assertThat(new StepCauses(Plan.empty(), later, VIEW).of(plan.steps()))
                 .isEqualTo(after.cause().shortText());
-        assertThat(ChangeLog.nameOf(later, VIEW, OTHER.wireguardKey())).isEqualTo(after.name());
-        assertThat(ChangeLog.causes(plan, Plan.empty(), later, null))
+        assertThat(new StepCauses(Plan.empty(), later, VIEW).nameOf(OTHER.wireguardKey()))
+                .isEqualTo(after.name());
+        assertThat(new StepCauses(Plan.empty(), later, null).of(plan.steps()))
                 .as("before the first pass")
                 .isEqualTo("local");
-        assertThat(ChangeLog.nameOf(later, null, OTHER.wireguardKey())).isEmpty();
+        assertThat(new StepCauses(Plan.empty(), later, null).nameOf(OTHER.wireguardKey()))
+                .isEmpty();
     }
 
     @Test
@@ -67,10 +69,10 @@ class ChangeLogTest {
         Step elsewhere = new Step.AddPeer(peer, Optional.of(Endpoint.parse("192.0.2.1:7")));
         Step own = new Step.SetKeyAndPort(OWN.wireguardKey(), 51820);
         Plan drift = new Plan(List.of(back));
-        assertThat(ChangeLog.causes(drift, drift, VIEW, null)).isEqualTo("drift");
-        assertThat(ChangeLog.causes(new Plan(List.of(elsewhere, own)), drift, VIEW, null))
+        assertThat(new StepCauses(drift, VIEW, null).of(drift.steps())).isEqualTo("drift");
+        assertThat(new StepCauses(drift, VIEW, null).of(List.of(elsewhere, own)))
                 .isEqualTo("drift," + OWN.cause().shortText());
-        assertThat(ChangeLog.causes(new Plan(List.of(new Step.RemovePeer(peer.key(), ""))), drift, VIEW, null))
+        assertThat(new StepCauses(drift, VIEW, null).of(List.of(new Step.RemovePeer(peer.key(), ""))))
                 .as("another step about the same peer")
                 .isEqualTo(OTHER.cause().shortText());
     }
@@ -80,6 +82,6 @@ class ChangeLogTest {
     }
 
     private static String causes(Step... steps) {
-        return ChangeLog.causes(new Plan(List.of(steps)), Plan.empty(), VIEW, null);
+        return new StepCauses(Plan.empty(), VIEW, null).of(List.of(steps));
     }
 }

@@ -1,0 +1,100 @@
+package dev.weft.agent.reconcile;
+
+import dev.weft.agent.reconcile.plan.Plan;
+import dev.weft.agent.reconcile.plan.Step;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tells whose peer a step of a plan concerns, and which entry has caused it. */
+final class StepCauses {
+    static final String LOCAL = "local";
+
+    private static final String DRIFT = "drift";
+    private static final int MAX_SHOWN = 5;
+
+    private final View view;
+    private final @Nullable View before;
+    private final Set<Object> repairs = new HashSet<>();
+
+    /** Filled by the first question: most passes ask none, and some ask one for each member. */
+    private final Map<PublicKey32, Member> owners = new HashMap<>();
+
+    /**
+     * For one pass.
+     *
+     * @param drift what only puts back what somebody else has changed
+     * @param before the view of the pass before, null in the first one: it knows whose a peer was that nobody has now
+     */
+    StepCauses(Plan drift, View view, @Nullable View before) {
+        this.view = view;
+        this.before = before;
+        drift.steps().forEach(step -> repairs.add(subject(step)));
+    }
+
+    /** A step of the drift may have been planned with another endpoint. */
+    private static Object subject(Step step) {
+        return step instanceof Step.OfPeer peer ? Map.entry(step.kind(), peer.key()) : step;
+    }
+
+    /** The member that has this key, or had it before. */
+    Optional<Member> owner(PublicKey32 key) {
+        if (owners.isEmpty()) {
+            view.members().forEach(member -> owners.putIfAbsent(member.wireguardKey(), member));
+            for (Member former : before == null ? List.<Member>of() : before.members()) {
+                owners.computeIfAbsent(
+                        former.wireguardKey(), same -> view.member(former.id()).orElse(null));
+            }
+        }
+        return Optional.ofNullable(owners.get(key));
+    }
+
+    /** The name of its owner; empty when it has none. */
+    String nameOf(PublicKey32 key) {
+        return owner(key).map(Member::name).orElse("");
+    }
+
+    /**
+     * The entries of the members whose peers come, go, or get what they announce, and of this node for what is its own.
+     * What follows from the settings, or from how packets get through, has none, and neither has what repairs drift.
+     */
+    String of(List<Step> steps) {
+        String causes =
+                steps.stream().flatMap(this::causes).distinct().limit(MAX_SHOWN).collect(Collectors.joining(","));
+        return causes.isEmpty() ? LOCAL : causes;
+    }
+
+    private Stream<String> causes(Step step) {
+        if (!repairs.isEmpty() && repairs.contains(subject(step))) {
+            return Stream.of(DRIFT);
+        }
+        return step instanceof Step.SetAccess access
+                ? access.table().sources().stream()
+                : concerned(step).map(member -> member.cause().shortText());
+    }
+
+    private Stream<Member> concerned(Step step) {
+        if (step instanceof Step.ChangePeer change && change.endpoint().isEmpty()) {
+            return Stream.empty();
+        } else if (step instanceof Step.OfPeer peer) {
+            return owner(peer.key()).stream();
+        } else if (step instanceof Step.SetKeyAndPort key) {
+            return owner(key.publicKey()).filter(member -> member.wireguardKey().equals(key.publicKey())).stream();
+        } else if (step instanceof Step.AddAddress add) {
+            InetAddress address = add.address().address();
+            return view.members().stream()
+                    .filter(member -> address.equals(member.meshIp4()) || address.equals(member.meshIp6()));
+        }
+        return Stream.empty();
+    }
+}
