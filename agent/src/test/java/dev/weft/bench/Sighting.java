@@ -16,7 +16,10 @@ import java.util.Optional;
  * @param count how many members the observer sees alive after it
  */
 record Sighting(String observer, long atMillis, Kind kind, String member, int count) {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** Loaded by whoever reads sightings, so not by the nodes, whose start is measured. */
+    private static final class Reader {
+        static final ObjectMapper JSON = new ObjectMapper();
+    }
 
     /**
      * What a node can say: the changes of members, which Serf tells as well, and what only a bench asks for. An enum
@@ -56,7 +59,7 @@ record Sighting(String observer, long atMillis, Kind kind, String member, int co
             return Optional.empty();
         }
         try {
-            JsonNode node = JSON.readTree(line);
+            JsonNode node = Reader.JSON.readTree(line);
             if (!node.path("at").isIntegralNumber()
                     || !node.path("event").isTextual()
                     || !node.path("by").isTextual()) {

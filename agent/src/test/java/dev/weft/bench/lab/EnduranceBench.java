@@ -38,9 +38,13 @@ final class EnduranceBench extends MeshBench {
     private int minutes;
 
     /** What an agent takes. */
-    private record Use(double megabytes, int threads) {
+    private record Use(double megabytes, double privateMegabytes, int threads, double cpuSeconds) {
         static Use of(long pid) {
-            return new Use(ProcessUse.residentMegabytes(pid), ProcessUse.threads(pid));
+            return new Use(
+                    ProcessUse.residentMegabytes(pid),
+                    ProcessUse.privateMegabytes(pid),
+                    ProcessUse.threads(pid),
+                    ProcessUse.cpuSecondsWithChildren(pid));
         }
     }
 
@@ -88,6 +92,15 @@ final class EnduranceBench extends MeshBench {
                 1,
                 MAX_GROWN_MEGABYTES,
                 after.megabytes() - before.megabytes());
+        figures.add("privateBefore", "private memory at the beginning", 1, before.privateMegabytes());
+        figures.add("privateAfter", "at the end", 1, after.privateMegabytes());
+        figures.add(
+                "cpuPercent",
+                "CPU, % of a core",
+                2,
+                100
+                        * (after.cpuSeconds() - before.cpuSeconds())
+                        / Duration.ofMinutes(minutes).toSeconds());
         figures.add("threadsBefore", "threads at the beginning", 0, before.threads());
         figures.add("threadsMore", "more at the end", 0, MAX_MORE_THREADS, (double) after.threads() - before.threads());
     }
