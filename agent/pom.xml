@@ -179,13 +179,7 @@
                 <filter>
                   <artifact>net.java.dev.jna:jna</artifact>
                   <excludes>
-                    <exclude>com/sun/jna/aix*/**</exclude>
-                    <exclude>com/sun/jna/darwin*/**</exclude>
-                    <exclude>com/sun/jna/dragonfly*/**</exclude>
-                    <exclude>com/sun/jna/freebsd*/**</exclude>
-                    <exclude>com/sun/jna/openbsd*/**</exclude>
-                    <exclude>com/sun/jna/sunos*/**</exclude>
-                    <exclude>com/sun/jna/win32*/**</exclude>
+                    <exclude>%regex[com/sun/jna/(aix|darwin|dragonfly|freebsd|openbsd|sunos|win32).*]</exclude>
                   </excludes>
                 </filter>
                 <!-- Java keeps the list of all files of a jar in memory, and of Bouncy Castle only plain algorithms are used. -->

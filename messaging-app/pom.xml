@@ -112,6 +112,12 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <artifact>net.java.dev.jna:jna</artifact>
+                  <excludes>
+                    <exclude>%regex[com/sun/jna/(aix|darwin|dragonfly|freebsd|openbsd|sunos|win32).*]</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>META-INF/*.SF</exclude>

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What the commands of ./run that boot containers share: their programs, and the small Debian that they boot.
 
-base_packages=systemd,systemd-sysv,dbus,udev,procps,iproute2,iputils-ping,nftables,kmod,wireguard-tools,wireguard-go,openjdk-17-jre-headless,netbase,man-db,bash-completion,zsh,fish,openssh-server,python3,python3-apt,sudo
+base_packages=systemd,systemd-sysv,dbus,udev,procps,iproute2,iputils-ping,nftables,kmod,wireguard-tools,wireguard-go,libsodium23,openjdk-17-jre-headless,netbase,man-db,bash-completion,zsh,fish,openssh-server,python3,python3-apt,sudo
 
 # Sets base: a folder to read only, made once; each container gets a fresh layer over it.
 require_base() {

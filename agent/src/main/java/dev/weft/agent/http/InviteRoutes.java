@@ -11,7 +11,7 @@ import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.encoding.MalformedException;
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.SodiumCrypto;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.program.http.Problem;
@@ -70,7 +70,7 @@ final class InviteRoutes {
 
     private static InviteToken read(String token) {
         try {
-            return InviteToken.parse(token, new BouncyCastleCrypto());
+            return InviteToken.parse(token, SodiumCrypto.orPortable());
         } catch (MalformedException e) {
             throw new IllegalStateException("the control plane issued an invalid token", e);
         }

@@ -3,6 +3,7 @@ package dev.weft.agent.os;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
 import com.sun.jna.Pointer;
+import dev.weft.controlplane.identity.NativeLibraries;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,13 +35,7 @@ public final class LibC {
     public static final int ENOBUFS = 105;
 
     static {
-        // JNA unpacks its library; by itself it would do so in the home folder, which a service has none of.
-        if (System.getProperty("jna.tmpdir") == null) {
-            System.setProperty("jna.tmpdir", System.getProperty("java.io.tmpdir", "/tmp"));
-        }
-        // It would also run ldconfig to learn where libraries are; this one is loaded already.
-        System.setProperty("jna.platform.library.path", "");
-        Native.register(LibC.class, "c");
+        NativeLibraries.bind(LibC.class, "c");
     }
 
     private LibC() {}

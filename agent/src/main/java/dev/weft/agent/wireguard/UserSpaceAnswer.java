@@ -2,10 +2,10 @@ package dev.weft.agent.wireguard;
 
 import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.identity.SodiumCrypto;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class UserSpaceAnswer {
     /** "public_key=" and the key. */
     private static final int FIRST_LINE_CHARACTERS = 75;
 
-    private final Crypto crypto = new BouncyCastleCrypto();
+    private final Crypto crypto = SodiumCrypto.orPortable();
     private final Remembered<IpPrefix> prefixes = new Remembered<>(IpPrefix::parse);
     private final Remembered<Endpoint> endpoints = new Remembered<>(WireGuardDump::endpoint);
     /** Only the private key is told, and the public one takes long to compute: it is kept for the next answer. */

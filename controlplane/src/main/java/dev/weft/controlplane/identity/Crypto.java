@@ -2,7 +2,10 @@ package dev.weft.controlplane.identity;
 
 import org.jspecify.annotations.Nullable;
 
-/** The primitives that Weft uses. One real implementation exists; simulations may put in a quicker stand-in. */
+/**
+ * The primitives that Weft uses. Both real implementations give the same results; simulations may put in a quicker
+ * stand-in.
+ */
 public interface Crypto {
     int SIGNATURE_BYTES = 64;
     int NONCE_BYTES = 12;

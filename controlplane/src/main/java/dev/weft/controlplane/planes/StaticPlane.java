@@ -3,8 +3,8 @@ package dev.weft.controlplane.planes;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.SodiumCrypto;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +45,7 @@ public final class StaticPlane extends LedPlane {
      */
     static MembersFile read(Path file, NetworkId network) {
         MembersFile members =
-                MembersFile.parse(MembersFileReader.read(file, MembersFile.MAX_BYTES), new BouncyCastleCrypto());
+                MembersFile.parse(MembersFileReader.read(file, MembersFile.MAX_BYTES), SodiumCrypto.orPortable());
         if (!members.network().equals(network)) {
             throw new ControlPlaneException(file + " is of another network, " + members.network()
                     + "; this machine is in " + network + ". Export it on a member of this one");

@@ -13,7 +13,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The primitives against the test vectors of their standards. */
 class CryptoVectorsTest {
-    private static final Crypto CRYPTO = new BouncyCastleCrypto();
+    private final Crypto crypto = underTest();
+
+    Crypto underTest() {
+        return new BouncyCastleCrypto();
+    }
 
     /** RFC 8032, section 7.1, tests 1 to 3. */
     @ParameterizedTest(name = "{0}")
@@ -35,20 +39,20 @@ class CryptoVectorsTest {
         PrivateKey32 privateKey = PrivateKey32.fromBytes(hex(privateHex));
         PublicKey32 publicKey = PublicKey32.fromBytes(hex(publicHex));
         byte[] signature = hex(signatureHex);
-        assertThat(CRYPTO.signingPublicKey(privateKey)).isEqualTo(publicKey);
-        assertThat(CRYPTO.sign(privateKey, hex(message))).isEqualTo(signature);
-        assertThat(CRYPTO.verify(publicKey, hex(message), signature)).isTrue();
+        assertThat(crypto.signingPublicKey(privateKey)).isEqualTo(publicKey);
+        assertThat(crypto.sign(privateKey, hex(message))).isEqualTo(signature);
+        assertThat(crypto.verify(publicKey, hex(message), signature)).isTrue();
         for (int bit = 0; bit < signature.length * 8; bit++) {
             byte[] flipped = signature.clone();
             flipped[bit / 8] ^= (byte) (1 << (bit % 8));
-            assertThat(CRYPTO.verify(publicKey, hex(message), flipped))
+            assertThat(crypto.verify(publicKey, hex(message), flipped))
                     .as("signature with bit %s flipped", bit)
                     .isFalse();
         }
-        assertThat(CRYPTO.verify(publicKey, hex(message + "00"), signature)).isFalse();
-        assertThat(CRYPTO.verify(publicKey, hex(message), Arrays.copyOf(signature, 63)))
+        assertThat(crypto.verify(publicKey, hex(message + "00"), signature)).isFalse();
+        assertThat(crypto.verify(publicKey, hex(message), Arrays.copyOf(signature, 63)))
                 .isFalse();
-        assertThat(CRYPTO.verify(publicKey, hex(message), new byte[0])).isFalse();
+        assertThat(crypto.verify(publicKey, hex(message), new byte[0])).isFalse();
     }
 
     /**
@@ -70,7 +74,7 @@ class CryptoVectorsTest {
         byte[] message = hex("72");
         for (String commitment : new String[] {odd, "01" + "00".repeat(31)}) {
             byte[] signature = hex(commitment + "00".repeat(32));
-            assertThat(CRYPTO.verify(PublicKey32.fromBytes(key), message, signature))
+            assertThat(crypto.verify(PublicKey32.fromBytes(key), message, signature))
                     .isEqualTo(Ed25519.verify(signature, 0, key, 0, message, 0, message.length));
         }
     }
@@ -86,7 +90,7 @@ class CryptoVectorsTest {
                 + " 95cbde9476e8907d7aade45cb4b873f88b595a68799fa152e6f8f7647aac7957"
     })
     void x25519(String scalar, String point, String result) {
-        assertThat(CRYPTO.agree(PrivateKey32.fromBytes(hex(scalar)), PublicKey32.fromBytes(hex(point))))
+        assertThat(crypto.agree(PrivateKey32.fromBytes(hex(scalar)), PublicKey32.fromBytes(hex(point))))
                 .isEqualTo(hex(result));
     }
 
@@ -97,10 +101,10 @@ class CryptoVectorsTest {
                 PublicKey32.fromBytes(hex("8520f0098930a754748b7ddcb43ef75a0dbf3a0d26381af4eba4a98eaa9b4e6a"));
         PrivateKey32 bob =
                 PrivateKey32.fromBytes(hex("5dab087e624a8a4b79e17f8b83800ee66f3bb1292618b6fd1c2f8b27ff88e0eb"));
-        assertThat(CRYPTO.agreementPublicKey(bob))
+        assertThat(crypto.agreementPublicKey(bob))
                 .isEqualTo(
                         PublicKey32.fromBytes(hex("de9edb7d7b7dc1b4d35b61c2ece435373f8343c85b78674dadfc7e146f882b4f")));
-        assertThat(CRYPTO.agree(bob, alice))
+        assertThat(crypto.agree(bob, alice))
                 .isEqualTo(hex("4a5d9d5ba4ce2de1728e3bf480350f25e07e21c947d19e3376f09b3c1e161742"));
     }
 
@@ -119,7 +123,7 @@ class CryptoVectorsTest {
     void aPointOfSmallOrderGivesNoSecret(String point) {
         PrivateKey32 key =
                 PrivateKey32.fromBytes(hex("a546e36bf0527c9d3b16154b82465edd62144c0ac1fc5a18506a2244ba449ac4"));
-        assertThat(CRYPTO.agree(key, PublicKey32.fromBytes(hex(point)))).isNull();
+        assertThat(crypto.agree(key, PublicKey32.fromBytes(hex(point)))).isNull();
     }
 
     /** RFC 8439, section 2.8.2. */
@@ -137,21 +141,21 @@ class CryptoVectorsTest {
                 + "92ddbd7f2d778b8c9803aee328091b58fab324e4fad675945585808b4831d7bc"
                 + "3ff4def08e4b7a9de576d26586cec64b6116"
                 + "1ae10b594f09e26a7e902ecbd0600691");
-        byte[] sealed = CRYPTO.seal(key, nonce, associatedData, plaintext);
+        byte[] sealed = crypto.seal(key, nonce, associatedData, plaintext);
         assertThat(sealed).isEqualTo(expected);
-        assertThat(CRYPTO.open(key, nonce, associatedData, sealed)).isEqualTo(plaintext);
+        assertThat(crypto.open(key, nonce, associatedData, sealed)).isEqualTo(plaintext);
         for (int i = 0; i < sealed.length; i++) {
             byte[] altered = sealed.clone();
             altered[i] ^= 1;
-            assertThat(CRYPTO.open(key, nonce, associatedData, altered))
+            assertThat(crypto.open(key, nonce, associatedData, altered))
                     .as("byte %s altered", i)
                     .isNull();
         }
-        assertThat(CRYPTO.open(key, nonce, hex("50"), sealed)).isNull();
-        assertThat(CRYPTO.open(key, hex("070000004041424344454648"), associatedData, sealed))
+        assertThat(crypto.open(key, nonce, hex("50"), sealed)).isNull();
+        assertThat(crypto.open(key, hex("070000004041424344454648"), associatedData, sealed))
                 .isNull();
         for (int length = 0; length < sealed.length; length++) {
-            assertThat(CRYPTO.open(key, nonce, associatedData, Arrays.copyOf(sealed, length)))
+            assertThat(crypto.open(key, nonce, associatedData, Arrays.copyOf(sealed, length)))
                     .as("cut to %s bytes", length)
                     .isNull();
         }
@@ -176,7 +180,7 @@ class CryptoVectorsTest {
                 + " 8da4e775a563c18f715f802a063c5a31b8a11f5c5ee1879ec3454e5f3c738d2d"
     })
     void hkdf(String number, String secret, String salt, String info, String key) {
-        assertThat(CRYPTO.deriveKey(hex(secret), hex(salt), hex(info))).isEqualTo(hex(key));
+        assertThat(crypto.deriveKey(hex(secret), hex(salt), hex(info))).isEqualTo(hex(key));
     }
 
     private static byte[] hex(String text) {
