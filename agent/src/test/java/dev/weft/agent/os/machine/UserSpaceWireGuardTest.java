@@ -84,7 +84,9 @@ class UserSpaceWireGuardTest {
         String all = "set=1\n" + peers + "\n";
         ByteBuffer heard = ByteBuffer.allocate(all.length());
         var unused = serve(channel -> {
-            while (heard.position() < 2 || heard.get(heard.position() - 2) != '\n') {
+            while (heard.position() < 2
+                    || heard.get(heard.position() - 2) != '\n'
+                    || heard.get(heard.position() - 1) != '\n') {
                 int unusedCount = channel.read(heard);
             }
             says("errno=0\n\n").answer(channel);
