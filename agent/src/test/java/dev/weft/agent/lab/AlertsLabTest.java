@@ -132,7 +132,8 @@ class AlertsLabTest {
         run(1, "cp", program, "/run/ip");
         run(1, "mount", "--bind", "/bin/false", program);
         run(1, "/run/ip", "link", "set", "wg0", "mtu", "1300");
-        return () -> run(1, "umount", program);
+        // The agent may be running it at that moment.
+        return () -> run(1, "umount", "--lazy", program);
     }
 
     private static Runnable aBlockedTunnel() {

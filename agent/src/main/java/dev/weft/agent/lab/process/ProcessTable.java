@@ -20,12 +20,15 @@ public final class ProcessTable {
 
     /** The running process of that number. */
     public static Optional<ProcessMark> mark(long pid) {
-        return read(pid, "stat").flatMap(stat -> {
-            // The command in parentheses may itself hold blanks and parentheses.
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
-            boolean gone = fields[0].equals("Z") || fields[0].equals("X");
-            return gone ? Optional.empty() : Optional.of(new ProcessMark(pid, Long.parseLong(fields[19])));
-        });
+        return read(pid, "stat").flatMap(stat -> mark(pid, stat));
+    }
+
+    static Optional<ProcessMark> mark(long pid, String stat) {
+        // The command in parentheses may itself hold blanks and parentheses.
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
+        // The state is that of the first thread; files and ports stay open until the last one has ended.
+        boolean gone = (fields[0].equals("Z") || fields[0].equals("X")) && Integer.parseInt(fields[17]) <= 1;
+        return gone ? Optional.empty() : Optional.of(new ProcessMark(pid, Long.parseLong(fields[19])));
     }
 
     public static boolean runs(ProcessMark mark) {
