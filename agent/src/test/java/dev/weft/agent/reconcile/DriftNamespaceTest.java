@@ -7,7 +7,6 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.weft.agent.os.Clock;
-import dev.weft.agent.os.CommandException;
 import dev.weft.agent.wireguard.PeerState;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,8 +113,7 @@ class DriftNamespaceTest extends NamespaceMesh {
 
     @Test
     void onceWhatWasInTheWayIsGoneItIsTriedAtOnce() {
-        start(NO_POLL_MILLIS);
-        Eventually.within(10_000, "somebody else's interface with that name", this::takesThePlace);
+        takeThePlace(start(NO_POLL_MILLIS));
         Eventually.within(
                 15_000,
                 "the next try is far away",
@@ -127,14 +125,13 @@ class DriftNamespaceTest extends NamespaceMesh {
         System.out.println("measured: what was in the way is gone: repaired after " + millis + " ms");
     }
 
-    /** Unless the agent has made its own again in between. */
-    private boolean takesThePlace() {
-        try {
+    /** On the reconciler's own thread: it would else win the race for the name, and use up its repairs. */
+    private void takeThePlace(Reconciler reconciler) {
+        reconciler.onPass(millis -> {
+            reconciler.onPass(later -> {});
             node(1).runner().run(List.of("ip", "-batch", "-"), "link delete wg0\nlink add wg0 type bridge\n");
-            return true;
-        } catch (CommandException e) {
-            return false;
-        }
+        });
+        node(1).run("ip", "link", "set", "wg0", "mtu", "1300");
     }
 
     private record Countdown(long endNanos) {
@@ -147,12 +144,13 @@ class DriftNamespaceTest extends NamespaceMesh {
         }
     }
 
-    private void start(long pollMillis) {
+    private Reconciler start(long pollMillis) {
         Reconciler first =
                 new Reconciler(node(1).config(KEEPALIVE_SECONDS), node(1).machine(), Clock.system(), pollMillis);
         reconcilers.add(first);
         first.view(snapshot(1, Map.of()));
         first.start();
+        return first;
     }
 
     /** Everything is as it should be, as seen by the tools. */
