@@ -13,7 +13,9 @@
     <module>controlplane</module>
     <module>program</module>
     <module>messaging-app</module>
+    <module>simulator</module>
     <module>agent</module>
+    <module>bench</module>
   </modules>
 
   <properties>
@@ -190,6 +192,18 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
+          <executions>
+            <execution>
+              <!-- Modules share their fakes. Maven needs this jar even when a build skips the tests; it may be empty then. -->
+              <id>fakes</id>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <skip>false</skip>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>

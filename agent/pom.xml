@@ -34,7 +34,7 @@
       <artifactId>jna</artifactId>
     </dependency>
     <dependency>
-      <!-- Its benches print tables, too. -->
+      <!-- Cheap cryptography for tests. -->
       <groupId>dev.weft</groupId>
       <artifactId>weft-controlplane</artifactId>
       <version>${project.version}</version>

@@ -116,7 +116,7 @@ class DocumentationTest {
 
     private static List<Path> sources(String kind) throws IOException {
         List<Path> sources = new ArrayList<>();
-        for (String module : List.of("agent", "controlplane", "messaging-app", "program")) {
+        for (String module : List.of("agent", "controlplane", "messaging-app", "program", "simulator", "bench")) {
             try (Stream<Path> files = Files.walk(REPOSITORY.resolve(module).resolve("src/" + kind + "/java"))) {
                 files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
             }

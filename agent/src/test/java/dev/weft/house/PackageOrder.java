@@ -11,7 +11,7 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
 
 /** All packages, each above those that may know it. So no two packages know each other, not even by way of others. */
-final class PackageOrder {
+public final class PackageOrder {
     static final List<String> PACKAGES = List.of(
             "controlplane.encoding",
             "controlplane.time",
@@ -104,12 +104,27 @@ final class PackageOrder {
             "chat.cli.text",
             "chat.cli.command",
             "chat.cli.people",
-            "chat.cli");
+            "chat.cli",
+            "simulator.engine",
+            "simulator.mesh",
+            "simulator.chat",
+            "simulator.scale.network",
+            "simulator.scale.swim",
+            "simulator.scale.weft",
+            "simulator.scale",
+            "simulator",
+            "bench",
+            "bench.membership",
+            "bench.load",
+            "bench.lab",
+            "bench.reconcile",
+            "bench.scale",
+            "bench.coordinator");
 
     private PackageOrder() {}
 
     /** Below a root package, which is a parameter so that planted offenders can be judged. */
-    static ArchRule below(String root) {
+    public static ArchRule below(String root) {
         return classes()
                 .that()
                 .resideInAPackage(root + "..")

@@ -15,7 +15,6 @@ import dev.weft.chat.web.Await;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.simulator.chat.Forgery;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

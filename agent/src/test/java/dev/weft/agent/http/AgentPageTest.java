@@ -11,7 +11,6 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
-import dev.weft.simulator.scenario.RecordedView;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

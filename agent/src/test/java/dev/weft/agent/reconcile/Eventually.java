@@ -5,11 +5,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Waits for something to become true. */
-final class Eventually {
+public final class Eventually {
     private Eventually() {}
 
     /** @return how long it took, in milliseconds */
-    static long within(long limitMillis, String what, BooleanSupplier condition) {
+    public static long within(long limitMillis, String what, BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
             long waitedMillis = (System.nanoTime() - start) / 1_000_000;

@@ -78,7 +78,7 @@ public final class Worlds {
         return Samples.with(member, member.admin(), address, member.endpoints(), member.services());
     }
 
-    static Member withEndpoints(Member member, List<Endpoint> endpoints) {
+    public static Member withEndpoints(Member member, List<Endpoint> endpoints) {
         return Samples.with(member, member.admin(), member.meshIp4(), endpoints, member.services());
     }
 
@@ -86,12 +86,12 @@ public final class Worlds {
         return new View(NETWORK, "test", Ipv4Range.DEFAULT, IPV6, List.of(members));
     }
 
-    static Snapshot snapshot(int self, Member... members) {
+    public static Snapshot snapshot(int self, Member... members) {
         return new Snapshot(1, node(self), Snapshot.Standing.MEMBER, view(members));
     }
 
     /** The same, where the viewer has signed access rules; each time others than before. */
-    static Snapshot saying(Snapshot before, long number, String... lines) {
+    public static Snapshot saying(Snapshot before, long number, String... lines) {
         return trying(before, number, 0, lines);
     }
 

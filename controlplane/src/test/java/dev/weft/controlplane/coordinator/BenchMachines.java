@@ -24,11 +24,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Thousands of clients of one coordinator on one thread, each with its own socket. */
-final class BenchMachines implements AutoCloseable {
+public final class BenchMachines implements AutoCloseable {
     private static final int HTTPS_THREADS = 8;
     private static final long TURN_MILLIS = 2;
 
-    final List<BenchMachine> machines = new ArrayList<>();
+    public final List<BenchMachine> machines = new ArrayList<>();
     private final BenchNetwork network;
     private final HttpsLink https;
     private final ExecutorService requests = Executors.newFixedThreadPool(HTTPS_THREADS);
@@ -37,22 +37,27 @@ final class BenchMachines implements AutoCloseable {
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(Datagram.MAX_BYTES + 1);
 
     /** One client. */
-    static final class BenchMachine {
-        final NodeId id;
+    public static final class BenchMachine {
+        public final NodeId id;
         final ClientCore core;
         final DatagramChannel channel;
-        boolean isKilled = true;
+        public boolean isKilled = true;
         /** Who the coordinator said is dead, as this machine was told last. */
-        Map<NodeId, MemberStatus> statuses = Map.of();
+        public Map<NodeId, MemberStatus> statuses = Map.of();
 
         BenchMachine(NodeId id, ClientCore core, DatagramChannel channel) {
             this.id = id;
             this.core = core;
             this.channel = channel;
         }
+
+        public CoordinatorState state() {
+            return core.state();
+        }
     }
 
-    BenchMachines(BenchNetwork network, CoordinatorAddress address, InetSocketAddress coordinator) throws IOException {
+    public BenchMachines(BenchNetwork network, CoordinatorAddress address, InetSocketAddress coordinator)
+            throws IOException {
         this.network = network;
         this.https = new HttpsLink(address);
         this.selector = Selector.open();
@@ -79,7 +84,7 @@ final class BenchMachines implements AutoCloseable {
     }
 
     /** Lets all machines do what is due, once. */
-    void turn() throws IOException {
+    public void turn() throws IOException {
         selector.select(TURN_MILLIS);
         for (SelectionKey key : selector.selectedKeys()) {
             receive((BenchMachine) key.attachment());

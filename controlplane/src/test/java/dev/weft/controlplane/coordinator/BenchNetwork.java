@@ -19,13 +19,13 @@ import java.util.function.Function;
  * A network of many members whose entries are held once for all of them: thousands of ledgers would not fit into one
  * process, and what travels is the same.
  */
-final class BenchNetwork implements LocalEntries {
+public final class BenchNetwork implements LocalEntries {
     final Crypto crypto = new BouncyCastleCrypto();
-    final NetworkId network;
+    public final NetworkId network;
     final List<Author> authors = new ArrayList<>();
     private final Ledger ledger;
 
-    BenchNetwork(int size, long seed) {
+    public BenchNetwork(int size, long seed) {
         Random random = new Random(seed);
         Author founder = new Author(crypto, random);
         network = NetworkId.of(founder.found("bench", Ipv4Range.DEFAULT).wire());

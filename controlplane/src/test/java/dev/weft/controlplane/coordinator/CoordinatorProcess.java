@@ -14,7 +14,7 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /** {@code weft coordinator} as users start it, and what it takes. */
-final class CoordinatorProcess {
+public final class CoordinatorProcess {
     /** Clock ticks in /proc: 100 a second on every Linux that Java runs on. */
     private static final double TICKS_PER_SECOND = 100;
 
@@ -23,7 +23,7 @@ final class CoordinatorProcess {
     private final SSLSocketFactory sockets;
 
     /** At one moment. Bytes are those of datagrams. */
-    record Use(
+    public record Use(
             long nanos,
             double cpuSeconds,
             long memoryKibibytes,
@@ -37,7 +37,7 @@ final class CoordinatorProcess {
         this.sockets = PinnedKey.sockets(key);
     }
 
-    static CoordinatorProcess start(Path folder, InetSocketAddress listen, String key) throws IOException {
+    public static CoordinatorProcess start(Path folder, InetSocketAddress listen, String key) throws IOException {
         String weft = System.getProperty("bench.weft", "agent/src/main/dist/weft");
         URL metrics = new URL("https://127.0.0.1:" + listen.getPort() + "/metrics");
         return new CoordinatorProcess(
@@ -57,7 +57,7 @@ final class CoordinatorProcess {
                 key);
     }
 
-    Use use() throws IOException {
+    public Use use() throws IOException {
         String page = metrics();
         Path proc = Path.of("/proc", Long.toString(process.pid()));
         String stat = Files.readString(proc.resolve("stat"));
@@ -87,7 +87,7 @@ final class CoordinatorProcess {
         return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
     }
 
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         process.destroy();
         if (!process.waitFor(10, TimeUnit.SECONDS)) {
             process.destroyForcibly();

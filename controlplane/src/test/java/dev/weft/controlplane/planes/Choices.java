@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** Each control plane, ready to be used by machines of a test. */
-final class Choices implements AutoCloseable {
+public final class Choices implements AutoCloseable {
     private final Path folder;
     private final List<CoordinatorService> services = new ArrayList<>();
 
-    Choices(Path folder) {
+    public Choices(Path folder) {
         this.folder = folder;
     }
 
-    PlaneChoice of(PlaneKind kind, Machine exporter) throws IOException {
+    public PlaneChoice of(PlaneKind kind, Machine exporter) throws IOException {
         return switch (kind) {
             case GOSSIP -> PlaneChoice.GOSSIP;
             case STATIC -> PlaneChoice.ofFile(LoopbackMesh.export(exporter, folder.resolve("members")));

@@ -31,19 +31,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Real nodes with real files over loopback UDP, each with a switch for its control plane. */
-final class LoopbackMesh implements AutoCloseable {
+public final class LoopbackMesh implements AutoCloseable {
     private static final long DEADLINE_SECONDS = 30;
 
     private final Path parent;
     private final List<PlaneSwitch> planes = new ArrayList<>();
     private String token = "";
 
-    LoopbackMesh(Path parent) {
+    public LoopbackMesh(Path parent) {
         this.parent = parent;
     }
 
     /** One machine. */
-    record Machine(String name, Path state, NodePlane node, PlaneSwitch planes, int port) {
+    public record Machine(String name, Path state, NodePlane node, PlaneSwitch planes, int port) {
         LocalFacts facts(Service... services) {
             return new LocalFacts(
                     name,
@@ -63,12 +63,12 @@ final class LoopbackMesh implements AutoCloseable {
     }
 
     /** The first one founds the network, the others join it. */
-    Machine add(String name, PlaneChoice choice) throws IOException {
+    public Machine add(String name, PlaneChoice choice) throws IOException {
         return add(name, choice, PlaneSwitch.READY_LIMIT);
     }
 
     /** Likewise; one that waits only so long for a plane that is to lead it. */
-    Machine add(String name, PlaneChoice choice, Duration readyLimit) throws IOException {
+    public Machine add(String name, PlaneChoice choice, Duration readyLimit) throws IOException {
         Path state = parent.resolve(name);
         if (planes.isEmpty()) {
             NetworkId unused = Enrolment.found(state, "test", Ipv4Range.DEFAULT);

@@ -14,7 +14,6 @@ import dev.weft.chat.store.sqlite.SqliteChatStore;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.simulator.chat.MemoryChatStore;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;

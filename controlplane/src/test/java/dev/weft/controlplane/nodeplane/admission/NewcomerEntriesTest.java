@@ -8,10 +8,10 @@ import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.identity.StandInCrypto;
 import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
-import dev.weft.simulator.StandInCrypto;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

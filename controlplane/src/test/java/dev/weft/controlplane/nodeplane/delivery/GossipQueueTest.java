@@ -3,9 +3,9 @@ package dev.weft.controlplane.nodeplane.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.StandInCrypto;
 import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.nodeplane.wire.PacketCodec;
-import dev.weft.simulator.StandInCrypto;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,0 +1,19 @@
+package dev.weft.bench;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** What every file with figures begins with: when and on what they were measured. */
+public final class FigureFile {
+    private FigureFile() {}
+
+    public static ObjectNode begin(ObjectMapper mapper) {
+        ObjectNode all = mapper.createObjectNode();
+        all.put("measuredAt", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+        all.put("processors", Runtime.getRuntime().availableProcessors());
+        all.put("java", Runtime.version().toString());
+        return all;
+    }
+}

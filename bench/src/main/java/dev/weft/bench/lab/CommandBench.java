@@ -1,0 +1,125 @@
+package dev.weft.bench.lab;
+
+import dev.weft.agent.lab.Lab;
+import dev.weft.agent.lab.LabDown;
+import dev.weft.agent.lab.LabUp;
+import dev.weft.agent.lab.process.LabFolder;
+import dev.weft.bench.BenchCommand;
+import dev.weft.bench.Figures;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ./run bench commands}: runs inside namespaces that {@code ./run} has made for it. */
+@Command(
+        name = "./run bench commands",
+        description = "Measures how soon commands have answered, beside wg show, serf members and Java's own hello.",
+        sortOptions = false)
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs the command
+final class CommandBench extends BenchCommand {
+    private static final int NODES = 3;
+    private static final int MAX_RUNS = 1_000;
+    private static final String HELLO = "hello";
+
+    /** How long a command may take, in hellos of Java that ran beside it. */
+    private static final Map<String, Double> LIMITS =
+            Map.of("weft status", 0.6, "weft members", 0.6, "weft --version", 1.6, "weft plan", 5.0);
+
+    @Option(names = "--runs", defaultValue = "20", description = "How often each is run (default: ${DEFAULT-VALUE}).")
+    private int runs;
+
+    /** The lab has folders of its own. */
+    @Parameters(hidden = true, description = "An empty folder.")
+    void folder(Path unused) {}
+
+    /** What one command took, run by run. */
+    private record Times(List<String> command, List<Double> millis) {
+        double median() {
+            double[] sorted =
+                    millis.stream().mapToDouble(Double::doubleValue).sorted().toArray();
+            return sorted[sorted.length / 2];
+        }
+    }
+
+    private final Figures figures = new Figures();
+
+    public static void main(String[] arguments) {
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
+        System.exit(new CommandLine(new CommandBench()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        require(runs >= 1 && runs <= MAX_RUNS, "--runs takes 1 to " + MAX_RUNS);
+        LabFolder place = LabFolder.of("bench");
+        Lab lab = LabUp.run(place, NODES, System.err::println);
+        try {
+            measure(lab);
+        } finally {
+            LabDown.run(place);
+        }
+        System.out.println();
+        figures.table().forEach(System.out::println);
+        return end(figures, Map.of("nodes", NODES, "runs", runs));
+    }
+
+    /** They take turns, so that whatever else this machine does is shared by all. */
+    private void measure(Lab lab) throws IOException, InterruptedException {
+        Map<String, Times> all = new LinkedHashMap<>();
+        for (String words : List.of("weft status", "weft members", "weft --version", "weft plan", "wg show")) {
+            all.put(words, new Times(List.of(words.split(" ", -1)), new ArrayList<>()));
+        }
+        all.put(HELLO, new Times(JavaHello.command(), new ArrayList<>()));
+        Map<String, Double> cpuSeconds = new LinkedHashMap<>();
+        for (int run = 0; run <= runs; run++) { // the first only fills the page cache
+            System.err.println("run " + run + " of " + runs);
+            for (Map.Entry<String, Times> each : all.entrySet()) {
+                double before = JavaHello.cpuSecondsOfChildren();
+                double millis = run(lab, each.getValue().command());
+                if (run > 0) {
+                    each.getValue().millis().add(millis);
+                    cpuSeconds.merge(each.getKey(), JavaHello.cpuSecondsOfChildren() - before, Double::sum);
+                }
+            }
+        }
+        double hello = Objects.requireNonNull(all.get(HELLO)).median();
+        all.forEach((words, times) -> {
+            String name = words.equals(HELLO) ? "Java's hello" : words;
+            times.millis().forEach(millis -> figures.add(words, name + ", ms", 0, millis));
+        });
+        cpuSeconds.forEach(
+                (words, seconds) -> figures.add("cpu " + words, words + ": CPU a run, ms", 0, 1_000 * seconds / runs));
+        LIMITS.keySet().stream()
+                .sorted()
+                .forEach(words -> figures.add(
+                        "hellos " + words,
+                        words + ", in hellos",
+                        2,
+                        Objects.requireNonNull(LIMITS.get(words)),
+                        Objects.requireNonNull(all.get(words)).median() / hello));
+    }
+
+    /** In the first node, as somebody who is logged in there. */
+    private static double run(Lab lab, List<String> words) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(lab.inNode(1, words))
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().putAll(lab.environment());
+        long start = System.nanoTime();
+        int exitCode = builder.start().waitFor();
+        double millis = (System.nanoTime() - start) / 1e6;
+        if (exitCode != 0) {
+            throw new IllegalStateException(String.join(" ", words) + " ends with " + exitCode);
+        }
+        return millis;
+    }
+}

@@ -1,0 +1,68 @@
+package dev.weft.bench.lab;
+
+import dev.weft.bench.ProcessUse;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** What Java alone needs: limits are given in it, so that they hold on any machine, whatever else runs there. */
+final class JavaHello {
+    private JavaHello() {}
+
+    public static void main(String[] arguments) {
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
+        System.out.println("hello");
+    }
+
+    /**
+     * One run of it.
+     *
+     * @param cpuSeconds on all processors together
+     */
+    record Run(double seconds, double cpuSeconds) {}
+
+    static List<String> command() {
+        try {
+            Path classes = Path.of(JavaHello.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+            String java =
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString();
+            return List.of(
+                    java,
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-Xshare:auto",
+                    "-cp",
+                    classes.toString(),
+                    JavaHello.class.getName());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    static Run run() throws IOException, InterruptedException {
+        double before = cpuSecondsOfChildren();
+        long start = System.nanoTime();
+        int exitCode = new ProcessBuilder(command())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start()
+                .waitFor();
+        double seconds = (System.nanoTime() - start) / 1e9;
+        if (exitCode != 0) {
+            throw new IllegalStateException("Java's hello ends with " + exitCode);
+        }
+        return new Run(seconds, cpuSecondsOfChildren() - before);
+    }
+
+    /** Of all that this process started and that have ended. */
+    static double cpuSecondsOfChildren() {
+        long self = ProcessHandle.current().pid();
+        return ProcessUse.cpuSecondsWithChildren(self) - ProcessUse.cpuSeconds(self);
+    }
+}

@@ -1,0 +1,5 @@
+/** Measures membership beside Serf: real node planes in separate processes, over UDP. */
+@NullMarked
+package dev.weft.bench.membership;
+
+import org.jspecify.annotations.NullMarked;

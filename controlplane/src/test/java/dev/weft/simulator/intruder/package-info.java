@@ -1,5 +1,0 @@
-/** Simulated meshes under attack: forged, replayed and senseless datagrams, and members that lie. */
-@NullMarked
-package dev.weft.simulator.intruder;
-
-import org.jspecify.annotations.NullMarked;

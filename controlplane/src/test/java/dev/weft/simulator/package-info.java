@@ -1,5 +1,0 @@
-/** Simulates whole meshes in virtual time, harms them, and judges what they do. */
-@NullMarked
-package dev.weft.simulator;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package dev.weft.simulator.mesh;
+
+import java.util.Locale;
+
+/** What the kinds of {@link Fault} leave open: how exactly it went wrong. Each is counted. */
+enum Detail {
+    /** The disk has what the process wrote, and was not told to keep it. */
+    DIED_BETWEEN_WRITE_AND_SYNC,
+    DIED_BETWEEN_SYNC_AND_SENDING,
+    DIED_WHILE_SENDING,
+    RESTART_WITH_INTACT_DISK,
+    /** The last transactions are gone. */
+    RESTART_WITH_TORN_TAIL,
+    RESTART_WITH_OLD_DISK,
+    PARTITION_BESIDE_ANOTHER,
+    CLOG_GROWS,
+    CLOG_DRAINS,
+    CLOG_DROPS,
+    FLAP_OF_20_SECONDS,
+    PAUSE_LONGER_THAN_A_SUSPICION,
+    CLOCK_SET_FORWARD,
+    CLOCK_SET_BACK,
+    SLANDER,
+    EQUIVOCATION,
+    WITHHOLDING,
+    IMPOSTURE,
+    PRESUMPTION,
+    FORGERY,
+    FLOOD,
+    AMNESIA,
+    ANTEDATING;
+
+    /** For the report. */
+    String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,82 @@
+package dev.weft.simulator.mesh;
+
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.View;
+import dev.weft.simulator.engine.SimulatedNetwork;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A verdict that comes from behind a partition does not bury whom this node could reach all the time: at the moment in
+ * which a node begins to show another one as dead, the two were not able to reach each other a while ago. Holds where
+ * nothing is lost by chance.
+ */
+final class ReachabilityOracle {
+    /** Longer than it takes to come to a verdict. */
+    private static final long CALM_MILLIS = 10_000;
+
+    private final SimulatedNetwork network;
+    private final Map<Integer, View> lastShown = new HashMap<>();
+    private final Set<Long> shownDead = new HashSet<>();
+    /** Since when the one has heard of the other. */
+    private final Map<Long, Long> metAt = new HashMap<>();
+
+    ReachabilityOracle(SimulatedNetwork network) {
+        this.network = network;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the same object is the same view, and most events change nothing
+    void check(SimulatedNode observer, List<SimulatedNode> nodes, long now) {
+        View shown = observer.core().shownView();
+        if (shown == lastShown.put(observer.index, shown)) {
+            return;
+        }
+        for (SimulatedNode target : nodes) {
+            long pair = pair(observer, target);
+            if (observer.core().ledger().record(target.id).isEmpty()) {
+                metAt.remove(pair);
+            } else {
+                metAt.putIfAbsent(pair, now);
+            }
+            boolean dead = shown.member(target.id)
+                    .filter(member -> member.status() == MemberStatus.DEAD)
+                    .isPresent();
+            if (!dead) {
+                shownDead.remove(pair);
+            } else if (shownDead.add(pair) && observer.isAtWork() && target.isAtWork()) {
+                long calmSince = Stream.of(
+                                observer.calmSince,
+                                target.calmSince,
+                                metAt.getOrDefault(pair(target, observer), now),
+                                network.troubledUntil(observer.index, target.index))
+                        .mapToLong(Long::longValue)
+                        .max()
+                        .orElse(now);
+                // Whoever has not heard of the other for as long did not answer it, and cannot be asked where it is not
+                // known. Where both have moved neither finds the other. And nobody answers who was thrown out, whether
+                // that one knows it or not.
+                boolean acquainted = target.core().ledger().record(observer.id).isPresent()
+                        && target.core().ledger().overruledBy(observer.id).isEmpty()
+                        && !observer.mayFork
+                        && !target.mayFork
+                        && (Whereabouts.isSoughtAt(target, target.address, observer)
+                                || Whereabouts.isSoughtAt(observer, observer.address, target))
+                        && shown.member(target.id)
+                                .filter(member -> !member.controlEndpoints().isEmpty())
+                                .isPresent();
+                if (acquainted && now - calmSince > CALM_MILLIS) {
+                    throw new AssertionError("node" + observer.index + " begins to show node" + target.index
+                            + " as dead, which it could reach for " + (now - calmSince) + " ms");
+                }
+            }
+        }
+    }
+
+    private static long pair(SimulatedNode one, SimulatedNode other) {
+        return (long) one.index * SimulationPlan.MAX_MACHINES + other.index;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.weft.simulator.scale;
+
+import dev.weft.controlplane.nodeplane.step.CoreConfig;
+import dev.weft.simulator.scale.network.Mesh;
+import dev.weft.simulator.scale.network.Weather;
+import dev.weft.simulator.scale.swim.SwimPeer;
+import dev.weft.simulator.scale.swim.SwimRules;
+import dev.weft.simulator.scale.weft.Feeds;
+import dev.weft.simulator.scale.weft.Population;
+import dev.weft.simulator.scale.weft.WeftPeer;
+import java.util.Locale;
+import java.util.SplittableRandom;
+
+/** Whose rules the nodes follow. */
+public enum RuleSet {
+    WEFT,
+    SWIM,
+    MEMBERLIST;
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** A mesh of such nodes, not started yet. */
+    Mesh mesh(int nodes, Weather weather, long seed) {
+        return switch (this) {
+            case WEFT -> {
+                Feeds feeds = new Feeds(new Population(nodes, new SplittableRandom(seed)));
+                yield new Mesh(
+                        nodes,
+                        weather,
+                        seed,
+                        (index, mesh, random) -> new WeftPeer(index, CoreConfig.DEFAULT, mesh, feeds, random));
+            }
+            case SWIM ->
+                new Mesh(
+                        nodes,
+                        weather,
+                        seed,
+                        (index, mesh, random) -> new SwimPeer(index, SwimRules.PLAIN, mesh, random));
+            case MEMBERLIST ->
+                new Mesh(
+                        nodes,
+                        weather,
+                        seed,
+                        (index, mesh, random) -> new SwimPeer(index, SwimRules.MEMBERLIST, mesh, random));
+        };
+    }
+}

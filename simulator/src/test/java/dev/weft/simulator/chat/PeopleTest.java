@@ -1,0 +1,184 @@
+package dev.weft.simulator.chat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weft.chat.conversation.ChatRefusedException;
+import dev.weft.chat.conversation.ConversationItem;
+import dev.weft.chat.conversation.Person;
+import dev.weft.chat.conversation.Scope;
+import dev.weft.chat.core.attention.Attention;
+import dev.weft.chat.core.frame.Frame;
+import dev.weft.chat.core.frame.FrameCodec;
+import dev.weft.chat.core.frame.PersonClaim;
+import dev.weft.chat.core.step.Notice;
+import dev.weft.chat.store.MemoryChatStore;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Persons at several machines: who counts as one, and what that changes for these machines. */
+class PeopleTest {
+    private final Circle circle = Circle.of("laptop", "desktop", "phone", "mallory");
+    private final Circle.Chat laptop = circle.get("laptop");
+    private final Circle.Chat desktop = circle.get("desktop");
+    private final Circle.Chat phone = circle.get("phone");
+    private final Circle.Chat mallory = circle.get("mallory");
+
+    @BeforeEach
+    void connect() {
+        joinAll();
+    }
+
+    private void joinAll() {
+        List<Circle.Chat> all = List.copyOf(circle.chats.values());
+        all.forEach(one -> all.stream()
+                .filter(other -> one.name.compareTo(other.name) < 0 && !one.others.containsValue(other))
+                .forEach(other -> circle.join(one, other)));
+    }
+
+    private void link(Circle.Chat here, Circle.Chat there, String name) throws ChatRefusedException {
+        here.core.people().link(there.id(), name, circle.time());
+        circle.carryOut(here);
+        circle.settle();
+    }
+
+    private void unlink(Circle.Chat here, Circle.Chat there) throws ChatRefusedException {
+        here.core.people().unlink(there.id(), circle.time());
+        circle.carryOut(here);
+        circle.settle();
+    }
+
+    private static Person person(String name, Circle.Chat... machines) {
+        return new Person(name, Stream.of(machines).map(Circle.Chat::id).collect(Collectors.toSet()));
+    }
+
+    private void everybodySees(Person... people) {
+        circle.chats
+                .values()
+                .forEach(chat ->
+                        assertThat(chat.core.view().people()).as(chat.name).containsExactlyInAnyOrder(people));
+    }
+
+    @Test
+    void itCountsOnlyWhileBothSidesSaySo() throws ChatRefusedException {
+        link(laptop, desktop, "ann");
+        link(mallory, desktop, "ann");
+        everybodySees();
+        assertThat(laptop.core.people().awaited()).containsExactly(desktop.id());
+        assertThat(desktop.core.people().asking())
+                .containsOnlyKeys(laptop.id(), mallory.id())
+                .containsValues("ann");
+        link(desktop, laptop, "");
+        everybodySees(person("ann", laptop, desktop));
+        link(phone, desktop, "Änne-2");
+        link(desktop, phone, "");
+        everybodySees(person("ann", laptop, desktop, phone));
+        unlink(laptop, desktop);
+        everybodySees(person("ann", desktop, phone));
+        laptop.core.people().call("laptop-user", circle.time());
+        circle.carryOut(laptop);
+        circle.settle();
+        everybodySees(person("ann", desktop, phone), person("laptop-user", laptop));
+    }
+
+    @Test
+    void whoWasAwayHearsItFromAnybody() throws ChatRefusedException {
+        List.of(desktop, phone, mallory).forEach(other -> circle.part(laptop, other));
+        link(laptop, desktop, "ann");
+        link(desktop, laptop, "ann");
+        everybodySees();
+        long unused = circle.join(laptop, mallory);
+        everybodySees(person("ann", laptop, desktop));
+        for (Circle.Chat chat : circle.chats.values()) {
+            chat.restart();
+            assertThat(chat.core.view().people()).as("after a restart").hasSize(1);
+        }
+        MemoryChatStore backup = phone.store.copy();
+        unlink(laptop, desktop);
+        joinAll();
+        everybodySees();
+        phone.store = backup;
+        phone.restart();
+        circle.rosters();
+        joinAll();
+        everybodySees();
+    }
+
+    @Test
+    void theOtherMachineCallsAndIsNoStranger() throws ChatRefusedException {
+        link(laptop, desktop, "ann");
+        link(desktop, laptop, "ann");
+        circle.say(laptop, "from my laptop");
+        circle.say(phone, "@ann lunch?");
+        circle.say(phone, "> ann (" + laptop.id().shortText() + "/1): from my laptop\nreally?");
+        circle.say(phone, "@laptop is that you?");
+        circle.pass(Attention.UNREAD_MILLIS);
+        for (Circle.Chat machine : List.of(laptop, desktop)) {
+            assertThat(machine.core.unreadMentions()).as(machine.name).isEqualTo(3);
+            assertThat(machine.notices)
+                    .filteredOn(Notice.Notified.class::isInstance)
+                    .singleElement()
+                    .satisfies(told ->
+                            assertThat(((Notice.Notified) told).isMention()).isTrue());
+        }
+        assertThat(mallory.core.unreadMentions()).isZero();
+        assertThat(desktop.store.all(Scope.GROUP))
+                .filteredOn(item -> item instanceof ConversationItem.Group group && group.isUnread())
+                .hasSize(3);
+    }
+
+    @Test
+    void nobodySignsForOthersNorTakesRoomFromThem() {
+        PersonClaim forged =
+                PersonClaim.sign(Circle.CRYPTO, mallory.identity, Circle.NETWORK, 5, "ann", List.of(laptop.id()));
+        PersonClaim ofLaptop =
+                new PersonClaim(laptop.identity.key(), 5, "mallory", List.of(mallory.id()), forged.signature());
+        PersonClaim ofNobody =
+                PersonClaim.sign(Circle.CRYPTO, circle.identity(), Circle.NETWORK, 5, "ghost", List.of());
+        long connection = desktop.others.entrySet().stream()
+                .filter(entry -> entry.getValue().equals(mallory))
+                .findFirst()
+                .orElseThrow()
+                .getKey();
+        Frame frame = new Frame.Claims(0, List.of(ofLaptop.encode(), ofNobody.encode()));
+        desktop.hear(connection, FrameCodec.encode(mallory.core.startNumber(), frame));
+        assertThat(desktop.counted("people.bad-signature")).isEqualTo(1);
+        assertThat(desktop.counted("people.not-known")).isEqualTo(1);
+        everybodySees();
+    }
+
+    @Test
+    void whatIsWrongIsSaid() throws ChatRefusedException {
+        assertThatThrownBy(() -> link(laptop, laptop, "ann")).hasMessageContaining("this is the machine itself");
+        assertThatThrownBy(() -> link(laptop, desktop, "")).hasMessageContaining("say what the person");
+        for (String name : Set.of("all", "Ann Smith", "-", "ann.smith", "x".repeat(33), "a@b")) {
+            assertThatThrownBy(() -> link(laptop, desktop, name)).hasMessageContaining("letters, digits and '-'");
+        }
+        assertThatThrownBy(() -> unlink(laptop, desktop)).hasMessageContaining("does not say that desktop");
+        link(laptop, desktop, "@李雷");
+        link(desktop, laptop, "");
+        everybodySees(person("李雷", laptop, desktop));
+    }
+
+    @Test
+    void whoClaimsInAHurryIsNotFollowed() throws ChatRefusedException {
+        for (int number = 1; number <= 100; number++) {
+            mallory.core.people().call("name-" + number, circle.time());
+            circle.carryOut(mallory);
+            circle.settle();
+        }
+        assertThat(laptop.counted("people.too-often")).isPositive();
+        circle.pass(20_000);
+        circle.rosters();
+        everybodySees(person("name-100", mallory));
+    }
+
+    @Test
+    void whereNobodySaysAnythingNothingIsSent() {
+        assertThat(laptop.sent).noneMatch(frame -> frame[0] == 28);
+    }
+}

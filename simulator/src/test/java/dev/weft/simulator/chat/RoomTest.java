@@ -1,0 +1,350 @@
+package dev.weft.simulator.chat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weft.chat.conversation.ChatLimits;
+import dev.weft.chat.conversation.ChatRefusedException;
+import dev.weft.chat.conversation.ConversationItem;
+import dev.weft.chat.conversation.Evidence;
+import dev.weft.chat.conversation.Gap;
+import dev.weft.chat.conversation.Room;
+import dev.weft.chat.conversation.Scope;
+import dev.weft.chat.store.MemoryChatStore;
+import dev.weft.controlplane.identity.NodeId;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Rooms among a few chats: who gets what, and what everybody sees of it. */
+class RoomTest {
+    private final Circle circle = Circle.of("alpha", "beta", "gamma", "delta");
+    private final Circle.Chat alpha = circle.get("alpha");
+    private final Circle.Chat beta = circle.get("beta");
+    private final Circle.Chat gamma = circle.get("gamma");
+    private final Circle.Chat delta = circle.get("delta");
+    private NodeId room = new NodeId(0, 0);
+
+    @BeforeEach
+    void connect() throws ChatRefusedException {
+        joinAll();
+        room = make(alpha, "Küche 🍲", beta, gamma);
+    }
+
+    private void joinAll() {
+        List<Circle.Chat> all = List.copyOf(circle.chats.values());
+        all.forEach(one -> all.stream()
+                .filter(other -> one.name.compareTo(other.name) < 0 && !one.others.containsValue(other))
+                .forEach(other -> circle.join(one, other)));
+    }
+
+    private NodeId make(Circle.Chat maker, String name, Circle.Chat... members) throws ChatRefusedException {
+        Room made = maker.core.rooms().make(name, ids(members), circle.time());
+        circle.carryOut(maker);
+        circle.settle();
+        return made.id();
+    }
+
+    private static List<NodeId> ids(Circle.Chat... chats) {
+        return Stream.of(chats).map(Circle.Chat::id).toList();
+    }
+
+    private void add(Circle.Chat by, Circle.Chat... added) throws ChatRefusedException {
+        Room unused = by.core.rooms().add(room, ids(added), circle.time());
+        circle.carryOut(by);
+        circle.settle();
+    }
+
+    private ConversationItem.Direct say(Circle.Chat author, String text) throws ChatRefusedException {
+        ConversationItem.Direct item =
+                author.core.sendToRoom(room, List.of(text), circle.time()).get(0);
+        circle.carryOut(author);
+        circle.settle();
+        return item;
+    }
+
+    private List<String> texts(Circle.Chat chat) {
+        return chat.store.all(Scope.with(room)).stream()
+                .map(item -> ((ConversationItem.Direct) item).message().text())
+                .toList();
+    }
+
+    private Room seenBy(Circle.Chat chat) {
+        return chat.core.rooms().all().stream()
+                .filter(each -> each.id().equals(room))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private List<String> storedBy(Circle.Chat author, ConversationItem.Direct item) {
+        return author.store.evidence(item.message().id()).stream()
+                .filter(line -> line.what() == Evidence.What.STORED_BY)
+                .map(line -> circle.chats.values().stream()
+                        .filter(chat -> chat.id().equals(line.peer()))
+                        .findFirst()
+                        .orElseThrow()
+                        .name)
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void onlyItsMembersGetWhatIsSaidInARoom() throws ChatRefusedException {
+        ConversationItem.Direct said = say(alpha, "soup is ready");
+        say(beta, "coming");
+        circle.pass(70_000);
+        for (Circle.Chat member : List.of(alpha, beta, gamma)) {
+            assertThat(texts(member)).containsExactly("soup is ready", "coming");
+            assertThat(seenBy(member).members()).containsExactlyInAnyOrderElementsOf(ids(alpha, beta, gamma));
+        }
+        assertThat(storedBy(alpha, said)).containsExactly("beta", "gamma");
+        assertThat(delta.core.rooms().all()).isEmpty();
+        assertThat(delta.store.all(Scope.ALL)).isEmpty();
+        assertThat(alpha.texts()).as("messages to all").isEmpty();
+    }
+
+    @Test
+    void whoMakesRoomsWithoutEndLeavesOthersRoomForTheirs() throws ChatRefusedException {
+        for (int number = 1; number < ChatLimits.MAX_ROOMS_OF_ONE_MAKER; number++) {
+            Room unused = alpha.core.rooms().make("room " + number, List.of(delta.id()), circle.time());
+        }
+        circle.carryOut(alpha);
+        circle.settle();
+        assertThat(delta.core.rooms().all()).hasSize(ChatLimits.MAX_ROOMS_OF_ONE_MAKER - 1);
+        assertThatThrownBy(() -> alpha.core.rooms().make("one more", List.of(), circle.time()))
+                .isInstanceOf(ChatRefusedException.class)
+                .hasMessageContaining("made 50 rooms already");
+        Room unused = delta.core.rooms().make("of delta", List.of(alpha.id()), circle.time());
+    }
+
+    @Test
+    void whoIsAddedReadsWhatIsLaterThanThat() throws ChatRefusedException {
+        say(alpha, "a secret");
+        add(beta, delta);
+        say(gamma, "welcome");
+        circle.pass(70_000);
+        assertThat(texts(delta)).containsExactly("welcome");
+        assertThat(seenBy(delta)).isEqualTo(seenBy(alpha)).isEqualTo(seenBy(gamma));
+        assertThat(delta.core.view().gaps()).isEmpty();
+        Room.Event added = seenBy(gamma).events().get(1);
+        assertThat(added.kind()).isEqualTo(Room.Kind.ADDED);
+        assertThat(added.by()).isEqualTo(beta.id());
+        assertThat(added.whom()).containsExactly(delta.id());
+    }
+
+    @Test
+    void aMemberIsAddedWhileTheOthersAreApart() throws ChatRefusedException {
+        circle.part(alpha, beta);
+        circle.part(alpha, gamma);
+        circle.part(alpha, delta);
+        add(beta, delta);
+        say(alpha, "from one side");
+        say(delta, "from the other side");
+        assertThat(seenBy(alpha).isMember(delta.id())).isFalse();
+        circle.pass(1_000);
+        // The only one that alpha meets again is the new one, of whom it knows nothing.
+        long unused = circle.join(alpha, delta);
+        circle.pass(10_000);
+        assertThat(seenBy(alpha)).isEqualTo(seenBy(delta));
+        assertThat(texts(alpha)).containsExactlyInAnyOrder("from one side", "from the other side");
+        joinAll();
+        circle.pass(10_000);
+        for (Circle.Chat member : List.of(beta, gamma)) {
+            assertThat(seenBy(member)).isEqualTo(seenBy(alpha));
+            assertThat(texts(member)).isEqualTo(texts(alpha));
+        }
+    }
+
+    @Test
+    void whoWasDownGetsTheMessagesFromAnyMember() throws ChatRefusedException {
+        List.of(alpha, beta, delta).forEach(other -> circle.part(gamma, other));
+        ConversationItem.Direct said = say(alpha, "while gamma was away");
+        assertThat(storedBy(alpha, said)).containsExactly("beta");
+        List.of(beta, delta).forEach(other -> circle.part(alpha, other));
+        long unused = circle.join(gamma, delta);
+        circle.pass(5_000);
+        assertThat(texts(gamma)).as("delta has nothing to give").isEmpty();
+        unused = circle.join(gamma, beta);
+        circle.pass(5_000);
+        assertThat(texts(gamma)).containsExactly("while gamma was away");
+        unused = circle.join(gamma, alpha);
+        assertThat(storedBy(alpha, said)).containsExactly("beta", "gamma");
+    }
+
+    @Test
+    void whatIsMissingIsShownUntilItComes() throws ChatRefusedException {
+        say(alpha, "one");
+        List.of(alpha, beta, delta).forEach(other -> circle.part(gamma, other));
+        say(alpha, "two");
+        deliver(gamma, say(alpha, "three").message().wire());
+        assertThat(texts(gamma)).containsExactly("one", "three");
+        assertThat(gamma.core.view().gaps()).singleElement().satisfies(gap -> {
+            assertThat(gap.with()).isEqualTo(Scope.with(room));
+            assertThat(gap.author()).isEqualTo(alpha.id());
+            assertThat(gap.first()).isEqualTo(gap.last()).isEqualTo(2);
+            assertThat(gap.state()).isEqualTo(Gap.State.RECOVERING);
+            assertThat(gap.reason()).isEqualTo("waiting for alpha, beta");
+        });
+        circle.pass(70_000);
+        assertThat(gamma.core.view().gaps())
+                .singleElement()
+                .satisfies(gap -> assertThat(gap.reason()).isEqualTo("not reachable: alpha, beta"));
+        joinAll();
+        circle.pass(10_000);
+        assertThat(texts(gamma)).containsExactly("one", "two", "three");
+        assertThat(gamma.core.view().gaps()).isEmpty();
+    }
+
+    /** As if somebody had passed on this one message alone. */
+    private void deliver(Circle.Chat to, byte[] wire) {
+        beta.isMuted = true;
+        long connection = circle.join(beta, to);
+        to.hear(connection, new Letters(beta, to).messages(wire));
+        circle.part(beta, to);
+        beta.isMuted = false;
+    }
+
+    @Test
+    void aMemberWithAnOldDiskGetsAllBackAndLosesNothing() throws ChatRefusedException {
+        say(beta, "before the backup");
+        MemoryChatStore backup = beta.store.copy();
+        say(beta, "after the backup");
+        say(alpha, "an answer");
+        beta.store = backup;
+        beta.restart();
+        beta.roster(alpha, beta, gamma, delta);
+        circle.pass(1_000);
+        say(beta, "written before anybody was asked");
+        joinAll();
+        circle.pass(70_000);
+        for (Circle.Chat member : List.of(alpha, beta, gamma)) {
+            assertThat(texts(member))
+                    .containsExactly(
+                            "before the backup", "after the backup", "an answer", "written before anybody was asked");
+        }
+    }
+
+    @Test
+    void whoLeavesGetsNothingMoreAndTheRoomSaysSo() throws ChatRefusedException {
+        Room unused = gamma.core.rooms().leave(room, circle.time());
+        circle.carryOut(gamma);
+        circle.settle();
+        say(alpha, "gamma is gone");
+        circle.pass(70_000);
+        assertThat(texts(gamma)).isEmpty();
+        assertThat(seenBy(alpha).members()).containsExactlyInAnyOrderElementsOf(ids(alpha, beta));
+        assertThatThrownBy(() -> say(gamma, "am I?")).hasMessageContaining("has left 'Küche 🍲'");
+        add(alpha, gamma);
+        say(gamma, "back again");
+        circle.pass(70_000);
+        assertThat(texts(gamma)).containsExactly("back again");
+        assertThat(texts(beta)).containsExactly("gamma is gone", "back again");
+        assertThat(gamma.core.view().gaps()).isEmpty();
+    }
+
+    @Test
+    void whoIsRemovedKeepsWhatWasAndGetsNothingMore() throws ChatRefusedException {
+        say(alpha, "before");
+        Room unused = alpha.core.rooms().remove(room, gamma.id(), circle.time());
+        circle.carryOut(alpha);
+        circle.settle();
+        say(beta, "after");
+        circle.pass(70_000);
+        assertThat(texts(gamma)).containsExactly("before");
+        assertThat(texts(alpha)).containsExactly("before", "after");
+        assertThat(seenBy(gamma).isRemoved(gamma.id())).isTrue();
+        assertThat(seenBy(beta).members()).containsExactlyInAnyOrderElementsOf(ids(alpha, beta));
+        assertThatThrownBy(() -> say(gamma, "am I?")).hasMessageContaining("was removed from 'Küche 🍲'");
+        assertThatThrownBy(() -> alpha.core.rooms().remove(room, delta.id(), circle.time()))
+                .hasMessage("delta is not in 'Küche 🍲'");
+        add(beta, gamma);
+        say(gamma, "back again");
+        circle.pass(70_000);
+        assertThat(texts(gamma)).containsExactly("before", "back again");
+        assertThat(gamma.core.view().gaps()).isEmpty();
+    }
+
+    @Test
+    void whoChangeARoomAtOnceComeToTheSame() throws ChatRefusedException {
+        List.of(alpha, beta, gamma, delta)
+                .forEach(one -> List.of(alpha, beta, gamma, delta).forEach(other -> circle.part(one, other)));
+        Room byAlpha = alpha.core.rooms().rename(room, "Kitchen", circle.time());
+        Room alsoByAlpha = alpha.core.rooms().remove(room, beta.id(), circle.time());
+        circle.carryOut(alpha);
+        circle.now++;
+        Room byBeta = beta.core.rooms().rename(room, "Cuisine", circle.time());
+        Room alsoByBeta = beta.core.rooms().remove(room, alpha.id(), circle.time());
+        circle.carryOut(beta);
+        Room byGamma = gamma.core.rooms().rename(room, "Cucina", circle.time());
+        circle.carryOut(gamma);
+        assertThat(List.of(byAlpha, alsoByAlpha, byBeta, alsoByBeta, byGamma))
+                .extracting(Room::name)
+                .containsExactly("Kitchen", "Kitchen", "Cuisine", "Cuisine", "Cucina");
+        joinAll();
+        circle.pass(70_000);
+        assertThat(seenBy(alpha)).isEqualTo(seenBy(gamma));
+        assertThat(seenBy(alpha).name()).isEqualTo("Cucina");
+        assertThat(seenBy(alpha).members())
+                .as("what beta signed after it was removed does not count")
+                .containsExactlyInAnyOrderElementsOf(ids(alpha, gamma));
+        assertThat(seenBy(beta).isRemoved(beta.id())).isTrue();
+    }
+
+    @Test
+    void nobodyIsRemovedWhereSomebodyWouldNotKnow() throws ChatRefusedException {
+        gamma.rooms = 1;
+        circle.rosters();
+        assertThatThrownBy(() -> alpha.core.rooms().remove(room, beta.id(), circle.time()))
+                .isInstanceOf(ChatRefusedException.class)
+                .hasMessageContaining("the chat of gamma is too old to know");
+        Room unused = alpha.core.rooms().remove(room, gamma.id(), circle.time());
+        circle.carryOut(alpha);
+        circle.settle();
+        assertThatThrownBy(() -> add(alpha, gamma)).hasMessageContaining("gamma cannot be in this room");
+    }
+
+    @Test
+    void aChatOfAnEarlierVersionHearsNothingOfRooms() throws ChatRefusedException {
+        delta.rooms = 0;
+        circle.rosters();
+        long before = delta.counted("frames.unknown-type") + delta.counted("rooms.cannot-open");
+        assertThatThrownBy(() -> add(alpha, delta))
+                .isInstanceOf(ChatRefusedException.class)
+                .hasMessageContaining("delta cannot be in a room: its chat is too old");
+        say(alpha, "among ourselves");
+        circle.say(delta, "hello all");
+        circle.pass(70_000);
+        assertThat(delta.counted("frames.unknown-type") + delta.counted("rooms.cannot-open"))
+                .isEqualTo(before);
+        assertThat(alpha.texts()).containsExactly("hello all");
+        assertThat(alpha.sent.stream().filter(frame -> frame[0] == 27)).isNotEmpty();
+    }
+
+    @Test
+    void namesAreTakenAsPeopleTypeThem() throws ChatRefusedException {
+        assertThat(seenBy(gamma).name()).isEqualTo("Küche 🍲");
+        room = make(alpha, "  <b>two\n words</b> ");
+        assertThat(seenBy(alpha).name()).isEqualTo("<b>two words</b>");
+        assertThatThrownBy(() -> make(beta, "küche 🍲"))
+                .hasMessageContaining("there is a room called 'küche 🍲' already");
+        assertThatThrownBy(() -> make(beta, " \u200b ")).hasMessageContaining("needs a name");
+        assertThatThrownBy(() -> make(beta, "x".repeat(ChatLimits.MAX_ROOM_NAME_CHARACTERS + 1)))
+                .hasMessage("the name of a room has at most 60 characters; this one has 61");
+        NodeId emoji = make(beta, "🍲".repeat(ChatLimits.MAX_ROOM_NAME_CHARACTERS), gamma);
+        assertThat(gamma.core.rooms().all().stream().map(Room::id)).contains(emoji);
+    }
+
+    @Test
+    void aRestartForgetsNothing() throws ChatRefusedException {
+        say(beta, "one");
+        beta.restart();
+        beta.roster(alpha, beta, gamma, delta);
+        say(beta, "two");
+        joinAll();
+        circle.pass(5_000);
+        assertThat(seenBy(beta)).isEqualTo(seenBy(alpha));
+        assertThat(texts(gamma)).containsExactly("one", "two");
+        assertThat(gamma.core.view().gaps()).isEmpty();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.weft.simulator.intruder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.StandInCrypto;
+import dev.weft.controlplane.ledger.Author;
+import dev.weft.controlplane.ledger.event.Event.Checkpoint;
+import dev.weft.controlplane.ledger.event.Event.Incarnation;
+import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.nodeplane.core.Phase;
+import dev.weft.controlplane.nodeplane.step.Step;
+import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A member that accuses another one of every life it leads. */
+class SlandererTest extends BadInput {
+    @Override
+    Crypto crypto() {
+        return new StandInCrypto();
+    }
+
+    @Test
+    void whoIsAccusedWithoutEndGoesOn() {
+        // Its own time runs as fast as it likes.
+        for (int i = 0; i < LedgerLimits.MAX_ENTRIES_PER_HOUR + 500; i++) {
+            millis += 10;
+            Incarnation life = core.ledger().record(self).orElseThrow().incarnation();
+            anna.author.at(Author.START_MILLIS + millis + 1_000L * i);
+            core.receive(seal(new Gossip(0), anna.author.suspect(life)), anna.address, now());
+            if (i % 1_000 == 0) {
+                // Else nobody would take more of its accusations.
+                Entry checkpoint = anna.author.write(new Checkpoint(List.of()));
+                core.receive(seal(new Gossip(0), checkpoint), anna.address, now());
+            }
+            if (core.nextWakeMillis() <= millis) {
+                core.wake(now());
+            }
+            Step unused = core.takeStep();
+        }
+        assertThat(core.phase()).isEqualTo(Phase.RUNNING);
+        millis += 1_000;
+        core.wake(now());
+        assertThat(core.ledgerView().member(self).orElseThrow().status()).isEqualTo(MemberStatus.ALIVE);
+    }
+}

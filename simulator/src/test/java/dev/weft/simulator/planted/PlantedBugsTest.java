@@ -1,0 +1,169 @@
+package dev.weft.simulator.planted;
+
+import dev.weft.simulator.mesh.SeedRunner;
+import dev.weft.simulator.planted.PlantedSource.Bug;
+import dev.weft.simulator.sync.SyncSeedRunner;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+
+/** The membership's simulator finds bugs that are planted on purpose. */
+@Tag("slow")
+class PlantedBugsTest extends PlantedBugs {
+    private static final int SEEDS_WITHOUT_BUG = 60;
+    private static final int MAX_SEEDS_WITH_BUG = 240;
+
+    PlantedBugsTest() {
+        super(MAX_SEEDS_WITH_BUG, SEEDS_WITHOUT_BUG, SeedRunner.class, SyncSeedRunner.class);
+    }
+
+    private static Bug bug(String name, String file, String line, String bug) {
+        return bug(name, file, line, bug, SeedRunner.class);
+    }
+
+    private static Bug bug(String name, String file, String line, String bug, Class<?> runner) {
+        return new Bug(
+                name,
+                Path.of("../controlplane/src/main/java/dev/weft/controlplane").resolve(file),
+                line,
+                bug,
+                runner);
+    }
+
+    static List<Bug> bugs() {
+        return List.of(
+                bug(
+                        "a refutation does not raise the incarnation",
+                        "ledger/NodeRecord.java",
+                        "newestSelf = entry;\n        left",
+                        "if (status() == MemberStatus.ALIVE || event instanceof Left) { newestSelf = entry; }\n        left"),
+                bug(
+                        "two nodes may hold one address",
+                        "identity/MeshAddresses.java",
+                        "while (!taken.add(index)) {",
+                        "while (!taken.add(index) && taken.isEmpty()) {"),
+                bug(
+                        "an accusation of another life takes back an earlier one",
+                        "ledger/Accusations.java",
+                        "boolean unused = words.add(charge);",
+                        "lives.values().removeIf(other -> other != words); boolean unused = words.add(charge);"),
+                bug(
+                        "own entries are sent before they are synced",
+                        "nodeplane/replication/EntryIntake.java",
+                        "outbox.store(entry, true);",
+                        "outbox.store(entry, false);"),
+                bug(
+                        "ledgers that differ start no sync",
+                        "nodeplane/replication/SyncStarts.java",
+                        "if (ownDigest == theirDigest) {",
+                        "if (theirDigest != 0) {"),
+                bug(
+                        "the last part of a bucket is never compared",
+                        "nodeplane/replication/SyncEngine.java",
+                        "i < Bucket.CHILDREN; i++",
+                        "i < Bucket.CHILDREN - 1; i++",
+                        SyncSeedRunner.class),
+                bug(
+                        "the dead are never tried again",
+                        "detector/DeadContacts.java",
+                        "if (dead.isEmpty()) {",
+                        "if (dead.size() < 1_000) {"),
+                bug(
+                        "a left node is alive again",
+                        "ledger/NodeRecord.java",
+                        "left = event instanceof Left;",
+                        "left = event instanceof Left && suspicions.against(incarnation()).findAny().isPresent();"),
+                bug(
+                        "a node does not refute that it is suspected",
+                        "nodeplane/admission/Announcer.java",
+                        "if (accused.isEmpty()) {",
+                        "if (accused.isEmpty() || accused.get().status() != MemberStatus.DEAD) {"),
+                bug(
+                        "a datagram is taken as often as it comes",
+                        "nodeplane/wire/ReplayWindow.java",
+                        "} else if (isSet(counter)) {",
+                        "} else if (isSet(counter) && counter < 0) {"),
+                bug(
+                        "datagrams of an earlier run are taken again",
+                        "nodeplane/wire/SealedDatagrams.java",
+                        "boolean isStale = known != null && !sameSession && theirSession <= known.session;",
+                        "boolean isStale = known != null && !sameSession && theirSession < 0;"),
+                bug(
+                        "the latest admission has the first choice of address",
+                        "identity/MeshAddresses.java",
+                        "Comparator.comparingLong(Claim::admittedAt).thenComparing(Claim::node);",
+                        "Comparator.comparingLong(Claim::admittedAt).thenComparing(Claim::node).reversed();"),
+                bug(
+                        "a verdict of others is shown unchecked",
+                        "detector/FailureDetector.java",
+                        "return !running || !deaths.isOpen(node);",
+                        "return true;"),
+                bug(
+                        "own entries follow the clock back",
+                        "nodeplane/replication/OwnFeed.java",
+                        "return HybridTime.next(after, datedMillis(wallMillis));",
+                        "return HybridTime.of(wallMillis);"),
+                bug(
+                        "anybody's revocation counts",
+                        "ledger/trust/Trust.java",
+                        "entry -> ancestors.contains(entry.author()) && counts(entry, above)",
+                        "entry -> counts(entry, above)"),
+                bug(
+                        "a revoked node is still listened to",
+                        "nodeplane/core/Inbox.java",
+                        "if (overruling.isPresent()) {",
+                        "if (overruling.isPresent() && opened.plaintext().length == 0) {"),
+                bug(
+                        "a withdrawn invite is still good",
+                        "ledger/trust/Withdrawals.java",
+                        "return parts.size() >= total;",
+                        "return parts.size() > total;"),
+                bug(
+                        "of a feed that has forked only one side is taken",
+                        "feed/FeedSet.java",
+                        "case BESIDE -> feed.branchCount() < MAX_BRANCHES ||",
+                        "case BESIDE -> feed.branchCount() < 0 ||"),
+                bug(
+                        "who has dropped what was let go shows another digest",
+                        "feed/Feed.java",
+                        "digest = extent.counting().stream()",
+                        "digest = held.values().stream().flatMap(Collection::stream)"),
+                bug(
+                        "nothing is ever dropped",
+                        "nodeplane/replication/Retention.java",
+                        "intake.prune(config.retentionMillis());",
+                        "intake.prune(Long.MAX_VALUE / 2);"),
+                bug(
+                        "who waits for an answer that was lost waits for ever",
+                        "nodeplane/replication/Pull.java",
+                        ": askedAt + timeout;",
+                        ": Long.MAX_VALUE;"),
+                bug(
+                        "of an accusation the accused hears nothing",
+                        "nodeplane/replication/EntryIntake.java",
+                        "touch(entry, EventCodec.decode(entry));\n    }",
+                        "touched.add(entry.author());\n    }"),
+                bug(
+                        "a changed service is told to nobody",
+                        "nodeplane/admission/Announcer.java",
+                        "announced.equals(Announced.of(facts))",
+                        "announced.controlEndpoints().equals(facts.controlEndpoints())"),
+                bug(
+                        "who has left is not shown any more",
+                        "ledger/Views.java",
+                        "members = ledger.records();",
+                        "members = ledger.records().stream()"
+                                + ".filter(record -> !\"left\".equals(record.status().word())).toList();"),
+                bug(
+                        "what somebody writes after the cut still counts",
+                        "ledger/Ledger.java",
+                        "feeds.limit(node, fate.visible(), fate.isClosed());",
+                        "feeds.limit(node, fate.isVoid() || fate.isClosed() ? fate.visible()"
+                                + " : dev.weft.controlplane.feed.Cut.NONE, fate.isClosed());"),
+                bug(
+                        "one that has left finds no rest",
+                        "nodeplane/core/NodeCore.java",
+                        "parts.nextWakeMillis(phase == Phase.RUNNING)",
+                        "parts.nextWakeMillis(phase != Phase.IDLE)"));
+    }
+}

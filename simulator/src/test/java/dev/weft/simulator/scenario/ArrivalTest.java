@@ -1,0 +1,88 @@
+package dev.weft.simulator.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.simulator.mesh.SimulatedNode;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a machine that has only just come notices, and how soon it is known, when not everybody can answer it. */
+class ArrivalTest {
+    private static final Duration LONG = Duration.ofDays(1);
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void aNewcomerLearnsAllFromWhoAnswersFirst(long seed) {
+        VirtualMesh mesh = new VirtualMesh(seed, 2, 0.3);
+        SimulatedNode founder = mesh.nodes.get(0);
+        SimulatedNode neighbour = mesh.nodes.get(1);
+        mesh.bootAll();
+        mesh.run(4_000);
+        SimulatedNode newcomer = mesh.admit(founder, LONG, false);
+        founder.halt();
+        mesh.run(3_000);
+        long suspicions = mesh.counted("suspicions.written");
+
+        mesh.boot(newcomer);
+
+        assertThat(mesh.runUntil(() -> mesh.allShow(neighbour, MemberStatus.ALIVE), 2_000))
+                .isLessThan(50);
+        assertThat(mesh.runUntil(() -> mesh.allShow(founder, MemberStatus.DEAD), 2_000))
+                .isLessThan(50);
+        mesh.run(3_000);
+        assertThat(mesh.counted("suspicions.written")).isEqualTo(suspicions);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    void aDeathIsNoticedAlsoByWhoHasJustCome(long seed) {
+        int size = 2 + (int) (seed % 3);
+        VirtualMesh mesh = new VirtualMesh(seed, size, 0.3);
+        SimulatedNode founder = mesh.nodes.get(0);
+        mesh.bootAll();
+        mesh.run(900);
+
+        founder.halt();
+
+        assertThat(mesh.runUntil(() -> mesh.allShow(founder, MemberStatus.DEAD), 5_000))
+                .isLessThan(700);
+    }
+
+    /** Nobody knows yet where to ping it. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void aNewcomerThatIsStillStartingIsNotSuspected(long seed) {
+        VirtualMesh mesh = new VirtualMesh(seed, 3, 0.3);
+        mesh.bootAll();
+        mesh.run(4_000);
+        SimulatedNode newcomer = mesh.admit(mesh.nodes.get(0), LONG, false);
+        mesh.boot(newcomer);
+        mesh.run(1);
+        mesh.suspend(newcomer, 1_500);
+        mesh.run(1_000);
+        assertThat(mesh.nodes.get(0).core().ledger().record(newcomer.id)).isPresent();
+
+        mesh.run(3_000);
+
+        assertThat(mesh.allShowAlive(4)).isTrue();
+        assertThat(mesh.counted("suspicions.written")).isZero();
+    }
+
+    /** It is not waited for without end. */
+    @Test
+    void aNewcomerThatNeverSpeaksIsDeadInTheEnd() {
+        VirtualMesh mesh = new VirtualMesh(1, 3, 0.3);
+        mesh.bootAll();
+        mesh.run(4_000);
+        SimulatedNode newcomer = mesh.admit(mesh.nodes.get(0), LONG, false);
+        mesh.boot(newcomer);
+        mesh.run(1);
+        newcomer.halt();
+
+        assertThat(mesh.runUntil(() -> mesh.allShow(newcomer, MemberStatus.DEAD), 20_000))
+                .isLessThan(8_000);
+    }
+}

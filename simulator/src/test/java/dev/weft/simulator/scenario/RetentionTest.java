@@ -1,0 +1,35 @@
+package dev.weft.simulator.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.ledger.Checkpoints;
+import dev.weft.controlplane.nodeplane.step.RetentionConfig;
+import dev.weft.simulator.mesh.SimulatedNode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** When an author says which of its entries still matter. */
+@Tag("slow")
+class RetentionTest {
+    private static final int STARTS = 2 * RetentionConfig.DEFAULT.checkpointEntries();
+
+    /** Each start is an announcement; and no life is as long as the time between two looks. */
+    @Test
+    void whoStartsAgainAndAgainDoesNotWriteWithoutEnd() {
+        VirtualMesh mesh = new VirtualMesh(3, 2, 0);
+        mesh.bootAll();
+        SimulatedNode founder = mesh.nodes.get(0);
+        SimulatedNode restless = mesh.nodes.get(1);
+        for (int i = 0; i < STARTS; i++) {
+            mesh.run(1_500);
+            restless.halt();
+            mesh.boot(restless);
+        }
+        mesh.run(3_000);
+        FeedSet feeds = founder.core().ledger().feeds();
+        assertThat(feeds.headSequence(restless.id)).isGreaterThan(STARTS);
+        assertThat(Checkpoints.newest(feeds, restless.id)).isGreaterThan(STARTS / 2);
+        assertThat(feeds.counting(restless.id)).hasSizeLessThanOrEqualTo(STARTS / 2 + 2);
+    }
+}
