@@ -1,0 +1,93 @@
+# shellcheck shell=bash
+# ./run bench: starts the programs of the module bench.
+
+# Everything happens in namespaces of its own, which end with the bench, whatever becomes of it.
+bench() {
+    local folder code=0 argument absolute=()
+    local class labs= flags=(-XX:+UseSerialGC)
+    case ${1:-} in
+        --check)
+            check_limits
+            return
+            ;;
+        commands) class=dev.weft.bench.lab.CommandBench ;;
+        membership) class=dev.weft.bench.membership.MembershipBench ;;
+        reconcile) class=dev.weft.bench.reconcile.ReconcileBench ;;
+        agent) class=dev.weft.bench.lab.AgentBench ;;
+        chat) class=dev.weft.bench.lab.ChatBench ;;
+        rules) class=dev.weft.bench.lab.RulesBench ;;
+        page) class=dev.weft.bench.lab.PageBench ;;
+        endurance) class=dev.weft.bench.lab.EnduranceBench ;;
+        scale) class=dev.weft.bench.scale.ScaleBench ;;
+        coordinator) class=dev.weft.bench.coordinator.CoordinatorBench ;;
+        *)
+            fail "bench measures: commands, membership, reconcile, agent, chat, rules, page, endurance, scale, coordinator" \
+                "./run bench scale --help"
+            ;;
+    esac
+    shift
+    while (($# > 0)); do # the measuring process has another working folder than the caller
+        argument=$1
+        shift
+        absolute+=("$argument")
+        if [[ $argument == --json && $# -gt 0 ]]; then
+            absolute+=("$(cd "$caller" && realpath -m -- "$1")")
+            shift
+        fi
+    done
+    if [[ $class == *.ScaleBench || $class == *.CoordinatorBench ]]; then
+        without_root "$class" ${absolute[@]+"${absolute[@]}"}
+        return
+    fi
+    require_lab_tools
+    [[ $class != *.PageBench ]] || require_browser
+    compile_tool bench
+    folder=$(mktemp -d)
+    if [[ $class == *.ChatBench ]]; then # its stores are to wait for a disk; /tmp and /run may be memory
+        rmdir "$folder"
+        folder=$(mktemp -d "$root/$logs/bench.XXXXXX")
+        labs=$folder
+    fi
+    trap 'as_root rm -rf "$folder"' EXIT
+    if [[ $class == *.ReconcileBench || $class == *.MembershipBench ]]; then # parts of the agent, so Java gets its flags
+        read -ra flags < <(WEFT_JAVA=echo "$launcher" agent)
+        flags=("${flags[@]:0:${#flags[@]}-4}") # without the jar, its class and the command
+    fi
+    as_root unshare --net --mount --pid --fork --kill-child --mount-proc \
+        bash -c "$(declare -f measure); measure \"\$@\"" measure "$labs" \
+        "$JAVA_HOME/bin/java" "${flags[@]}" \
+        -cp "$jar:bench/target/classes:agent/target/test-classes:controlplane/target/test-classes:messaging-app/target/test-classes" \
+        "$class" "$folder" \
+        ${absolute[@]+"${absolute[@]}"} || code=$?
+    as_root rm -rf "$folder"
+    trap - EXIT
+    return "$code"
+}
+
+check_limits() {
+    local each missed=()
+    for each in commands agent reconcile; do
+        say "bench $each"
+        "$root/run" bench "$each" || missed+=("$each")
+    done
+    ((${#missed[@]} == 0)) || fail "limits were missed by: ${missed[*]}" \
+        "the tables above say which; measure again when nothing else runs here"
+}
+
+# All of it is simulated, or runs over loopback.
+without_root() { # class, options…
+    compile_tool bench
+    "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Dbench.weft="$launcher" -cp "$jar:bench/target/classes:simulator/target/classes:controlplane/target/test-classes" "$@"
+}
+
+measure() { # a folder for the labs or nothing, command…: inside the namespaces
+    mount -t tmpfs none /run # wireguard-go keeps its sockets there, and the lab its folders
+    if [[ -n $1 ]]; then
+        mkdir -m 0700 /run/weft-lab
+        mount --bind "$1" /run/weft-lab
+    fi
+    shift
+    ip link set lo up
+    ip address add 198.18.0.0/16 dev lo
+    exec "$@"
+}

@@ -1,0 +1,144 @@
+# shellcheck shell=bash
+# Finds the programs that ./run needs, and installs the missing ones.
+
+minimum_java=17
+lists_fresh=false
+
+as_root() {
+    if ((EUID == 0)); then
+        "$@"
+    else
+        sudo env "PATH=$PATH" ${JAVA_HOME:+"JAVA_HOME=$JAVA_HOME"} ${CI:+"CI=$CI"} "$@"
+    fi
+}
+
+require_root() {
+    ((EUID == 0)) && return
+    command -v sudo >/dev/null || fail "this needs root, and there is no sudo here" "run it as root"
+    sudo -n true 2>/dev/null && return
+    [[ -t 0 ]] || fail "this needs root, and sudo wants a password but there is no terminal" "run it as root"
+    say "Root is needed for network namespaces and for missing programs; sudo asks for your password."
+    sudo -v || fail "sudo did not let us through" "run ./run as root"
+}
+
+java_major() { # path of a javac; a JDK has a file that says its version, which is read in no time
+    local path word
+    path=$(readlink -f "$1") || return 1
+    [[ -x $path ]] || return 1
+    word=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "${path%/*/*}/release" 2>/dev/null) || true
+    [[ -n $word ]] || word=$("$path" -version 2>&1 | sed -n 's/^javac \([0-9]*\).*/\1/p')
+    printf '%s\n' "$word"
+}
+
+find_jdk() { # sets and exports JAVA_HOME; false when this machine has no JDK that will do
+    local javac found
+    if [[ -n ${JAVA_HOME:-} ]]; then
+        found=$(java_major "$JAVA_HOME/bin/javac" 2>/dev/null) || found=
+        ((${found:-0} >= minimum_java)) ||
+            fail "JAVA_HOME ($JAVA_HOME) is not a JDK $minimum_java or newer" "unset it, or let it name one"
+        export JAVA_HOME
+        return 0
+    fi
+    for javac in "$(command -v javac || true)" /usr/lib/jvm/*/bin/javac; do
+        [[ -x $javac ]] || continue
+        found=$(java_major "$javac") || continue
+        if ((${found:-0} >= minimum_java)); then
+            JAVA_HOME=$(dirname "$(dirname "$(readlink -f "$javac")")")
+            export JAVA_HOME
+            return 0
+        fi
+    done
+    return 1
+}
+
+kernel_has_wireguard() { # asked inside a throw-away network namespace
+    as_root unshare --net ip link add name probe0 type wireguard 2>/dev/null
+}
+
+apt_get() {
+    as_root env DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 \
+        apt-get -y -o DPkg::Lock::Timeout=600 -o APT::Install-Recommends=false "$@"
+}
+
+package_exists() { [[ -n $(apt-cache show --no-all-versions "$1" 2>/dev/null) ]]; }
+
+install_programs() { # packages…
+    local names=$*
+    command -v apt-get >/dev/null || fail "these are missing, and there is no apt-get to install them: $names" \
+        "install them by hand and start again"
+    require_root
+    if ! $lists_fresh; then
+        step "Fetching the lists of packages" apt-update "is this machine online?" apt_get update
+        lists_fresh=true
+    fi
+    if [[ " $names " == *" a-jdk "* ]]; then
+        local jdk=default-jdk-headless
+        package_exists openjdk-17-jdk-headless && jdk=openjdk-17-jdk-headless
+        names=${names/a-jdk/$jdk}
+    fi
+    # shellcheck disable=SC2086 # a list of package names
+    step "Installing $names" apt-install "is this machine online, and are its apt sources right?" \
+        apt_get install $names
+}
+
+require_build_tools() {
+    local missing=()
+    find_jdk || missing+=(a-jdk)
+    command -v mvn >/dev/null || missing+=(maven)
+    if ((${#missing[@]} > 0)); then
+        install_programs "${missing[@]}"
+        find_jdk || fail "the JDK of this distribution is older than $minimum_java" \
+            "install a newer one and set JAVA_HOME"
+    fi
+}
+
+require_lab_tools() {
+    local missing=() pair
+    require_root
+    for pair in setpriv:util-linux wg:wireguard-tools ip:iproute2 nft:nftables ping:iputils-ping unshare:util-linux \
+        nsenter:util-linux setsid:util-linux mount:mount ps:procps curl:curl; do
+        command -v "${pair%%:*}" >/dev/null || missing+=("${pair#*:}")
+    done
+    [[ $(ldconfig -p) == *libsodium.so.2[36]* ]] || missing+=(libsodium23)
+    ((${#missing[@]} == 0)) || install_programs "${missing[@]}"
+    as_root unshare --net --mount true 2>/dev/null ||
+        fail "this machine does not let us make network namespaces (a container without privileges?)" \
+            "use a machine or VM of its own, or a privileged container"
+    if ! kernel_has_wireguard; then
+        command -v wireguard-go >/dev/null || {
+            say "This kernel has no WireGuard; wireguard-go stands in."
+            install_programs wireguard-go
+        }
+        [[ -c /dev/net/tun ]] || as_root modprobe tun 2>/dev/null || true
+        [[ -c /dev/net/tun ]] ||
+            fail "wireguard-go needs /dev/net/tun, which is not here" "load the kernel module tun, or pass the device in"
+    fi
+}
+
+require_browser() {
+    local missing=() pair
+    for pair in chromium:chromium chromedriver:chromium-driver; do
+        command -v "${pair%%:*}" >/dev/null || missing+=("${pair#*:}")
+    done
+    [[ -d /usr/share/fonts/truetype/dejavu ]] || missing+=(fonts-dejavu-core)
+    ((${#missing[@]} == 0)) || install_programs "${missing[@]}"
+}
+
+# What other programs the tests use: iperf3, and a Prometheus, which is only unpacked, as its package would begin to serve. So is
+# what gives one machine of a lab a wrong clock.
+require_test_programs() {
+    local folder=target/prometheus package
+    command -v iperf3 >/dev/null || install_programs iperf3
+    [[ ! -x $folder/usr/bin/promtool || ! -d $folder/usr/share/doc/libfaketime ]] || return 0
+    mkdir -p "$folder"
+    if ! $lists_fresh; then
+        step "Fetching the lists of packages" apt-update "is this machine online?" apt_get update
+        lists_fresh=true
+    fi
+    step "Fetching Prometheus" prometheus "is this machine online, and are its apt sources right?" \
+        env --chdir="$folder" apt-get -q -o APT::Sandbox::User=root download prometheus libfaketime
+    for package in "$folder"/*.deb; do
+        dpkg-deb -x "$package" "$folder"
+    done
+    rm -f "$folder"/*.deb
+}
