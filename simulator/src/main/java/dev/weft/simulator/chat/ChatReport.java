@@ -1,13 +1,14 @@
 package dev.weft.simulator.chat;
 
 import dev.weft.chat.conversation.DirectState;
+import dev.weft.simulator.engine.RunReport;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** What a run, or many of them, did. */
-final class ChatReport {
+public final class ChatReport implements RunReport<ChatReport> {
     long runs;
     long ranTwice;
     long events;
@@ -42,7 +43,8 @@ final class ChatReport {
         return counters.getOrDefault(name, 0L);
     }
 
-    void add(ChatReport other) {
+    @Override
+    public void add(ChatReport other) {
         runs += other.runs;
         ranTwice += other.ranTwice;
         events += other.events;
@@ -61,6 +63,11 @@ final class ChatReport {
         other.faults.forEach((fault, count) -> faults.merge(fault, count, Long::sum));
         other.ends.forEach((state, count) -> ends.merge(state, count, Long::sum));
         addCounters(other.counters);
+    }
+
+    @Override
+    public long trace() {
+        return trace;
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class ChatSeedRunner {
      *
      * @throws AssertionError when an oracle does not hold; the message has the seed and the virtual time
      */
-    static ChatReport run(long seed) {
+    public static ChatReport run(long seed) {
         Crypto crypto = seed % REAL_CRYPTO_PERIOD == 0 ? new BouncyCastleCrypto() : new StandInCrypto();
         ChatReport report = ChatSimulation.run(seed, crypto);
         if (seed % TWICE_PERIOD == 1) {

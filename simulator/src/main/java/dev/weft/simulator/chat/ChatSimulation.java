@@ -27,7 +27,7 @@ final class ChatSimulation {
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
                     "seed " + seed + " after " + world.now() + " ms of virtual time: " + e.getMessage()
-                            + "\n  repeat with: ./run test -Dtest=ChatSimulatorTest -Dsimulator.seed=" + seed
+                            + "\n  repeat with: ./run simulate chat --verbose --seed " + seed
                             + "\n  " + world.plan,
                     e);
         }

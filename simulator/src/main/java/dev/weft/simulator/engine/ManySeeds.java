@@ -96,10 +96,10 @@ public final class ManySeeds<R> {
                     add.accept(runs.get(ended).get());
                 } catch (ExecutionException e) {
                     failures.add(String.valueOf(e.getMessage()));
-                    System.out.println(simulator + ": FAILED " + e.getMessage());
+                    System.err.println(simulator + ": FAILED " + e.getMessage());
                 }
                 if ((ended + 1) % SEEDS_BETWEEN_SIGNS_OF_LIFE == 0) {
-                    System.out.printf(
+                    System.err.printf(
                             "%s: %,d of %,d seeds, %d failed%n", simulator, ended + 1, seeds.length, failures.size());
                 }
             }

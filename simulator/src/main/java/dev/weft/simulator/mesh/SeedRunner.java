@@ -21,7 +21,7 @@ public final class SeedRunner {
      *
      * @throws AssertionError when an oracle does not hold; the message has the seed and the virtual time
      */
-    static SimulationReport run(long seed) {
+    public static SimulationReport run(long seed) {
         boolean real = seed % REAL_CRYPTO_PERIOD == 0;
         Crypto crypto = real ? new BouncyCastleCrypto() : new StandInCrypto();
         SimulationReport report = Simulation.run(seed, crypto);

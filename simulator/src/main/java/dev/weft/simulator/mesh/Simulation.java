@@ -33,7 +33,7 @@ final class Simulation {
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
                     "seed " + seed + " after " + world.now() + " ms of virtual time: " + e.getMessage()
-                            + "\n  repeat with: ./run test -Dtest=SimulatorTest -Dsimulator.seed=" + seed
+                            + "\n  repeat with: ./run simulate mesh --verbose --seed " + seed
                             + "\n  " + world.plan,
                     e);
         }

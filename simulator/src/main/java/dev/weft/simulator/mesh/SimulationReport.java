@@ -1,5 +1,6 @@
 package dev.weft.simulator.mesh;
 
+import dev.weft.simulator.engine.RunReport;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a run, or many of them, did. */
-final class SimulationReport {
+public final class SimulationReport implements RunReport<SimulationReport> {
     long runs;
     long ranTwice;
     long withRealCrypto;
@@ -74,7 +75,8 @@ final class SimulationReport {
                 .collect(Collectors.joining(", "));
     }
 
-    void add(SimulationReport other) {
+    @Override
+    public void add(SimulationReport other) {
         runs += other.runs;
         ranTwice += other.ranTwice;
         withRealCrypto += other.withRealCrypto;
@@ -104,6 +106,11 @@ final class SimulationReport {
         largestRepetition = Math.max(largestRepetition, other.largestRepetition);
         other.faults.forEach((fault, count) -> faults.merge(fault, count, Long::sum));
         other.details.forEach((detail, count) -> details.merge(detail, count, Long::sum));
+    }
+
+    @Override
+    public long trace() {
+        return trace;
     }
 
     @Override
