@@ -37,7 +37,7 @@ build_jar() {
         hash=$(sources_hash)
         step "Building (the first time also fetches libraries)" build \
             "compile errors stand above; for anything about downloads: is this machine online?" \
-            maven -pl agent -am -DskipTests -Dspotless.check.skip=true package
+            maven -pl agent -am -Dmaven.test.skip=true -Dspotless.check.skip=true package
         printf '%s\n' "$hash" >"$logs/built"
         touch -r "$logs/building" "$logs/built"
     fi
