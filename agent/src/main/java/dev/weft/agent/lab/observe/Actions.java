@@ -14,7 +14,7 @@ final class Actions {
 
     static void killThird(Stage stage) {
         stage.step(
-                "The agent and the chat of node3 are killed",
+                "node3 is killed",
                 "killed",
                 THIRD,
                 () -> kill(stage, 3),
@@ -28,7 +28,7 @@ final class Actions {
 
     static void start(Stage stage, int node) {
         stage.step(
-                "%s starts again".formatted(LabState.nameOf(node)),
+                "%s restarts".formatted(LabState.nameOf(node)),
                 "starts",
                 List.of(node),
                 () -> stage.lab().start(List.of(node)),
@@ -37,8 +37,8 @@ final class Actions {
 
     static void split(Stage stage) {
         stage.step(
-                "The network splits: node1 and node2 on one side, node3 on the other",
-                "the network splits before node3",
+                "node3 is cut off",
+                "node3 is cut off",
                 ALL,
                 () -> stage.lab().breakUp(faults -> faults.withGroups(List.of(PAIR, THIRD))),
                 () -> stage.mesh().allSee(PAIR, 3, "dead")
@@ -48,8 +48,8 @@ final class Actions {
 
     static void heal(Stage stage, List<Integer> running) {
         stage.step(
-                "The network is whole again",
-                "the network is whole",
+                "The partition heals",
+                "partition heals",
                 ALL,
                 () -> stage.lab().breakUp(faults -> Faults.NONE),
                 () -> stage.mesh().allAlive(running));

@@ -94,7 +94,7 @@ final class Crashes {
         Actions.killThird(stage);
         stage.writeToAbsent(2, 3);
         stage.step(
-                "node3 starts with the disk of the backup",
+                "node3 starts from the backup",
                 "starts with the old disk",
                 THIRD,
                 () -> {
@@ -110,7 +110,7 @@ final class Crashes {
         stage.writeToAbsent(1, 3);
         PAIR.forEach(stage.letters()::writeMuch);
         stage.step(
-                "node3 starts, and is killed as soon as its chat is connected",
+                "node3 starts and is killed again",
                 "starts, is killed",
                 THIRD,
                 () -> killWhenConnected(stage),

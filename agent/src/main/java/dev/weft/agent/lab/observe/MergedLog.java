@@ -17,12 +17,12 @@ final class MergedLog {
             Map.entry("suspicion.written", List.of("target", "incarnation", "evidence", "entry")),
             Map.entry("verdict.written", List.of("target", "incarnation", "suspicions", "entry")),
             Map.entry("refuted", List.of("accusation")),
-            Map.entry("member-joined", List.of("member", "incarnation", "cause")),
-            Map.entry("member-suspected", List.of("member", "incarnation", "cause")),
-            Map.entry("member-dead", List.of("member", "incarnation", "cause")),
-            Map.entry("member-recovered", List.of("member", "incarnation", "cause")),
-            Map.entry("tunnel.silent", List.of("peers", "reason")),
-            Map.entry("tunnel.answers", List.of("peers", "reason")),
+            Map.entry("member-joined", List.of("member", "cause")),
+            Map.entry("member-suspected", List.of("member", "cause")),
+            Map.entry("member-dead", List.of("member", "cause")),
+            Map.entry("member-recovered", List.of("member", "cause")),
+            Map.entry("tunnel.silent", List.of("peers")),
+            Map.entry("tunnel.answers", List.of("peers")),
             Map.entry("chat.began", List.of("start")),
             Map.entry("connected", List.of("name")));
 

@@ -69,8 +69,8 @@ public final class ObservedPage {
         page.append("""
                 # Observed behaviour
 
-                Three machines join a network and go through its failures, with real agents, WireGuard interfaces and chats. This page
-                tells from their logs what each of them showed, and compares it with what [guarantees.md](guarantees.md) promises.
+                Three nodes with real agents, WireGuard and chats go through failures. This page compares their logs with the
+                [guarantees](guarantees.md).
 
                 `%s` wrote this page with Weft %s, in %d s.
                 All nodes shared one machine (%s).
@@ -126,19 +126,19 @@ public final class ObservedPage {
         if (messages.isEmpty()) {
             return;
         }
-        page.append("\n| message | written after | at first | in the end |\n| --- | --- | --- | --- |\n");
+        page.append("\nMessages:\n\n");
         for (MessageReport message : messages) {
-            row(
-                    "%s to %s".formatted(message.from(), message.to()),
-                    List.of("step " + (message.step() + 1), message.first(), message.last()));
+            String states = message.last().startsWith(message.first())
+                    ? message.last()
+                    : message.first() + ", then " + message.last();
+            page.append(
+                    "- %s to %s, step %d: %s\n".formatted(message.from(), message.to(), message.step() + 1, states));
         }
     }
 
     private void log(List<LogLine> lines) {
-        page.append("\n<details>\n<summary>The logs of all nodes, merged</summary>\n\n```text\n");
-        for (LogLine line : lines) {
-            page.append("%7.3f  %s  %s\n".formatted(line.afterMillis() / 1000.0, line.node(), line.text()));
-        }
+        page.append("\n<details>\n<summary>Merged logs</summary>\n\n```text\n");
+        page.append(Timeline.of(lines));
         page.append("```\n\n</details>\n");
     }
 

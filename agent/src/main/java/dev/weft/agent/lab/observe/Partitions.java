@@ -31,7 +31,7 @@ final class Partitions {
     static void killDuringPartition(Stage stage) {
         Actions.split(stage);
         stage.step(
-                "The agent and the chat of node2 are killed",
+                "node2 is killed",
                 "killed",
                 List.of(2),
                 () -> Actions.kill(stage, 2),

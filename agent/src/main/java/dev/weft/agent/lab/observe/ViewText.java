@@ -13,7 +13,7 @@ final class ViewText {
     static String of(StepReport step, String observer) {
         Map<String, String> view = step.views().get(observer);
         if (view == null) {
-            return "does not run";
+            return "stopped";
         }
         List<String> parts = new ArrayList<>();
         view.forEach((subject, status) -> {

@@ -158,6 +158,22 @@ class ObservedStoryTest {
     }
 
     @Test
+    void theTimelineJoinsOnlyWhatDifferentNodesLoggedTogether() {
+        String timeline = Timeline.of(List.of(
+                new LogLine(100, "node2", "dead"),
+                new LogLine(110, "node3", "starting"),
+                new LogLine(120, "node1", "dead"),
+                new LogLine(130, "node1", "dead"),
+                new LogLine(900, "node2", "starting")));
+        assertThat(timeline.lines().map(line -> line.strip().replaceAll(" +", " ")))
+                .containsExactly(
+                        "0.100–0.120 node2,node1 dead",
+                        "0.110 node3 starting",
+                        "0.130 node1 dead",
+                        "0.900 node2 starting");
+    }
+
+    @Test
     void promisesAreThoseOfTheManual() throws IOException {
         String manual = Files.readString(Path.of("../docs/guarantees.md"))
                 .replaceAll("\\]\\([^)]*\\)|[\\[`*]", "")
