@@ -40,14 +40,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running agent: a control plane says who the members are, a data plane carries their packets, and an interface shows
- * both.
+ * A running agent: the control plane tracks the members, the data plane carries their packets, and an API exposes both.
  */
 final class AgentDaemon implements AgentNode, AutoCloseable {
-    /** The watchdog is fed at the same time, and people may set it to 15 s. */
+    /** Also the interval for feeding the watchdog, whose timeout users may set to 15 s. */
     static final int LOOK_AROUND_SECONDS = 10;
 
-    /** The kernel tells of changes. */
+    /** A fallback: the kernel reports address changes. */
     static final int ADDRESSES_SECONDS = 30;
 
     static final int ADDRESSES_SETTLE_MILLIS = 300;
@@ -55,22 +54,22 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     static final int ANNOUNCE_SECONDS = 5;
     static final int INTERFACE_LOOK_MILLIS = 200;
 
-    /** A start, an open page or a busy time brings in pages that an agent at rest does not need. */
+    /** Startup, an open web page or a busy period loads memory pages that an idle agent does not need. */
     static final int GIVE_BACK_SECONDS = 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentDaemon.class);
 
     /**
-     * What a daemon is made of.
+     * The components of a daemon.
      *
-     * @param controlPlane already knows what the ledger on disk says, but has not spoken with anybody
-     * @param starter lets the control plane begin to speak
+     * @param controlPlane has loaded the ledger from disk, but has not contacted any peer
+     * @param starter starts the control plane
      * @param dataplane not started
-     * @param facts what this node says of itself
-     * @param keys draws another key for the interface, into its file
+     * @param facts supplies the facts that this node announces
+     * @param keys generates a new interface key and writes it to the key file
      * @param planes changes the control plane
      * @param names keeps the members' names in the hosts file
-     * @param metrics adds what is measured beside these parts
+     * @param metrics adds metrics from outside these components
      */
     record Parts(
             ControlPlane controlPlane,
@@ -105,7 +104,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private volatile Reach reach = Reach.NONE;
     private final OwnAddresses addresses;
     private volatile Runnable loopListener = () -> {};
-    /** One change of the machine's network comes with several messages; a look after the last of them sees all. */
+    /** One network change causes several notifications; a single check after the last one covers them all. */
     private final DelayedTask addressesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::announceIfChanged);
 
     private final DelayedTask announceNow = new DelayedTask(worker, 0, this::announceIfChanged);
@@ -121,7 +120,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         this.interfaceName = interfaceName;
     }
 
-    /** Starts all parts in their order. When one of them fails, those before it are stopped again. */
+    /** Starts all components in order. If one fails, those already started are stopped. */
     static AgentDaemon start(Parts parts, String version, AnswerText text, String interfaceName, Listen listen) {
         AgentDaemon daemon = new AgentDaemon(parts, version, text, interfaceName);
         try {
@@ -134,7 +133,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     private void begin(Listen listen) {
-        // The last known peers first: the machine is back in its mesh before anybody was heard.
+        // Restore the last known peers first, so the machine is back in its mesh before it hears from anyone.
         Snapshot lastKnown = controlPlane().snapshot();
         services = announcedBefore(lastKnown);
         parts.dataplane().start(lastKnown);
@@ -159,7 +158,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         var unused = worker.scheduleWithFixedDelay(task, seconds, seconds, TimeUnit.SECONDS);
     }
 
-    /** The ledger remembers over restarts what this node offered. */
+    /** The services that this node announced earlier; the ledger keeps them across restarts. */
     private static List<Service> announcedBefore(Snapshot snapshot) {
         return snapshot.view()
                 .member(snapshot.self())
@@ -169,7 +168,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
                 .orElse(List.of());
     }
 
-    /** On the control plane's own thread. */
+    /** Runs on the control plane's thread. */
     private void changed(Snapshot snapshot) {
         parts.dataplane().view(snapshot);
         parts.planes().look(snapshot);
@@ -193,11 +192,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     private void lookAround() {
         announceIfChanged();
-        // Somebody else may have written the file.
+        // Another program may have changed the hosts file.
         namesSoon.ask();
     }
 
-    /** The control plane itself leaves out what it announced already. */
+    /** The control plane skips facts that it has already announced. */
     private void announceIfChanged() {
         try {
             long asked = loopWatch.asked();
@@ -213,14 +212,14 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         }
     }
 
-    /** One at a time: facts that were put together earlier are never announced later. */
+    /** Serialized, so that older facts are never announced after newer ones. */
     private CompletableFuture<Snapshot> announceFacts() {
         synchronized (announcing) {
             return controlPlane().announce(currentFacts());
         }
     }
 
-    /** Others judge this machine by the plane that it says it is on. */
+    /** Other members judge this machine by the plane that it announces. */
     private void announcePlane() {
         try {
             Snapshot unused = announceFacts().get(ANNOUNCE_SECONDS, TimeUnit.SECONDS);
@@ -279,12 +278,12 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.dataplane().writeMetrics(text);
     }
 
-    /** Whom to tell each time the control plane's event loop has answered; it is asked every few seconds. */
+    /** Sets the listener to call each time the control plane's event loop responds; it is polled every few seconds. */
     void onLoopAnswer(Runnable listener) {
         loopListener = listener;
     }
 
-    /** Tells once that nothing is wrong with the interface: at once, or when that is so. */
+    /** Calls the listener once, as soon as the interface is healthy. */
     void onInterfaceUp(Runnable listener) {
         if (interfaceProblem().isEmpty()) {
             listener.run();
@@ -298,7 +297,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         }
     }
 
-    /** Returns when somebody asked for the end. */
+    /** Blocks until a stop is requested. */
     void awaitStop() throws InterruptedException {
         stopAsked.await();
     }
@@ -387,7 +386,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         quietly(parts.controlPlane()::close);
     }
 
-    /** One part that does not stop must not keep the others from stopping. */
+    /** A component that fails to stop must not keep the others from stopping. */
     private static void quietly(Runnable action) {
         try {
             action.run();

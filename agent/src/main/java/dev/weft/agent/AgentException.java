@@ -1,6 +1,6 @@
 package dev.weft.agent;
 
-/** Why the daemon cannot start or go on; the message names the cause and the way out. */
+/** The daemon cannot start or continue; the message gives the cause and the remedy. */
 public final class AgentException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -20,7 +20,7 @@ public final class AgentException extends RuntimeException {
         this.lasting = lasting;
     }
 
-    /** Trying again is of no use before a person has done something about it. */
+    /** A failure that needs user action; retrying will not help. */
     static AgentException lasting(String message) {
         return new AgentException(message, true);
     }

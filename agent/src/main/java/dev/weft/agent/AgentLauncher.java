@@ -34,14 +34,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the real parts of an agent on this machine, and runs them until the end is asked for. */
+/** Builds the real components of an agent on this machine and runs them until a stop is requested. */
 public final class AgentLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLauncher.class);
     private static final int PATIENCE_IN_STARTS = 10;
 
     private AgentLauncher() {}
 
-    /** Returns when somebody asked for the end through the socket. A SIGTERM ends the process with exit code 0. */
+    /** Returns when a stop is requested through the socket. SIGTERM ends the process with exit code 0. */
     public static void run(AgentPaths paths, AgentConfig config, String version, AnswerText text) {
         LOG.atInfo()
                 .addKeyValue("version", version)
@@ -67,7 +67,7 @@ public final class AgentLauncher {
         AtomicBoolean ended = endOnSignal(daemon, manager, () -> paths.keepOwner(owner));
         daemon.onLoopAnswer(manager::alive);
         paths.keepOwner(owner);
-        // An agent that cannot go on ends rather than show for ever what was true then; its interface stays as it is.
+        // An agent that cannot continue exits rather than show stale state forever; its interface stays as it is.
         CompletableFuture<Void> failing = plane.failure().thenAccept(reason -> daemon.stop());
         daemon.onInterfaceUp(() -> {
             if (plane.failure().isDone()) {
@@ -97,7 +97,7 @@ public final class AgentLauncher {
     }
 
     /**
-     * Takes away what an agent made that does not run any more.
+     * Removes the interface and host names that a stopped agent left behind.
      *
      * @return whether there was an interface
      */
@@ -121,7 +121,7 @@ public final class AgentLauncher {
     }
 
     private static HostsKeeper names(AgentPaths paths, AgentConfig config) {
-        // Who writes the names is another Java, which takes as long to start as this one did.
+        // The names are written by another JVM, which takes as long to start as this one did.
         long startMillis = ProcessAge.millis();
         return new HostsKeeper(
                 config.hostsFile(), paths.wantedNames(), Clock.system(), PATIENCE_IN_STARTS * startMillis);
@@ -181,7 +181,7 @@ public final class AgentLauncher {
                 config.relay());
     }
 
-    /** Who was thrown out instead is let run: it takes its peers away, and says why. */
+    /** A revoked node, by contrast, may run: it removes its peers and reports why. */
     private static void refuseAfterLeaving(Snapshot snapshot, AgentPaths paths) {
         if (snapshot.standing() == Snapshot.Standing.LEFT) {
             throw AgentException.lasting(noteDeparture(snapshot, paths).text(paths.command()));
@@ -209,7 +209,7 @@ public final class AgentLauncher {
                         daemon.close();
                         afterwards.run();
                         LOG.info("stopped");
-                        // Java itself would say 143, and a clean end is none.
+                        // The JVM would exit with 143, but this is a clean shutdown.
                         Runtime.getRuntime().halt(0);
                     }
                 },

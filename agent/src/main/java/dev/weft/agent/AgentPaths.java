@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where the agent of one network keeps its things. Each network of a machine is an instance with a name; who says none
- * means the one called {@value #DEFAULT_INSTANCE}.
+ * The file locations of one network's agent. Each network on a machine is a named instance; the default name is
+ * {@value #DEFAULT_INSTANCE}.
  *
  * @param stateFolder keys and ledger; mode 0700
- * @param socket what the commands talk to
+ * @param socket the socket that commands connect to
  * @param configFile the settings; need not exist
  */
 public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
@@ -22,7 +22,7 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
     /** Holds a folder for each instance. */
     public static final Path STATE_BASE = Path.of("/var/lib/weft");
 
-    /** Where programs look for the agent; leads to the socket of the default instance. */
+    /** Where programs look for the agent; links to the socket of the default instance. */
     public static final Path WELL_KNOWN_SOCKET = Path.of("/run/weft/weft.sock");
 
     private static final Path SOCKET_BASE = Path.of("/run/weft");
@@ -34,25 +34,25 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
         return socket.resolveSibling(WantedNames.FILE);
     }
 
-    /** The places of the network that is meant when none is named. */
+    /** The paths of the default instance. */
     public static AgentPaths usual() {
         return ofInstance(DEFAULT_INSTANCE);
     }
 
-    /** Where an agent that is not root leaves what the program of {@code onEvent} is to be told. */
+    /** The file in which a non-root agent leaves the event for the {@code onEvent} program. */
     Path event() {
         return socket.resolveSibling("event");
     }
 
-    /** Whether an instance can be called so. */
+    /** Whether this is a valid instance name. */
     public static boolean isInstance(String name) {
         return INSTANCE.matcher(name).matches();
     }
 
     /**
-     * The places of one network, as the systemd unit {@code weft@NAME} uses them.
+     * The paths of one network, as the systemd unit {@code weft@NAME} uses them.
      *
-     * @throws IllegalArgumentException when it cannot be a name
+     * @throws IllegalArgumentException when the name is invalid
      */
     public static AgentPaths ofInstance(String name) {
         if (!isInstance(name)) {
@@ -65,7 +65,9 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
                 CONFIG_BASE.resolve(name + ".toml"));
     }
 
-    /** The instance whose places these are, all three; empty when any of them is elsewhere: no unit looks there. */
+    /**
+     * The instance that all three paths belong to; empty if any path is non-standard, since no unit would look there.
+     */
     public Optional<String> instance() {
         return Optional.ofNullable(stateFolder.getFileName())
                 .map(Path::toString)
@@ -73,7 +75,7 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
                 .filter(name -> ofInstance(name).equals(this));
     }
 
-    /** How the command is called for this network. */
+    /** The {@code weft} invocation that selects this network. */
     String command() {
         return instance()
                 .filter(name -> !name.equals(DEFAULT_INSTANCE))
@@ -81,14 +83,14 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
                 .orElse("weft");
     }
 
-    /** Makes the folder of the socket where it is a usual one and missing, and what leads there. */
+    /** Creates the socket's folder if it is a standard one and missing, and the link to the socket. */
     void prepareSocket(Optional<FolderOwner> owner) {
         new SocketPlace(WELL_KNOWN_SOCKET, usual().socket()).prepare(socket, owner);
     }
 
     /**
-     * After root worked on the state of a service: it stays the service's. State elsewhere belongs to whoever put it
-     * there.
+     * Returns a service's state to the service user after root has worked on it. State in other locations keeps its
+     * owner.
      */
     public void keepOwner(Optional<FolderOwner> owner) {
         if (STATE_BASE.equals(stateFolder.toAbsolutePath().normalize().getParent())) {
@@ -97,9 +99,10 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
     }
 
     /**
-     * Where to ask: an agent of version 0.1 that still runs without a name listens on the well-known socket itself.
+     * The socket to connect to. An unnamed version 0.1 agent that is still running listens directly on the well-known
+     * socket.
      *
-     * @return {@link #socket}, unless only that other one is there
+     * @return {@link #socket}, unless only the well-known socket exists
      */
     public Path whereToAsk() {
         boolean isDefault = socket.equals(usual().socket());

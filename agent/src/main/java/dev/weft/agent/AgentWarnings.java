@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** All that a person should look at, from every part of the agent. */
+/** Collects the warnings for the user from every part of the agent. */
 final class AgentWarnings {
     private AgentWarnings() {}
 
-    /** The warnings of this moment; {@code unreached} are members to whom no direct path was found. */
+    /** The current warnings; {@code unreached} holds the members to which no direct path was found. */
     static List<WarningJson> of(AgentDaemon.Parts parts, Map<PublicKey32, TunnelJson> tunnels, Set<NodeId> unreached) {
         ControlPlane controlPlane = parts.controlPlane();
         Snapshot snapshot = controlPlane.snapshot();

@@ -22,7 +22,7 @@ public final class CoordinatorLauncher {
     /**
      * Returns only when the coordinator fails.
      *
-     * @param running is told once it answers
+     * @param running called once the coordinator is serving
      */
     public static void run(CoordinatorSettings settings, String version, Consumer<CoordinatorService> running) {
         ServiceManager manager = ServiceManager.of(System.getenv());
@@ -32,7 +32,7 @@ public final class CoordinatorLauncher {
                         () -> {
                             manager.stopping();
                             service.close();
-                            // Java itself would say 143, and a clean end is none.
+                            // The JVM would exit with 143, but this is a clean shutdown.
                             Runtime.getRuntime().halt(0);
                         },
                         "shutdown"));
@@ -54,7 +54,7 @@ public final class CoordinatorLauncher {
                 if (!reason.isEmpty()) {
                     return reason;
                 }
-                // A signal has ended it, and the whole process in a moment.
+                // A signal stopped the service, and the process is about to exit.
                 LockSupport.park();
             } catch (TimeoutException e) {
                 if (service.isAlive(LOOK_EVERY)) {

@@ -15,38 +15,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** What carries the packets, as far as the daemon moves it. */
+/** The daemon's interface to the layer that carries the packets. */
 interface Dataplane extends AutoCloseable {
-    /** Brings the interface up as the snapshot says, and keeps it so from now on. */
+    /** Brings the interface up to match the snapshot, and maintains it from then on. */
     void start(Snapshot lastKnown);
 
-    /** Whom to tell that this machine's network changed, so maybe its addresses too. It must return at once. */
+    /** Sets the listener for changes to this machine's network, and so possibly its addresses. It must not block. */
     void onNetworkChange(Runnable listener);
 
-    /** Whom to tell where the others are seen, and who is not reached. It must return at once. */
+    /** Sets the listener for the peers' observed endpoints and for unreached peers. It must not block. */
     default void onPaths(Consumer<DataPath> listener) {}
 
-    /** This machine has other addresses now: every peer is to learn of it at once. */
+    /** This machine's addresses have changed; lets every peer know immediately. */
     default void addressChanged() {}
 
-    /** Takes note of a change; returns at once. */
+    /** Accepts a new snapshot without blocking. */
     void view(Snapshot snapshot);
 
-    /** The key file holds this key from now on; the interface takes it when the membership says so too. */
+    /** The key file now holds this key; the interface switches to it once the membership lists it too. */
     void useKey(PublicKey32 key);
 
-    /** Why the interface is not as it should be; empty when it is. */
+    /** Why the interface is not in the desired state; empty when it is. */
     String problem();
 
-    /** What would be done now. */
+    /** The changes that would be applied now. */
     PlanJson plan();
 
-    /** Members that get no peer because their record makes no sense, and why, for people. */
+    /** Messages for the user about members that get no peer because their record is invalid. */
     default List<String> skipped() {
         return List.of();
     }
 
-    /** Whether packets of IPv6 that come in by the mesh interface and are for others are passed on. */
+    /** Whether this machine forwards IPv6 packets that arrive on the mesh interface for other members. */
     default boolean passesIpv6() {
         return false;
     }
@@ -56,37 +56,37 @@ interface Dataplane extends AutoCloseable {
         return true;
     }
 
-    /** What access rules there are, and what this machine does about them. */
+    /** The access rules and how this machine enforces them. */
     RulesControl rules(ControlPlane controlPlane);
 
-    /** Where access rules are not enforced, for people. */
+    /** Warnings for the user about access rules that are not enforced. */
     default List<String> rulesWarnings(ControlPlane controlPlane) {
         return List.of();
     }
 
-    /** What this machine says of it to the others. */
+    /** The data plane attributes that this machine announces. */
     default Map<String, String> attributes() {
         return Map.of();
     }
 
-    /** What is known of each tunnel, by the peer's key. */
+    /** The state of each tunnel, by the peer's key. */
     Map<PublicKey32, TunnelJson> tunnels();
 
-    /** What this machine has done to the peer of a member, the oldest first. */
+    /** The changes that this machine made to a member's peer, oldest first. */
     default List<ExplanationJson.PeerChangeJson> peerChanges(NodeId member) {
         return List.of();
     }
 
-    /** Adds what is measured here. */
+    /** Adds the data plane's metrics. */
     default void writeMetrics(MetricsText text) {}
 
-    /** At which addresses others may reach this machine, best first. */
+    /** The addresses at which others may reach this machine, best first. */
     List<InetAddress> localAddresses();
 
-    /** Ends, and takes away everything that it made. */
+    /** Stops and removes everything that the data plane created. */
     void tearDown();
 
-    /** Ends, and leaves the interface as it is. */
+    /** Stops and leaves the interface as it is. */
     @Override
     void close();
 }

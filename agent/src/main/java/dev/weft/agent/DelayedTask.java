@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does a thing once for all reasons that come within a short time. */
+/** Runs a task once for all requests that arrive within a short time. */
 final class DelayedTask {
     private static final Logger LOG = LoggerFactory.getLogger(DelayedTask.class);
 
@@ -22,7 +22,7 @@ final class DelayedTask {
         this.task = task;
     }
 
-    /** Returns at once. */
+    /** Requests a run without blocking. */
     void ask() {
         if (asked.compareAndSet(false, true)) {
             try {

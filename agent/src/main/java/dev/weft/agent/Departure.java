@@ -13,10 +13,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * A note in the state folder of a machine that has left its network, for whoever asks later why no agent runs there.
- * Whether it has left, the ledger says.
+ * A note in the state folder of a machine that has left its network, which explains later why no agent runs there. The
+ * ledger remains the authority on whether it has left.
  *
- * @param networkName for people
+ * @param networkName for display
  * @param networkId 26 characters
  * @param at by this machine's clock
  */
@@ -33,7 +33,7 @@ public record Departure(String networkName, String networkId, String at) {
                 since.truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
-    /** Empty when there is none, or none that this user may read. */
+    /** Empty if there is no note or this user may not read it. */
     public static Optional<Departure> read(Path stateFolder) {
         try {
             return Optional.of(Json.read(SecretFiles.read(stateFolder.resolve(FILE), MAX_BYTES), Departure.class));
@@ -42,7 +42,7 @@ public record Departure(String networkName, String networkId, String at) {
         }
     }
 
-    /** Leaves the note; without it only the next step is missing in an answer. */
+    /** Writes the note. Without it, error messages merely lack the next step. */
     void write(Path stateFolder) {
         SecretFiles.write(stateFolder.resolve(FILE), Json.bytes(this));
     }
@@ -50,7 +50,7 @@ public record Departure(String networkName, String networkId, String at) {
     /**
      * What happened, and the next step.
      *
-     * @param command {@code weft}, with the options that lead to this network
+     * @param command {@code weft}, with the options that select this network
      */
     public String text(String command) {
         return "this machine left network " + networkName + " (" + networkId + ") for good at " + at

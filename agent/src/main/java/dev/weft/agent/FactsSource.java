@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Puts together what this node says of itself: the settings, and where the machine can be reached at the moment. */
+/** Builds the facts that this node announces, from the settings and the machine's current addresses. */
 final class FactsSource {
     private static final Logger LOG = LoggerFactory.getLogger(FactsSource.class);
 
@@ -32,7 +32,7 @@ final class FactsSource {
         this(config, wireguardKey, SlowStart.NONE);
     }
 
-    /** What the control planes of this machine add to what it says of the mesh. */
+    /** The attributes that this machine's control planes add to its mesh service. */
     private volatile Supplier<Map<String, String>> planes = Map::of;
 
     FactsSource(AgentConfig config, PublicKey32 wireguardKey, SlowStart start) {
@@ -54,12 +54,12 @@ final class FactsSource {
         return config.relay();
     }
 
-    /** Whether this machine's kernel passes on IPv6; who is carried by this relay is told. */
+    /** Records whether the kernel forwards IPv6; this is announced for the members that use this relay. */
     void passesIpv6(boolean now) {
         passesIpv6 = now;
     }
 
-    /** Whether this machine's mesh interface has IPv6; others are told, so that they do not try it. */
+    /** Records whether the mesh interface has IPv6; its absence is announced so that others do not try it. */
     void carriesIpv6(boolean now) {
         if (now != carriesIpv6) {
             carriesIpv6 = now;
@@ -75,7 +75,7 @@ final class FactsSource {
         }
     }
 
-    /** How many services there may be beside those that follow from the settings. */
+    /** The maximum number of services besides those derived from the settings. */
     int maxServices() {
         return LocalFacts.MAX_SERVICES - ofSettings(false).size();
     }
@@ -84,7 +84,7 @@ final class FactsSource {
         return config.listenPort();
     }
 
-    /** @param saysOfRules whether others are told what this machine does about access rules */
+    /** @param saysOfRules whether to announce how this machine handles access rules */
     private List<Service> ofSettings(boolean saysOfRules) {
         List<Service> services = new ArrayList<>();
         if (config.metricsPort() != 0) {
@@ -104,7 +104,7 @@ final class FactsSource {
         return services;
     }
 
-    /** Where this node is not as others expect. */
+    /** The attributes in which this node differs from what others assume. */
     private Map<String, String> ofMesh() {
         Map<String, String> mesh = new TreeMap<>(planes.get());
         long standstillMillis = start.standstillMillis();
@@ -118,13 +118,13 @@ final class FactsSource {
     }
 
     /**
-     * Puts them together.
+     * Builds the facts.
      *
-     * @param reach where others see this machine; that is announced unless it is one of its own addresses
+     * @param reach where others see this machine; announced unless it is one of the machine's own addresses
      */
     LocalFacts facts(List<InetAddress> localAddresses, Reach reach, List<Service> services) {
         List<InetAddress> announced = config.announceLocalAddresses() ? localAddresses : List.of();
-        // Nobody's own service gives its place to that.
+        // The rules attribute must never displace a user's service.
         boolean saysOfRules = services.size() + ofSettings(true).size() <= LocalFacts.MAX_SERVICES;
         return new LocalFacts(
                 config.name(),
@@ -149,9 +149,9 @@ final class FactsSource {
     }
 
     /**
-     * Who configured an endpoint knows better than others, so it comes first; and who is seen elsewhere than on its own
-     * interfaces is of use there to its neighbours only. What others see always has a place, and so has the best of its
-     * own addresses. The order is part of the protocol: the last one has the real port.
+     * Configured endpoints are the most reliable, so they come first. Local addresses come last: if the machine is
+     * observed at another address, only its neighbours can use them. The observed endpoints and the best local address
+     * always get a slot. The order is part of the protocol: the last endpoint has the real port.
      */
     private static List<Endpoint> endpoints(
             List<Endpoint> configured, List<Endpoint> observed, List<InetAddress> addresses, int port) {

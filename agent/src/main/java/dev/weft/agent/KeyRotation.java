@@ -32,10 +32,10 @@ final class KeyRotation {
     private final AtomicBoolean running = new AtomicBoolean();
 
     /**
-     * What it needs of the daemon.
+     * Takes its dependencies from the daemon.
      *
-     * @param announcing nobody else announces while this is held
-     * @param announce announces the facts as they are now
+     * @param announcing the lock that excludes other announcements
+     * @param announce announces the current facts
      */
     KeyRotation(AgentDaemon.Parts parts, Object announcing, Supplier<CompletableFuture<Snapshot>> announce) {
         this.parts = parts;
@@ -43,7 +43,7 @@ final class KeyRotation {
         this.announce = announce;
     }
 
-    /** Completes when the entry that tells the new key is stored. */
+    /** Completes when the entry that announces the new key is stored. */
     CompletableFuture<RotationJson> rotate(Snapshot.Standing standing) {
         if (standing != Snapshot.Standing.MEMBER) {
             return refused("this machine is not a member (but " + standing.word()
@@ -95,7 +95,7 @@ final class KeyRotation {
         return new RotationJson(change.after().toString(), change.before().toString());
     }
 
-    /** Nobody has heard of the new key. */
+    /** Restores the old key; no peer has seen the new one. */
     private void undo(NodePlane.KeyChange change) {
         synchronized (announcing) {
             use(change.before());

@@ -7,7 +7,7 @@ import dev.weft.agent.os.Clock;
 import java.util.List;
 import java.util.Map;
 
-/** Whether the control plane's event loop answers, and how soon. Knows only when something was asked and answered. */
+/** Tracks whether and how quickly the control plane's event loop responds, using only request and response times. */
 final class LoopWatch {
     static final long STUCK_AFTER_MILLIS = 30_000;
 
@@ -22,7 +22,7 @@ final class LoopWatch {
         this.clock = clock;
     }
 
-    /** Something was asked of the loop. To be followed by {@link #answered}, however long that takes. */
+    /** Records a request to the loop. Call {@link #answered} on the response, however late it is. */
     synchronized long asked() {
         long now = clock.monotonicMillis();
         if (unansweredSinceMillis == NOTHING_ASKED) {

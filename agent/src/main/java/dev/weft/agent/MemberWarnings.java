@@ -9,12 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What a person should look at besides tunnels that do not work: names, records that make no sense, half relays, and
- * full disks.
- */
+/** Warnings other than broken tunnels: name problems, invalid records, IPv4-only relays and full disks. */
 final class MemberWarnings {
-    /** Of each kind; more are only counted. */
+    /** Per kind; further warnings are only counted. */
     static final int MAX_WARNINGS = 20;
 
     private static final int MAX_NAMED = 4;
@@ -22,11 +19,11 @@ final class MemberWarnings {
     private MemberWarnings() {}
 
     /**
-     * Finds them.
+     * Collects the warnings.
      *
      * @param skipped members that get no peer, and why
-     * @param namesTrouble why the names could not be written, and the way out; empty when they could
-     * @param storeTrouble what is wrong with the disk, and the way out; empty when nothing is
+     * @param namesTrouble why the names could not be written, and the remedy; empty on success
+     * @param storeTrouble the disk problem and its remedy; empty if there is none
      */
     static List<WarningJson> of(Snapshot snapshot, List<String> skipped, String namesTrouble, String storeTrouble) {
         List<WarningJson> warnings = new ArrayList<>();
@@ -73,7 +70,7 @@ final class MemberWarnings {
         }
     }
 
-    /** One line: where a firewall of this machine is why, it concerns all. */
+    /** A single warning, because a firewall on this machine would affect all members. */
     private static Optional<WarningJson> withoutIpv6(Snapshot snapshot) {
         List<String> names = snapshot.reach().ipv4Only().stream()
                 .flatMap(id -> snapshot.view().member(id).stream())

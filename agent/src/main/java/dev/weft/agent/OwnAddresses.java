@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The addresses of this machine, asked for again only when they may have changed: that takes a question for each peer.
- */
+/** Caches this machine's addresses until they may have changed, because a refresh costs one query per peer. */
 final class OwnAddresses {
     private final Dataplane dataplane;
     private final FactsSource facts;
@@ -28,7 +26,9 @@ final class OwnAddresses {
         areOld = true;
     }
 
-    /** Who is reached, and where, tells which of the addresses lead to others. The same is reported again and again. */
+    /**
+     * Whether the sessions changed; they determine which addresses lead to peers. Identical reports arrive repeatedly.
+     */
     boolean mayChangeWith(DataPath path) {
         boolean isNews = !path.sessions().equals(sessions);
         sessions = path.sessions();
@@ -50,7 +50,7 @@ final class OwnAddresses {
         }
         known = local;
         if (before != null && !Set.copyOf(before).equals(Set.copyOf(local))) {
-            // Whoever only listens would not notice that this machine is elsewhere now.
+            // A peer that only listens would not notice that this machine has moved.
             dataplane.addressChanged();
         }
         facts.carriesIpv6(dataplane.carriesIpv6());

@@ -5,7 +5,7 @@ import dev.weft.agent.plane.PlaneFollower;
 import dev.weft.agent.plane.PlaneKeeper;
 import dev.weft.controlplane.Snapshot;
 
-/** The control planes of this machine, as the daemon moves them. */
+/** Adapts this machine's control planes for the daemon. */
 record PlaneParts(PlaneKeeper keeper, PlaneFollower follower) implements Planes {
     PlaneParts(PlaneKeeper keeper) {
         this(keeper, new PlaneFollower(keeper));

@@ -3,17 +3,17 @@ package dev.weft.agent;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.controlplane.Snapshot;
 
-/** What the daemon needs of the control planes besides the one that leads. */
+/** The control plane operations that the daemon needs beyond those of the leading plane. */
 interface Planes extends AutoCloseable {
     PlaneControl control();
 
-    /** What a person should know of the one that leads; empty when all is well. */
+    /** A warning for the user about the leading plane; empty when all is well. */
     String trouble();
 
-    /** Takes note of a change of the view; returns at once. */
+    /** Accepts a changed view without blocking. */
     void look(Snapshot snapshot);
 
-    /** What is to run when another plane leads, before the one before it ends. */
+    /** Sets the action to run when another plane takes the lead, before the previous one stops. */
     void onChange(Runnable announcing);
 
     @Override

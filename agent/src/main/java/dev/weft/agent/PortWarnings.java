@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Ports of the control plane that get no answer. A firewall is opened by address and port, so both are named. */
+/** Warns of control plane ports that do not respond. Firewall rules need the address and port, so both are given. */
 final class PortWarnings {
-    /** More are only counted. */
+    /** Further warnings are only counted. */
     private static final int MAX_WARNINGS = 20;
 
     private static final int MAX_NAMED = 4;
@@ -22,9 +22,9 @@ final class PortWarnings {
     private PortWarnings() {}
 
     /**
-     * Finds them.
+     * Collects the warnings.
      *
-     * @param closed who answers inside its tunnel alone
+     * @param closed the members that respond only through their tunnel
      */
     static List<WarningJson> of(Snapshot snapshot, Set<NodeId> closed) {
         List<Member> others = snapshot.view().members().stream()
@@ -78,7 +78,7 @@ final class PortWarnings {
         return places.isEmpty() ? "" : " (tried UDP " + places + ")";
     }
 
-    /** What it has on its own interfaces a node announces last. */
+    /** A node announces the endpoints of its own interfaces last. */
     private static String ownPort(Snapshot snapshot) {
         List<Endpoint> own = snapshot.view()
                 .member(snapshot.self())

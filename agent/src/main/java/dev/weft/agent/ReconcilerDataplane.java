@@ -41,7 +41,7 @@ final class ReconcilerDataplane implements Dataplane {
     private volatile Collection<InetAddress> reached = List.of();
     private final Histogram passes = new Histogram(0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5);
 
-    /** @param own what the settings let into this machine */
+    /** @param own the inbound access that this machine's settings allow */
     ReconcilerDataplane(InterfaceConfig config, OwnRules own) {
         this.interfaceName = config.name();
         this.reconciler = new Reconciler(config, machine);

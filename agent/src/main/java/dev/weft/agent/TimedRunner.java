@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Runs programs and measures how long they take: nearly all the time that a pass of the reconciler takes is theirs. */
+/** Runs external programs and times them; they account for nearly all of a reconciler pass. */
 final class TimedRunner implements CommandRunner {
     private static final double[] SECONDS = {0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5, 1, 5};
     private static final int MAX_PROGRAMS = 16;

@@ -13,17 +13,15 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Puts together what WireGuard says of the tunnels, what probes inside of them say, and through whom the relayed go.
- */
+/** Combines WireGuard's tunnel state with the results of in-tunnel probes and the relays in use. */
 final class TunnelView {
     private TunnelView() {}
 
     /**
      * All tunnels to members.
      *
-     * @param unreached members without a session although there was time for one: where nothing was sent by then,
-     *     nothing gets out, and WireGuard does not count what it could not send
+     * @param unreached members that have had time to get a session but have none. If nothing was sent by then, no
+     *     packets get out: WireGuard does not count packets that it could not send
      */
     static Map<PublicKey32, TunnelJson> of(
             Map<PublicKey32, TunnelJson> wireguard,

@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Members of which only one half works: those that are alive and whose tunnel is dead all the same, with what the cause
- * may be, and those whose agent is down and whose tunnel is up.
+ * Warns of half-working members: those that are alive but have a dead tunnel (with the likely cause), and those whose
+ * agent is down but whose tunnel is up.
  */
 final class TunnelWarnings {
-    /** More are only counted. */
+    /** Further warnings are only counted. */
     static final int MAX_WARNINGS = 20;
 
     private final Snapshot snapshot;
@@ -34,9 +34,9 @@ final class TunnelWarnings {
     }
 
     /**
-     * Finds them.
+     * Collects the warnings.
      *
-     * @param unreached members without a session although there was time for one
+     * @param unreached members that have had time to get a session but have none
      */
     static List<WarningJson> of(
             Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels, Set<NodeId> unreached, int listenPort) {
@@ -83,7 +83,7 @@ final class TunnelWarnings {
         return tunnel.state().equals(TunnelJson.UP) || tunnel.state().equals(TunnelJson.RELAYED);
     }
 
-    /** One that has only just begun to be tried is none of them. */
+    /** A tunnel whose first attempt has only just begun does not count as dead. */
     private boolean isDead(Member member) {
         TunnelJson tunnel = tunnel(member);
         boolean isTried = unreached.contains(member.id()) || tunnel.lastHandshake() != null;

@@ -1,4 +1,4 @@
-/** The daemon: its settings, its log, and the parts that it is made of. */
+/** The daemon: its settings, its log and its components. */
 @NullMarked
 package dev.weft.agent;
 

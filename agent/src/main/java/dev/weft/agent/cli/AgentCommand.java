@@ -48,7 +48,7 @@ final class AgentCommand extends WeftCommand {
         run(paths(), config(), logFormat, logLevel, weft().environment(), err());
     }
 
-    /** Runs the agent until its end; what is null is as in the settings. */
+    /** Runs the agent until it stops; null arguments default to the settings. */
     static void run(
             AgentPaths paths,
             AgentConfig config,

@@ -11,7 +11,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Says where the page is, or opens it. */
+/** Prints the URL of the agent's page, or opens it. */
 @Command(
         name = "page",
         description = "Print the address of the page that shows this network in a browser, or open it.",
@@ -46,7 +46,7 @@ final class BrowserCommand extends WeftCommand {
                 OPENER + " could not be started (error " + error + "): open " + url + " in a browser of this machine");
     }
 
-    /** Whoever may not use the agent's socket may read the page all the same; the settings say where it should be. */
+    /** Users without access to the agent's socket may still read the page; for them the URL comes from the settings. */
     private String url() {
         try {
             return ask(agent -> agent.get("/v1/page", PageJson.class)).url();

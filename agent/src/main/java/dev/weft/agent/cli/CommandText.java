@@ -8,7 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.function.Consumer;
 
-/** What a command would print if it had asked itself. */
+/** Renders a response as the corresponding command would print it. */
 public final class CommandText implements AnswerText {
     @Override
     public String of(StatusJson status, int width, boolean colour) {

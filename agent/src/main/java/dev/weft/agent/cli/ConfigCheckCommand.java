@@ -35,9 +35,9 @@ final class ConfigCheckCommand extends WeftCommand {
     private boolean json;
 
     /**
-     * The form of {@code --json}.
+     * The output of {@code --json}.
      *
-     * @param exists when not, every setting has its default
+     * @param exists if false, every setting has its default
      */
     record Page(String file, boolean exists, boolean valid, List<SettingsFault> faults) {}
 

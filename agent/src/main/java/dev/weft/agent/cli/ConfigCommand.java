@@ -4,7 +4,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 
-/** What can be done with the settings. */
+/** Groups the subcommands for the settings. */
 @Command(
         name = "config",
         description = "Check the settings.",

@@ -33,7 +33,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Looks at this machine as the agent would. */
+/** Checks this machine from the agent's point of view. */
 @Command(
         name = "doctor",
         description = "Look at this machine as the agent would: what is fine, what is not, and what to do.",
@@ -54,7 +54,7 @@ final class DoctorCommand extends WeftCommand {
     @Option(names = "--no-color", description = "No colours, even on a terminal.")
     private boolean noColour;
 
-    /** The form of {@code --json}. */
+    /** The output of {@code --json}. */
     record Page(boolean healthy, List<Finding> findings) {}
 
     @Override
@@ -95,7 +95,7 @@ final class DoctorCommand extends WeftCommand {
         try {
             config = config();
         } catch (ConfigException e) {
-            // Most of the rest depends on them.
+            // Most other checks depend on the settings.
             return List.of(new Finding("settings", Finding.State.TROUBLE, String.valueOf(e.getMessage())));
         }
         findings.add(new Finding(
@@ -118,7 +118,7 @@ final class DoctorCommand extends WeftCommand {
         } catch (AgentNotRunningException e) {
             findings.addAll(ofStopped(doctor, config));
         } catch (SocketException e) {
-            // This user may not ask it.
+            // This user may not query the agent.
             findings.add(new Finding("agent", Finding.State.NOTE, String.valueOf(e.getMessage())));
         }
         return findings;

@@ -10,7 +10,7 @@ import dev.weft.agent.instance.Service;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
-/** Takes the interface away. */
+/** Removes the interface. */
 @Command(
         name = "down",
         description = "Take away the interface and everything else that the agent made, and end the agent.",
@@ -31,9 +31,9 @@ final class DownCommand extends WeftCommand {
             name = ask(agent -> agent.post("/v1/down", Map.of(), StatusJson.class))
                     .interfaceName();
         } catch (AgentNotRunningException e) {
-            // The service would go on trying.
+            // Otherwise the service would keep retrying.
             NextStep.ownService(paths()).ifPresent(Service::stop);
-            // An agent that ended or crashed left its interface, so this works without one too.
+            // An agent that stopped or crashed leaves its interface behind, so this must work without an agent.
             AgentConfig config = config();
             name = config.interfaceName();
             wasThere = AgentLauncher.takeDown(paths(), config);

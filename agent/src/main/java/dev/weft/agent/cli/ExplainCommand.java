@@ -86,7 +86,7 @@ final class ExplainCommand extends WeftCommand {
         table.print(screen);
         explanation.remarks().forEach(out()::println);
         out().println();
-        // The state stands out: it is what was asked for.
+        // Highlight the state, since that is what the user asked about.
         String state = " is " + explanation.status() + ", ";
         String painted =
                 " is " + Style.ofStatus(explanation.status()).paint(explanation.status(), screen.colour()) + ", ";

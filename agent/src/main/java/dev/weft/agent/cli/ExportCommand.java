@@ -42,7 +42,7 @@ final class ExportCommand extends WeftCommand {
         Path half = target.resolveSibling("." + target.getFileName() + ".new");
         try {
             Path unused = Files.writeString(half, text);
-            // Whoever looks at the file finds the old one or the new one.
+            // Readers see either the old file or the new one.
             Path unusedToo = Files.move(half, target, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new CliException("cannot write " + file + ": " + e.getMessage());

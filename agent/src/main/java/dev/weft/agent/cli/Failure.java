@@ -7,16 +7,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
-/**
- * A command did not do what it was asked for. A class, as Java's archive of classes has no lambdas of old interfaces.
- */
+/** Reports a failed command. This is a class because the JVM's class archive omits lambdas of old interfaces. */
 final class Failure implements IExecutionExceptionHandler {
     @Override
     public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed) {
         return tell(e, command.getErr());
     }
 
-    /** Says why, and returns the exit code. */
+    /** Prints the error and returns the exit code. */
     static int tell(Exception e, PrintWriter err) {
         err.println("weft: " + ErrorText.of(e));
         return ErrorText.isLasting(e) ? ExitCode.WRONG_USAGE : ExitCode.FAILED;

@@ -32,7 +32,7 @@ final class HostsCommand extends WeftCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** The form of {@code --json}. */
+    /** The output of {@code --json}. */
     record Page(String file, List<String> lines) {}
 
     @Override

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Lists the ledger's entries, or the members as they were. */
+/** Lists the ledger's entries, or the members at a past time. */
 @Command(
         name = "ledger",
         description = "List the newest entries of the ledger, or show the members as they were at a time.",
@@ -39,7 +39,7 @@ import picocli.CommandLine.ParameterException;
         })
 final class LedgerCommand extends WeftCommand {
     private static final int DEFAULT_LIMIT = 100;
-    /** So many members are named of whom nothing is known; of more the number is told. */
+    /** The most members of unknown state to list by name; above this, only their count is shown. */
     private static final int MAX_NAMED = 8;
 
     @Option(names = "--author", paramLabel = "NODE", description = "Only entries of this node: its name or id.")
@@ -67,7 +67,7 @@ final class LedgerCommand extends WeftCommand {
     @Option(names = "--no-color", description = "No colours, even on a terminal.")
     private boolean noColour;
 
-    /** What {@code --at --json} prints. */
+    /** The output of {@code --at --json}. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record PastMembers(
             String at,

@@ -47,7 +47,7 @@ final class MembersCommand extends PageCommand<MembersJson> {
         print(answer.members(), true, screen);
     }
 
-    /** A line a member; the state of tunnels is known of the present only. */
+    /** Prints one line per member; tunnel state is known only for the present. */
     static void print(List<MemberJson> members, boolean withTunnels, Screen screen) {
         Table table = new Table("NAME", "STATUS", "TUNNEL", "RTT", "MESH IPV4", "MESH IPV6", "ENDPOINT", "ID")
                 .leavingOut("MESH IPV6", "ENDPOINT", "ID", "RTT", "MESH IPV4");

@@ -10,15 +10,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code weft agent} as its service starts it: without options, but for the instance. To have picocli read that takes a
- * fifth of the agent's start.
+ * A fast path for {@code weft agent} as the service starts it, with no option other than the instance. Parsing that
+ * with picocli takes a fifth of the agent's startup time.
  */
 final class PlainAgent {
     private static final String COMMAND = "agent";
 
     private PlainAgent() {}
 
-    /** Where that agent keeps its things; null when the arguments say anything else. */
+    /** The agent's file locations; null for any other command line. */
     static @Nullable Locations asked(String... arguments) {
         if (arguments.length == 1 && arguments[0].equals(COMMAND)) {
             return new Locations();
@@ -30,7 +30,7 @@ final class PlainAgent {
         return isInstance ? Locations.ofInstance(arguments[1]) : null;
     }
 
-    /** Runs it until its end, and returns the exit code. */
+    /** Runs the agent until it stops, and returns the exit code. */
     static int run(Locations places, Map<String, String> environment, PrintWriter err) {
         try {
             AgentPaths paths = places.resolve(environment);

@@ -6,7 +6,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Gives the interface another key. */
+/** Gives the interface a new key. */
 @Command(
         name = "rotate-key",
         description = "Give this machine's WireGuard interface a new key, and tell the others.",

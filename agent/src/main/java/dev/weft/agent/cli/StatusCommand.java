@@ -16,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** Shows how this node is. */
+/** Shows this node's status. */
 @Command(
         name = "status",
         description = "Show the state of this machine in its network.",
@@ -62,7 +62,7 @@ final class StatusCommand extends PageCommand<StatusJson> {
         status.forks().forEach(fork -> facts.print("fork", Style.YELLOW, ForkText.of(fork)));
     }
 
-    /** Members without a peer here are worth a word beside the tunnels that there are. */
+    /** Members without a peer are mentioned only if there are tunnels to list as well. */
     private static List<Table.Cell> tunnels(Map<String, Long> counts) {
         Map<String, Long> there = new LinkedHashMap<>(counts);
         Long without = there.remove(TunnelJson.NONE.state());

@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 
-/** The commands of {@code weft}. To describe them all takes longer than most of them run, so one is made alone. */
+/**
+ * The commands of {@code weft}. Building them all takes longer than most take to run, so only the requested one is
+ * built.
+ */
 record Subcommands(List<Subcommand> list) {
     private record Subcommand(String name, Class<?> type) {}
 
-    /** In the order of the help. */
+    /** In the order that the help lists them. */
     static final Subcommands ALL = new Subcommands(List.of(
             new Subcommand("init", InitCommand.class),
             new Subcommand("invite", InviteCommand.class),
@@ -50,13 +53,13 @@ record Subcommands(List<Subcommand> list) {
             new Subcommand("help", HelpCommand.class),
             new Subcommand("take-over", TakeOverCommand.class)));
 
-    /** They tell of the others. */
+    /** The commands that describe the other commands. */
     private static final Set<String> ABOUT_ALL = Set.of("completion", "help");
 
-    /** What may stand before a command, followed by its value. */
+    /** The options that may precede a command; each takes a value. */
     private static final Set<String> PLACES = Set.of("--instance", "--state", "--socket", "--config");
 
-    /** The one that these arguments ask for; all of them where more than that one is needed, or it is not clear. */
+    /** The command that these arguments select; all commands if others are needed too or the choice is unclear. */
     static Subcommands of(String... arguments) {
         int at = 0;
         while (at < arguments.length && PLACES.contains(arguments[at])) {

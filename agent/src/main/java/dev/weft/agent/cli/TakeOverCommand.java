@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Moves what version 0.1 left, and says so; every other command of root does it in passing. */
+/** Migrates the state of version 0.1 and reports the result; every other command run as root does so implicitly. */
 @Command(
         name = "take-over",
         hidden = true,

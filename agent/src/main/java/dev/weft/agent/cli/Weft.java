@@ -57,12 +57,12 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
     }
 
     public static void main(String[] arguments) {
-        // In some languages numbers have digits of their own, which no program reads.
+        // Some locales have their own digits, which other programs cannot parse.
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
-        // Made from the stream itself it knows when the reader has gone; made from another writer it would not.
+        // Wrap the stream directly: through another writer, it would not detect that the reader has gone.
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         int exitCode = execute(out, arguments);
-        // Only whole lines go out by themselves; this writes the rest, and tells whether anything was lost.
+        // Only whole lines are flushed automatically; this flushes the rest and reports whether output was lost.
         if (out.checkError() && exitCode == ExitCode.DONE && !Terminal.isPipe(Terminal.OUTPUT)) {
             System.err.println("weft: standard output could not be written completely");
             exitCode = ExitCode.FAILED;
@@ -71,7 +71,7 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
     }
 
     private static int execute(PrintWriter out, String... arguments) {
-        if (arguments.length == 1 && VERSION.contains(arguments[0])) { // as often asked as quickly answered
+        if (arguments.length == 1 && VERSION.contains(arguments[0])) { // fast path for a common call
             out.println(Version.line());
             return ExitCode.DONE;
         }
@@ -91,13 +91,13 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
 
     static CommandLine commandLine(InputStream input, Map<String, String> environment, Subcommands subcommands) {
         CommandLine weft = new CommandLine(new Weft(input, environment));
-        subcommands.addTo(weft); // what is set below holds for those that are there
+        subcommands.addTo(weft); // the settings below apply only to commands already added
         return weft.setExecutionExceptionHandler(new Failure())
                 .setParameterExceptionHandler(new WrongUsage())
                 .registerConverter(Path.class, new PathConverter())
                 // A name or a path that begins with @ does not mean a file with further arguments.
                 .setExpandAtFiles(false)
-                // --instance lab: names of networks are free.
+                // A network may share its name with a command, as in --instance lab.
                 .setAllowSubcommandsAsOptionParameters(true)
                 .setUsageHelpWidth(110)
                 .setCaseInsensitiveEnumValuesAllowed(true);

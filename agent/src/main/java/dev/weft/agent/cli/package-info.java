@@ -1,4 +1,6 @@
-/** The {@code weft} command: one class a verb. Those that bring machines in or out are in {@code membership}. */
+/**
+ * The {@code weft} command, with one class per verb. The verbs that add or remove machines are in {@code membership}.
+ */
 @NullMarked
 package dev.weft.agent.cli;
 

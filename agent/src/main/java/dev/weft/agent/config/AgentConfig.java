@@ -11,24 +11,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of one agent; {@link ConfigKey} says what each means and which values it takes.
  *
- * @param name what people call this machine
+ * @param name this machine's display name
  * @param interfaceName the WireGuard interface
  * @param listenPort UDP port of WireGuard
  * @param controlPort UDP port of the control plane
  * @param mtu 0: let the agent choose
  * @param keepaliveSeconds 0: never; {@link #KEEPALIVE_WHERE_NEEDED}
- * @param endpoints of WireGuard, beside the machine's own addresses
- * @param controlEndpoints of the control plane, beside the machine's own addresses
+ * @param endpoints WireGuard endpoints in addition to the machine's own addresses
+ * @param controlEndpoints control plane endpoints in addition to the machine's own addresses
  * @param announceLocalAddresses whether the machine's own addresses are announced
  * @param httpListen TCP address of the read-only interface; null when it is off
  * @param metricsPort TCP port on the mesh addresses for metrics; 0: none
- * @param hostsFile gets the members' names; null when they are switched off
+ * @param hostsFile receives the members' names; null when names are disabled
  * @param relay whether this machine carries the traffic of members that cannot reach each other
  * @param planes which control plane leads, and where each finds the members
  * @param hook the program that is run on events
- * @param rules what gets into this machine by the mesh
- * @param logFormat how a log line looks
- * @param logLevel what is logged
+ * @param rules the inbound access that this machine allows from the mesh
+ * @param logFormat the format of log lines
+ * @param logLevel the lowest level that is logged
  */
 public record AgentConfig(
         String name,
@@ -52,7 +52,7 @@ public record AgentConfig(
     public static final String DEFAULT_INTERFACE = "wg0";
     public static final int DEFAULT_LISTEN_PORT = 51820;
     public static final int DEFAULT_CONTROL_PORT = 51821;
-    /** Every 25 s, and only where a NAT would forget this machine. */
+    /** Every 25 s, and only where a NAT mapping would otherwise expire. */
     public static final int KEEPALIVE_WHERE_NEEDED = -1;
 
     public static final Path DEFAULT_HOSTS_FILE = Path.of("/etc/hosts");

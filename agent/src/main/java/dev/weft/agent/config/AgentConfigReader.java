@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads {@code weft.toml}. A file that is not there means that every key has its default. */
+/** Reads {@code weft.toml}. If the file is missing, every key has its default. */
 public final class AgentConfigReader {
     public static final int MAX_FILE_BYTES = 64 * 1024;
     private static final int MAX_PORT = 65535;
@@ -32,9 +32,8 @@ public final class AgentConfigReader {
     /**
      * Reads the settings.
      *
-     * @param hostName the default of {@code name}, made valid when it is not
-     * @throws ConfigException when the file cannot be read, or says something that cannot be meant; with all that is
-     *     wrong
+     * @param hostName the default for {@code name}, sanitized if necessary
+     * @throws ConfigException when the file is unreadable or invalid; lists every error
      */
     public static AgentConfig read(Path file, String hostName) {
         return Files.notExists(file)
@@ -42,13 +41,13 @@ public final class AgentConfigReader {
                 : readThere(file, hostName);
     }
 
-    /** The same for a file that somebody asked for: it has to be there. */
+    /** Like {@link #read}, for an explicitly named file, which must exist. */
     public static AgentConfig readThere(Path file, String hostName) {
         TomlTable toml = new TomlTable(TomlText.parse(text(file), true), true);
         return valid(file, toml, map(toml, hostName));
     }
 
-    /** The same, and looks at the program that the settings name: without it the agent runs all the same. */
+    /** Like {@link #readThere}, but also checks the {@code onEvent} program, which the agent can run without. */
     public static AgentConfig check(Path file, String hostName) {
         TomlTable toml = new TomlTable(TomlText.parse(text(file), true), true);
         AgentConfig config = map(toml, hostName);
@@ -66,7 +65,7 @@ public final class AgentConfigReader {
         return config;
     }
 
-    /** Whether a file of this one line would be read. */
+    /** Whether a file with only this line would be valid. */
     static boolean accepts(String line) {
         TomlTable toml = new TomlTable(TomlText.parse(line, false), false);
         var unused = map(toml, "");
@@ -146,7 +145,7 @@ public final class AgentConfigReader {
     }
 
     private static String text(Path file) {
-        // A pipe has no size, so the limit is what is read.
+        // A pipe has no size, so enforce the limit while reading.
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
             if (bytes.length > MAX_FILE_BYTES) {

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A settings file that cannot be used; the message names the file, each place, and what would be right. */
+/** An invalid settings file; the message names the file, the location of each error, and the correction. */
 public final class ConfigException extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    /** Who needs more has another file in hand. */
+    /** A file with more errors is probably the wrong file. */
     private static final int MAX_SHOWN = 20;
 
     private final transient List<SettingsFault> faults;
@@ -17,12 +17,12 @@ public final class ConfigException extends RuntimeException {
         this.faults = List.copyOf(faults);
     }
 
-    /** At least one, in the order of the file. */
+    /** At least one, in file order. */
     public List<SettingsFault> faults() {
         return faults;
     }
 
-    /** One fault is one line; several have a line each. */
+    /** A single fault fits on one line; several get a line each. */
     private static String message(Path file, List<SettingsFault> faults) {
         if (faults.size() == 1) {
             SettingsFault fault = faults.get(0);

@@ -58,7 +58,7 @@ public enum ConfigKey {
         this.explanation = explanation;
     }
 
-    /** As it stands in the file. */
+    /** The key as written in the file. */
     public String key() {
         return key;
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a value that cannot be used was probably meant to be: the same with quotes, brackets or letters as they should
- * be. Only what the reader then accepts is proposed.
+ * Suggests a correction for an invalid value by fixing its quotes, brackets or letter case. Suggests only values that
+ * the reader accepts.
  */
 final class MeantValue {
     private static final int MAX_LENGTH = 300;
@@ -19,7 +19,7 @@ final class MeantValue {
 
     private MeantValue() {}
 
-    /** The whole line, for a key of any spelling; empty when nothing near would be right. */
+    /** The corrected line, tolerating variant spellings of the key; empty if no close match is valid. */
     static Optional<String> of(String key, String written) {
         return written.isEmpty() || written.length() > MAX_LENGTH
                 ? Optional.empty()
@@ -41,9 +41,9 @@ final class MeantValue {
         return key.replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
     }
 
-    /** As it is first, so that only what is wrong is changed. */
+    /** The value as written comes first, so that only the wrong parts change. */
     private static Set<String> candidates(String written) {
-        // With every kind of quote, and with blanks that are none to a program.
+        // Strips all kinds of quotes and normalizes unusual whitespace.
         String bare = written.replaceAll("[\\[\\]\"'`\u2018-\u201f\u00ab\u00bb\u2032\u2033]", "")
                 .replaceAll("[\\p{Z}\\s\u200b\ufeff]+", " ")
                 .strip();

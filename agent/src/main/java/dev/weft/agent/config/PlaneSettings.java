@@ -7,20 +7,20 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the settings say of control planes.
+ * The control plane settings.
  *
- * @param plane which one leads
- * @param coordinator where it is; null when there is none
- * @param membersFile what a static plane reads
+ * @param plane the leading plane
+ * @param coordinator the coordinator's address; null when there is none
+ * @param membersFile the file that a static plane reads
  */
 public record PlaneSettings(PlaneKind plane, @Nullable CoordinatorAddress coordinator, Path membersFile) {
     public static final Path DEFAULT_MEMBERS_FILE = Path.of("/etc/weft/members");
     public static final PlaneSettings DEFAULT = new PlaneSettings(PlaneKind.GOSSIP, null, DEFAULT_MEMBERS_FILE);
 
     /**
-     * A plane with what the settings know of it.
+     * A plane with its parameters from the settings.
      *
-     * @throws IllegalArgumentException when that is not enough
+     * @throws IllegalArgumentException when a required setting is missing
      */
     public PlaneChoice choice(PlaneKind kind) {
         return switch (kind) {

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 
-/** Whether a program that the settings name can be run, and is what its owner wrote. */
+/** Checks that a configured program is executable and not world-writable. */
 public final class ProgramFile {
     private ProgramFile() {}
 
-    /** What is wrong with it, and the way out; empty when nothing is. */
+    /** The problem and its remedy; empty if there is none. */
     public static Optional<String> fault(Path program) {
         try {
             if (!Files.exists(program)) {

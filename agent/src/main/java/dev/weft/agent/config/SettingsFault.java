@@ -3,13 +3,13 @@ package dev.weft.agent.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that is wrong in a settings file, in words for people.
+ * One error in a settings file, worded for the user.
  *
- * @param line where it stands; 0 when it is about the whole file
- * @param key the setting, as it is written; null when it is about none
- * @param value what is said there, as it is written; null when that is not the point
+ * @param line the line number; 0 if the error concerns the whole file
+ * @param key the key as written; null if no key is involved
+ * @param value the value as written; null if irrelevant
  * @param cause why it cannot be used
- * @param example a line that would be right; null when there is none to show
+ * @param example a corrected line; null if there is none
  */
 public record SettingsFault(
         int line,
@@ -18,7 +18,7 @@ public record SettingsFault(
         String cause,
         @Nullable String example) {
     static final int MAX_SHOWN = 200;
-    /** It may list every key that there is. */
+    /** A cause may list every known key. */
     private static final int MAX_CAUSE = 500;
 
     public SettingsFault {
@@ -35,14 +35,14 @@ public record SettingsFault(
         return new SettingsFault(line, null, null, cause, null);
     }
 
-    /** Place and cause in one sentence, without the file. */
+    /** The location and cause in one sentence, without the file name. */
     public String text() {
         String where = line < 1 ? "" : "line " + line + ": ";
         String what = key == null ? "" : value == null ? key + ": " : key + " cannot be " + value + ": ";
         return where + what + cause + (example == null ? "" : "; right would be: " + example);
     }
 
-    /** A message for people, whatever the file holds. */
+    /** Makes arbitrary file content safe and short enough for a message. */
     static String shortened(String text, int length) {
         String plain = text.replaceAll("\\p{Cntrl}+", " ");
         return plain.length() <= length ? plain : plain.substring(0, length) + "…";

@@ -7,8 +7,8 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The text of a settings file, or why it has none. TOML is UTF-8 and nothing else; an editor's byte-order mark before
- * it is skipped, and so are the line ends of other systems.
+ * Decodes a settings file. TOML must be UTF-8; a leading byte-order mark is skipped, and the line endings of other
+ * systems are normalized.
  */
 final class SettingsText {
     private static final char MARK = '\ufeff';
@@ -16,7 +16,7 @@ final class SettingsText {
     private SettingsText() {}
 
     /**
-     * Decodes it.
+     * Decodes the bytes.
      *
      * @throws WrongEncodingException with the first line that is not UTF-8
      */
@@ -40,7 +40,10 @@ final class SettingsText {
         return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
     }
 
-    /** With its mark, or without: settings begin with a character of ASCII, which has a zero beside it there. */
+    /**
+     * Also detects UTF-16 without a byte-order mark: settings start with an ASCII character, which UTF-16 pairs with a
+     * zero byte.
+     */
     private static void refuseUtf16(byte[] bytes) throws WrongEncodingException {
         if (bytes.length < 2) {
             return;
@@ -55,7 +58,7 @@ final class SettingsText {
         }
     }
 
-    /** Where the text ends to be one. */
+    /** Reports where the file stops being valid UTF-8. */
     static final class WrongEncodingException extends Exception {
         private static final long serialVersionUID = 1L;
 

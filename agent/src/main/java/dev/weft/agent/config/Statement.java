@@ -6,16 +6,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One setting as it is written, with what follows it up to the next one. A file that is no TOML as a whole is taken
- * apart into these, so that all its faults can be told at once.
+ * The source text of one setting, up to the next one. A file that is not valid TOML is split into statements so that
+ * all its errors can be reported at once.
  *
- * @param line where it begins
- * @param key empty for the heading of a table, and for what comes before the first setting
- * @param value without a comment after it; empty when there is none
- * @param text all of it
+ * @param line the first line's number
+ * @param key empty for a table heading and for text before the first setting
+ * @param value without a trailing comment; empty if there is no value
+ * @param text the full source text
  */
 record Statement(int line, String key, String value, String text) {
-    /** The colon is a slip of people who write YAML. */
+    /** Also matches a colon, a common mistake of YAML users. */
     private static final Pattern SETTING =
             Pattern.compile("[ \\t]*([\"']?)([A-Za-z0-9_-]+)\\1[ \\t]*[=:][ \\t]*(.*)", Pattern.DOTALL);
 
@@ -57,12 +57,12 @@ record Statement(int line, String key, String value, String text) {
         return COMMENT.matcher(text).replaceAll("").strip();
     }
 
-    /** Whether a table begins here, to which the settings below belong. */
+    /** Whether this is a table heading; the settings below it belong to that table. */
     boolean isHeading() {
         return key.isEmpty() && HEADING.matcher(text.split("\n", 2)[0]).matches();
     }
 
-    /** Whether it is about a setting, by its name or as the heading of a table. */
+    /** Whether this statement defines the setting, as a key or as a table heading. */
     boolean says(String wanted) {
         if (key.equals(wanted)) {
             return true;

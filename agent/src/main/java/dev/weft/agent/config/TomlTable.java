@@ -13,10 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Hands out checked values. What is wrong is noted, and its default handed out instead, so that all faults come to
- * light.
- */
+/** Returns validated values. An invalid value is recorded and replaced by its default, so that all errors are found. */
 final class TomlTable {
     private static final String ALLOW = "allow";
     private static final String DENY = "deny";
@@ -28,7 +25,7 @@ final class TomlTable {
     /**
      * Takes a parsed file.
      *
-     * @param explaining whether somebody will read the faults; else there only are some
+     * @param explaining whether the faults will be shown to the user; otherwise only their presence matters
      */
     TomlTable(TomlText toml, boolean explaining) {
         this.toml = toml;
@@ -36,7 +33,7 @@ final class TomlTable {
         this.faults = new ArrayList<>(toml.faults());
     }
 
-    /** In the order of the file. */
+    /** In file order. */
     List<SettingsFault> faults() {
         return faults.stream()
                 .sorted(Comparator.comparingInt(SettingsFault::line))
@@ -127,7 +124,7 @@ final class TomlTable {
         }
     }
 
-    /** Likewise; off unless the file says something else. */
+    /** An absolute path that defaults to off (null). */
     @Nullable
     Path fileOrOff(ConfigKey key) {
         return value(key) == null ? null : fileOrOff(key, Path.of("/dev/null"));
@@ -148,7 +145,7 @@ final class TomlTable {
         return endpoints;
     }
 
-    /** What the table says of who gets in. */
+    /** Reads the table of inbound access rules. */
     OwnRules rules(ConfigKey key) {
         JsonNode table = value(key);
         if (table == null) {
@@ -200,12 +197,12 @@ final class TomlTable {
         }
     }
 
-    /** Notes that a value cannot be used; returns what stands in for it. */
+    /** Records an invalid value and returns the fallback. */
     <T> T wrong(ConfigKey key, T otherwise) {
         return wrong(key, key.explanation(), otherwise);
     }
 
-    /** Likewise, for a cause that is not in the form of the value. */
+    /** Records an invalid value with a cause other than its format, and returns the fallback. */
     <T> T wrong(ConfigKey key, String cause, T otherwise) {
         String meant = meant(key.key());
         JsonNode value = value(key);
@@ -215,7 +212,7 @@ final class TomlTable {
         return otherwise;
     }
 
-    /** Notes what is wrong between settings. */
+    /** Records a conflict between settings. */
     void wrong(String cause) {
         faults.add(SettingsFault.ofFile(cause));
     }

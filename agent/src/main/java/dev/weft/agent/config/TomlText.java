@@ -18,12 +18,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A settings file as the parser sees it. Where it does not accept the whole, it is asked about each setting, so that
- * one slip does not hide the next.
+ * A parsed settings file. If the parser rejects the file, each setting is parsed separately, so that one error does not
+ * hide the next.
  *
  * @param root the settings that could be read
- * @param statements where they stand
- * @param faults what could not be read
+ * @param statements their positions in the source
+ * @param faults the parse errors
  */
 record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> faults) {
     private static final TomlFactory TOML = new TomlFactory();
@@ -31,9 +31,9 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
     private static final Pattern FOREIGN_BLANK = Pattern.compile("[\\p{Zs}\\p{Cf}&&[^ ]]");
 
     /**
-     * Parses it.
+     * Parses the text.
      *
-     * @param explaining whether somebody will read the faults; else there only are some
+     * @param explaining whether the faults will be shown to the user; otherwise only their presence matters
      */
     static TomlText parse(String text, boolean explaining) {
         List<Statement> statements = Statement.all(text);
@@ -112,7 +112,7 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
         return e.getLocation() == null ? 0 : e.getLocation().getLineNr();
     }
 
-    /** 0 when it is not found: there are ways to write it in which no line begins with it. */
+    /** The key's line number, or 0 if not found: TOML has forms in which no line starts with the key. */
     int lineOf(String key) {
         return statements.stream()
                 .filter(statement -> statement.says(key))
@@ -121,7 +121,7 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
                 .orElse(0);
     }
 
-    /** The value as a person wrote it. */
+    /** The value as written in the file. */
     String written(String key) {
         return statements.stream()
                 .filter(statement -> statement.key().equals(key))

@@ -7,10 +7,10 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 
-/** Whether this machine's clock can be right: a token's end and WireGuard's handshakes depend on it. */
+/** Checks that this machine's clock is plausible; token expiry and WireGuard handshakes depend on it. */
 final class ClockLook {
     private static final String TOPIC = "clock";
-    /** Clocks of machines that nobody cares for differ by less. */
+    /** Even the clocks of unmaintained machines differ by less. */
     static final Duration TOLERATED = Duration.ofMinutes(1);
 
     private final CommandRunner runner;
@@ -21,7 +21,7 @@ final class ClockLook {
         this.now = now;
     }
 
-    /** News from others cannot be from the future. */
+    /** Timestamps from other members cannot be in the future. */
     Finding look(List<KnownMember> others) {
         Instant newest = others.stream()
                 .map(KnownMember::since)

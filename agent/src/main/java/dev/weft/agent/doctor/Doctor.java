@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at this machine as an agent would, and says what is fine, what is not, and what to do. */
+/** Checks this machine from an agent's point of view, and reports what is fine, what is not, and what to do. */
 public final class Doctor {
     private static final int BYTES_PER_MEGABYTE = 1_000_000;
 
@@ -30,9 +30,9 @@ public final class Doctor {
     private final List<Finding> findings = new ArrayList<>();
 
     /**
-     * Nothing is looked at yet.
+     * Runs no checks yet.
      *
-     * @param now this machine's clock
+     * @param now the time on this machine's clock
      */
     public Doctor(AgentConfig config, Path stateFolder, CommandRunner runner, Instant now) {
         this.config = config;
@@ -42,7 +42,7 @@ public final class Doctor {
         this.now = now;
     }
 
-    /** While an agent runs, it knows most itself. */
+    /** The checks for a running agent, which supplies most of the information. */
     public List<Finding> ofRunning(StatusJson status, List<KnownMember> others, String version) {
         Programs programs = new Programs(runner, machine);
         findings.add(programs.java());
@@ -59,10 +59,10 @@ public final class Doctor {
     }
 
     /**
-     * Without one, the same is looked at from here.
+     * The same checks, made directly because no agent is running.
      *
      * @param network null when this machine is in none, or this user may not see it
-     * @param ranges of the mesh's addresses
+     * @param ranges the mesh's address ranges
      */
     public List<Finding> ofStopped(@Nullable NetworkId network, List<String> ranges, List<KnownMember> others) {
         Programs programs = new Programs(runner, machine);
@@ -113,7 +113,7 @@ public final class Doctor {
         return Finding.fine("members", String.join(", ", counts) + "; 'weft members' shows each");
     }
 
-    /** As much as the agent itself wants before it keeps room for a full disk. */
+    /** Requires as much free space as the agent does before it sets aside its disk reserve. */
     private Finding disk() {
         Path there = stateFolder.toAbsolutePath();
         while (!Files.isDirectory(there) && there.getParent() != null) {

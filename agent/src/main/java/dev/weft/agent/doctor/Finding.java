@@ -4,22 +4,22 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
 /**
- * What one look has shown.
+ * The result of one check.
  *
- * @param topic one word: what was looked at
- * @param state how it is
- * @param text what there is; unless it is fine, with the way out
+ * @param topic the subject of the check, in one word
+ * @param state the severity
+ * @param text the details, with a remedy unless the state is fine
  */
 public record Finding(String topic, State state, String text) {
-    /** How something is. */
+    /** The severity of a finding. */
     public enum State {
         FINE,
-        /** Worth knowing; an agent can work so. */
+        /** Worth knowing, but an agent can still work. */
         NOTE,
-        /** An agent cannot work so, or not with everybody. */
+        /** An agent cannot work, or not with every member. */
         TROUBLE;
 
-        /** As people and programs read it. */
+        /** The name used in text and JSON output. */
         @JsonValue
         public String word() {
             return name().toLowerCase(Locale.ROOT);

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Whether this machine's own packet filter lets other members in. A machine that only calls out is reached all the same
- * while its tunnels live, so this is worth knowing and no trouble by itself.
+ * Checks whether this machine's packet filter lets other members in. An outbound-only machine is still reachable while
+ * its tunnels are up, so a closed filter is only a note.
  */
 final class Firewall {
     private static final String TOPIC = "firewall";
@@ -53,7 +53,7 @@ final class Firewall {
                 : closed("firewalld", "firewall-cmd --permanent --add-service=weft, then: firewall-cmd --reload");
     }
 
-    /** Who writes a rule for a port names it. */
+    /** Assumes that a port is open if the rules mention it. */
     private Finding named(String rules, String filter, String way) {
         boolean open = rules.contains("Weft")
                 || ports.stream()
@@ -73,7 +73,7 @@ final class Firewall {
                 .collect(Collectors.joining(separator));
     }
 
-    /** A filter that is not there, or does not answer this user, says nothing. */
+    /** The command's output; empty if the tool is missing or refuses this user. */
     private String ask(String... command) {
         try {
             return runner.has(command[0]) ? runner.run(List.of(command)) : "";

@@ -10,12 +10,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Another member, as the running agent tells of it, or as the ledger does where no agent runs.
+ * Another member, as reported by the running agent or, without one, by the ledger.
  *
  * @param present alive or suspect
- * @param since when its state was stated, by the clock of whoever did
- * @param meshAddress leads to it through the tunnel
- * @param addresses where it said that it can be reached
+ * @param since when its state was recorded, by the author's clock
+ * @param meshAddress its address inside the mesh
+ * @param addresses the addresses that it announced
  */
 public record KnownMember(
         String name, boolean present, Instant since, InetAddress meshAddress, List<InetAddress> addresses) {

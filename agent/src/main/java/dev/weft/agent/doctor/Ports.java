@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether an agent that is not running could have its ports. */
+/** Checks whether the ports of a stopped agent are available. */
 final class Ports {
     private static final String TOPIC = "ports";
 
@@ -23,7 +23,7 @@ final class Ports {
         this.config = config;
     }
 
-    /** Of a running agent they are its own. */
+    /** A running agent holds the ports itself. */
     Finding ofRunning() {
         return Finding.fine(TOPIC, text() + " are the agent's");
     }
@@ -58,7 +58,7 @@ final class Ports {
         return "UDP " + config.listenPort() + " (WireGuard) and " + config.controlPort() + " (agents)";
     }
 
-    /** An interface stays when its agent ends, and so does its port. */
+    /** An interface outlives its agent and keeps its port. */
     private boolean isOwnInterface() {
         try {
             return runner.run(List.of("wg", "show", config.interfaceName(), "listen-port"))

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Java, the privilege and the programs that an agent needs, and where WireGuard comes from. */
+/** Checks Java, the privilege and programs that an agent needs, and the WireGuard implementation. */
 final class Programs {
     private static final Path LOADED = Path.of("/sys/module/wireguard");
     private static final Path MODULES = Path.of("/lib/modules");
@@ -26,7 +26,7 @@ final class Programs {
                 "java", Runtime.version() + " (" + System.getProperty("java.home") + ")" + ", Weft needs 17 or newer");
     }
 
-    /** What the agent itself asks for when it starts. */
+    /** The same check that the agent runs at startup. */
     Finding tools() {
         try {
             machine.requireReady();
@@ -59,7 +59,7 @@ final class Programs {
                     return true;
                 }
             } catch (IOException e) {
-                // A container has no modules of its own: then only a loaded one counts.
+                // A container has no module files, so only a loaded module counts there.
             }
         }
         return false;

@@ -8,10 +8,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Which members answer while no agent runs here: an interface goes on without its agent, so the mesh is tried first.
+ * Checks which members respond while no agent runs here. The interface works without its agent, so the mesh is tried
+ * first.
  */
 final class Reachability {
-    /** More would take long, and tell no more. */
+    /** Probing more members would be slow and add no information. */
     static final int MAX_ASKED = 16;
 
     private static final String TOPIC = "members";
@@ -19,12 +20,12 @@ final class Reachability {
 
     private final Predicate<InetAddress> answers;
 
-    /** @param answers whether a machine is there */
+    /** @param answers whether an address responds */
     Reachability(Predicate<InetAddress> answers) {
         this.answers = answers;
     }
 
-    /** By one ping each, or, where this user may send none, by a connection that need not succeed. */
+    /** Probes with one ping each or, if this user may not ping, with a connection attempt that need not succeed. */
     static Reachability byPing() {
         return new Reachability(address -> {
             try {
@@ -44,7 +45,7 @@ final class Reachability {
         List<String> inside = new ArrayList<>();
         List<String> outside = new ArrayList<>();
         List<String> silent = new ArrayList<>();
-        // All at once: most of the time goes into waiting for those who do not answer.
+        // In parallel, since most of the time is spent waiting for members that do not respond.
         asked.parallelStream()
                 .map(member -> new Answer(
                         member.name(),

@@ -1,6 +1,6 @@
 /**
- * What an agent needs of its machine, looked at from outside: nothing is changed, and nobody but known members is
- * asked.
+ * Checks from outside the agent that the machine meets its requirements. Changes nothing and contacts only known
+ * members.
  */
 @NullMarked
 package dev.weft.agent.doctor;

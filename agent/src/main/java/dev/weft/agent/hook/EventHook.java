@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a program on events: one run at a time, on a thread of its own, which is there only when a program is set. */
+/** Runs a program on events, one run at a time, on a dedicated thread that exists only if a program is configured. */
 public final class EventHook implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventHook.class);
 
-    /** What somebody would want to be woken for; suspicions mostly end well, and addresses change all the time. */
+    /** The events worth an alert; most suspicions are refuted, and addresses change all the time. */
     private static final Set<Kind> TOLD =
             Set.copyOf(EnumSet.of(Kind.JOINED, Kind.LEFT, Kind.DEAD, Kind.RECOVERED, Kind.REVOKED));
 
     private static final long LOOK_AGAIN_MILLIS = 1_000;
-    /** Longer than the unit gives a run. */
+    /** Longer than the unit's time limit for a run. */
     private static final long TAKEN_WITHIN_MILLIS = 120_000;
 
     private final @Nullable Starter starter;
@@ -58,9 +58,9 @@ public final class EventHook implements AutoCloseable {
     }
 
     /**
-     * As the settings say.
+     * Creates the hook from the settings.
      *
-     * @param handOver where an agent that is not root leaves what the program is to be told
+     * @param handOver the file in which a non-root agent leaves the program's input
      */
     public static EventHook of(HookSettings settings, Path handOver, Clock clock) {
         Path program = settings.program();
@@ -71,14 +71,14 @@ public final class EventHook implements AutoCloseable {
         return new EventHook(isRoot ? new OtherUser(program, settings.user()) : new HandOver(program, handOver), clock);
     }
 
-    /** From now on; until the process ends. */
+    /** Subscribes to events until the process exits. */
     public void follow(ControlPlane controlPlane) {
         if (starter != null) {
             var unused = controlPlane.subscribe(this::changed);
         }
     }
 
-    /** Returns at once. */
+    /** Does not block. */
     void changed(Snapshot snapshot, List<MembershipEvent> events) {
         List<EventJson> told = events.stream()
                 .filter(event -> TOLD.contains(event.kind()) && concernsOthers(event, snapshot.self()))
@@ -91,12 +91,12 @@ public final class EventHook implements AutoCloseable {
         }
     }
 
-    /** That this machine itself is up again is no news to it; that it was thrown out is. */
+    /** Skips events about this machine, such as its own recovery, except for its revocation. */
     private static boolean concernsOthers(MembershipEvent event, NodeId self) {
         return event.kind() == Kind.REVOKED || !event.member().id().equals(self);
     }
 
-    /** With the queue's lock. */
+    /** The caller must hold the queue's lock. */
     private void lookLater() {
         if (!isLookDue && !queue.isEmpty()) {
             isLookDue = true;
@@ -112,7 +112,7 @@ public final class EventHook implements AutoCloseable {
         }
     }
 
-    /** On the worker. */
+    /** Runs on the worker thread. */
     private void look() {
         Starter program = java.util.Objects.requireNonNull(starter);
         if (!program.isFree()) {
@@ -151,7 +151,7 @@ public final class EventHook implements AutoCloseable {
         if (busySinceMillis == Long.MAX_VALUE) {
             busySinceMillis = now;
         } else if (now - busySinceMillis > TAKEN_WITHIN_MILLIS) {
-            // Said again after as long a time.
+            // Repeat the warning after the same interval.
             busySinceMillis = now;
             failed.incrementAndGet();
             LOG.atWarn()
@@ -169,7 +169,7 @@ public final class EventHook implements AutoCloseable {
         }
     }
 
-    /** A run that has begun is ended with the agent. */
+    /** A run in progress is stopped with the agent. */
     @Override
     public void close() {
         worker.shutdownNow();

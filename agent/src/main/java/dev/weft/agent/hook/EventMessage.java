@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What the program is told: JSON on its standard input, whose {@code text} also stands in {@code $WEFT_TEXT}.
+ * The program's input: JSON on standard input, with {@code text} also in {@code $WEFT_TEXT}.
  *
- * @param network its name
+ * @param network the network's name
  * @param node this machine's name
- * @param text all of it in one line for people
- * @param missed how many earlier events are not here, because too many came at once
- * @param events as {@code GET /v1/events} tells them
+ * @param text a one-line summary for the user
+ * @param missed how many earlier events were dropped because too many arrived at once
+ * @param events in the format of {@code GET /v1/events}
  */
 record EventMessage(String network, String node, String text, long missed, List<EventJson> events) {
     static final String TEXT_VARIABLE = "WEFT_TEXT";
 
     private static final int MAX_NAMED = 10;
 
-    /** As things stand now: a newcomer has told its name only after it joined. */
+    /** Uses the current names, because a new member announces its name only after joining. */
     static EventMessage of(Snapshot now, EventQueue.Batch batch) {
         Map<String, String> names = now.view().members().stream()
                 .collect(Collectors.toMap(member -> member.id().toString(), Member::name));
@@ -38,7 +38,7 @@ record EventMessage(String network, String node, String text, long missed, List<
         return new EventMessage(
                 network,
                 names.getOrDefault(now.self().toString(), ""),
-                // Names come from other machines: they must not begin a line, nor steer a terminal.
+                // Names come from other machines: they must not inject line breaks or terminal control codes.
                 text.replaceAll("\\p{C}", "?"),
                 batch.missed(),
                 events);

@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Events that wait for the program, and when it may run. What belongs together goes into one run: a cut cable fails
- * many members at once.
+ * Queues events for the program and schedules its runs. Related events are batched into one run, since a cut cable
+ * takes down many members at once.
  */
 final class EventQueue {
     static final int MAX_EVENTS = 64;
-    /** From the first event to the run that tells of it. */
+    /** The delay from the first event to the run that reports it. */
     static final long GATHER_MILLIS = 2_000;
-    /** From the beginning of one run to that of the next. */
+    /** The minimum time between the starts of two runs. */
     static final long MIN_DISTANCE_MILLIS = 10_000;
 
     private final List<EventJson> waiting = new ArrayList<>();
@@ -21,13 +21,13 @@ final class EventQueue {
     private long missed;
 
     /**
-     * What one run is told.
+     * The input of one run.
      *
-     * @param missed how many events found no room before these
+     * @param missed how many earlier events were dropped from the full queue
      */
     record Batch(List<EventJson> events, long missed) {}
 
-    /** The newest are kept: they say how things stand. */
+    /** A full queue keeps the newest events, since they reflect the current state. */
     void add(EventJson event, long nowMillis) {
         if (waiting.isEmpty()) {
             dueMillis = Math.max(nowMillis + GATHER_MILLIS, notBeforeMillis);
@@ -43,12 +43,12 @@ final class EventQueue {
         return waiting.isEmpty();
     }
 
-    /** How long the events that wait have to wait on; 0 when the program may run now. */
+    /** How much longer the queued events must wait; 0 when the program may run now. */
     long waitMillis(long nowMillis) {
         return Math.max(0, dueMillis - nowMillis);
     }
 
-    /** For a run that begins now. */
+    /** Drains the queue for a run that starts now. */
     Batch take(long nowMillis) {
         Batch batch = new Batch(List.copyOf(waiting), missed);
         waiting.clear();

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * An agent that is not root cannot start a program as somebody else. It leaves a file for the unit
- * {@code weft-event@NAME}, which removes it when the program has ended: its path, the text, and then its input.
+ * A non-root agent cannot start a program as another user. Instead it leaves a file with the program's path, the text
+ * and the input for the unit {@code weft-event@NAME}, which removes the file when the program exits.
  *
  * @param file beside the agent's socket
  */

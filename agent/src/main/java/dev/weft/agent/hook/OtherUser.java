@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Root starts the program itself, as another user who has no capabilities and can get none. */
+/** A root agent starts the program directly, as another user who has no capabilities and cannot gain any. */
 record OtherUser(Path program, String user) implements Starter {
     static final long RUN_LIMIT_MILLIS = 60_000;
 

@@ -2,11 +2,11 @@ package dev.weft.agent.hook;
 
 import java.io.IOException;
 
-/** Lets the program run, as a user without privileges. */
+/** Runs the program as an unprivileged user. */
 interface Starter {
-    /** Whether the run before has ended. */
+    /** Whether the previous run has finished. */
     boolean isFree();
 
-    /** Returns when the program has ended, or is sure to be started by somebody else. */
+    /** Returns when the program has exited, or has been handed to another process to start. */
     void start(EventMessage message) throws IOException;
 }

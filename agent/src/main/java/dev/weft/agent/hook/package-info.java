@@ -1,4 +1,4 @@
-/** The program that the settings name under {@code onEvent}: when it runs, as whom, and what it is told. */
+/** The {@code onEvent} program: when it runs, as which user, and with what input. */
 @NullMarked
 package dev.weft.agent.hook;
 

@@ -3,8 +3,8 @@ package dev.weft.agent.hosts;
 import java.util.List;
 
 /**
- * Whether somebody takes the names that this agent may not write itself. Whoever does may be slow, and a step behind a
- * membership that changes: as long as the file changes, it is at work.
+ * Tracks whether a helper applies the names that this agent may not write itself. The helper may be slow and lag behind
+ * a changing membership, so it counts as working as long as the file keeps changing.
  */
 final class HandOver {
     private final long withinMillis;
@@ -22,10 +22,10 @@ final class HandOver {
     }
 
     /**
-     * They were left, again or for the first time, and the file is not as they say.
+     * Called whenever the names have been handed over but the hosts file does not match them.
      *
-     * @param nowInFile the lines that it has of them
-     * @return whether nobody takes them
+     * @param nowInFile this network's current lines in the file
+     * @return whether no helper is applying the names
      */
     boolean isOverdue(List<String> nowInFile, long nowMillis) {
         sinceMillis = nowInFile.equals(inFile) ? Math.min(sinceMillis, nowMillis) : nowMillis;

@@ -21,17 +21,17 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Which names stand for which addresses. Every member that has not left and was not thrown out has its name, dead ones
- * too: they keep their addresses, and a name must not come to mean somebody else when a machine fails. Where several
- * have one name, none of them has it alone: each gets its short id behind it.
+ * Maps names to addresses. Every member that has not left or been revoked has a name. This includes dead members: they
+ * keep their addresses, and a name must not pass to another machine when one fails. Members that share a name each get
+ * their short id as a suffix.
  *
- * @param lines of a hosts file, without their ends
- * @param ambiguous names that several members have, with the names that they got instead
+ * @param lines hosts file lines, without line endings
+ * @param ambiguous the shared names, each with the names assigned instead
  */
 public record HostNames(List<String> lines, SortedMap<String, List<String>> ambiguous) {
     /** The top-level domain of all meshes. */
     public static final String DOMAIN = "weft";
-    /** Room for '-' and a short id behind a name. */
+    /** Leaves room for '-' and a short id after the name. */
     private static final int MAX_STEM = NodeName.MAX_LENGTH - 9;
 
     public HostNames {
@@ -39,8 +39,8 @@ public record HostNames(List<String> lines, SortedMap<String, List<String>> ambi
     }
 
     /**
-     * The names that a node's view gives on its machine. An IPv6 address that one of both ends lacks is left out, and
-     * so are those that a firewall or the relay on the way drops: programs would try them first.
+     * The names for this node's machine. Omits an IPv6 address if either end lacks IPv6, or if a firewall or relay on
+     * the path drops it, because programs would try that address first.
      */
     public static HostNames of(Snapshot snapshot) {
         View view = snapshot.view();
@@ -63,14 +63,14 @@ public record HostNames(List<String> lines, SortedMap<String, List<String>> ambi
                 .isPresent();
     }
 
-    /** Whether a relay says so. */
+    /** Whether the relay announces that it forwards only IPv4. */
     public static boolean passesOnlyIpv4(Member relay) {
         return relay.services().stream()
                 .anyMatch(service -> service.name().equals(Service.RELAY)
                         && Service.IPV4_ONLY.equals(service.attributes().get(Service.RELAY_PASSES)));
     }
 
-    /** The names that a view gives. */
+    /** The names of the members in a view. */
     public static HostNames of(View view) {
         return of(view, member -> true);
     }
@@ -105,7 +105,7 @@ public record HostNames(List<String> lines, SortedMap<String, List<String>> ambi
         return address.getHostAddress();
     }
 
-    /** A member may also have the very name that another one got with its short id: then both have theirs. */
+    /** A member's name may also collide with another member's suffixed name; then both get a suffix. */
     private static Map<NodeId, String> labels(List<Member> members) {
         Map<NodeId, String> labels = new HashMap<>();
         members.forEach(member -> labels.put(member.id(), member.name()));

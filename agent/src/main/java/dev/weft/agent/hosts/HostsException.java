@@ -1,6 +1,6 @@
 package dev.weft.agent.hosts;
 
-/** The hosts file cannot be changed; the message says why, and what helps. */
+/** The hosts file cannot be changed; the message gives the cause and the remedy. */
 public final class HostsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -22,27 +22,26 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The hosts file on disk. It is replaced as a whole: a reader sees the old one or the new one. Where it cannot be
- * replaced (a file that is mounted by itself, as container runtimes do), it is written in place: then a reader may see
- * half of it for a moment.
+ * The hosts file on disk. It is replaced atomically, so a reader sees either the old or the new file. If it cannot be
+ * replaced (container runtimes bind-mount it), it is written in place, and a reader may briefly see a partial update.
  *
- * <p>The new file also keeps a second agent out while this one reads and writes.
+ * <p>The temporary file also locks out a second agent while this one reads and writes.
  */
 final class HostsFile {
     static final int MAX_BYTES = 16 * 1024 * 1024;
     private static final long ABANDONED_SECONDS = 10;
 
-    /** What came of a change. */
+    /** The result of an update. */
     enum Outcome {
         UNCHANGED,
         WRITTEN,
-        /** Somebody else changes it at this moment. */
+        /** Another process is changing the file. */
         BUSY,
         /** This user may not write it. */
         DENIED,
         /** It is on a file system that is read-only, at least to this process. */
         READ_ONLY,
-        /** Nobody may write it, not even root, until its attribute "immutable" is taken away. */
+        /** Not even root may write it until its "immutable" attribute is removed. */
         IMMUTABLE
     }
 
@@ -54,7 +53,7 @@ final class HostsFile {
         this.clock = clock;
     }
 
-    /** Gives the network's block these lines; with none, the block goes. */
+    /** Sets the lines of the network's block; an empty list removes the block. */
     Outcome setBlock(NetworkId network, List<String> lines) throws IOException {
         Path file = Files.exists(path) ? path.toRealPath() : path;
         if (isSo(file, network, lines)) {
@@ -75,9 +74,7 @@ final class HostsFile {
         }
     }
 
-    /**
-     * Why a file could not be made or written: Java has no exceptions of their own for these, only the system's words.
-     */
+    /** Classifies a failure by the system's error text, since Java has no specific exceptions for these cases. */
     private static Outcome outcomeOf(FileSystemException failure) {
         String reason = String.valueOf(failure.getReason());
         return reason.contains("Operation not permitted")
@@ -112,7 +109,7 @@ final class HostsFile {
             long written =
                     Files.getLastModifiedTime(fresh, LinkOption.NOFOLLOW_LINKS).to(TimeUnit.SECONDS);
             long age = clock.epochSeconds() - written;
-            // One that is dated in the future is of a time before the clock was set.
+            // A file dated in the future was written before the clock was set.
             if (age > -ABANDONED_SECONDS && age < ABANDONED_SECONDS) {
                 throw e;
             }
@@ -140,7 +137,7 @@ final class HostsFile {
         } catch (AccessDeniedException e) {
             throw e;
         } catch (FileSystemException e) {
-            // It is a mount of its own ("device or resource busy"), or nobody may change it.
+            // The file is a mount point ("device or resource busy") or immutable.
             return overwrite(file, content);
         }
     }
@@ -181,7 +178,7 @@ final class HostsFile {
         }
     }
 
-    /** Over what is there, and only then cut to its length: the file is never empty. */
+    /** Overwrites first and truncates afterwards, so the file is never empty. */
     private static void write(Path file, byte[] content) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             ByteBuffer buffer = ByteBuffer.wrap(content);

@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the names of the members in the hosts file. Where the agent may not write it, it leaves them beside its socket
- * for the unit that may, and says so once when nobody takes them from there.
+ * Keeps the members' names in the hosts file. If the agent may not write the file, it leaves the names beside its
+ * socket for a privileged unit, and warns once if they are not picked up.
  */
 public final class HostsKeeper {
-    /** So long the other unit has time, from the last change that it made. */
+    /** How long the privileged unit may take, counted from its last change. */
     static final long TAKEN_WITHIN_MILLIS = 30_000;
 
     private static final String WAY_OUT =
@@ -32,18 +32,18 @@ public final class HostsKeeper {
     private final Clock clock;
     private @Nullable NetworkId network;
     private Map<String, List<String>> ambiguous = Map.of();
-    /** Why the names are not in the file, and the way out. */
+    /** Why the names are not in the file, and the remedy. */
     private volatile String lastTrouble = "";
-    /** As the names were in the file last. */
+    /** The view that the file last matched. */
     private @Nullable View written;
 
     private final HandOver handOver;
     private boolean gone;
 
     /**
-     * Nothing is written yet.
+     * Writes nothing yet.
      *
-     * @param hosts null: names are switched off
+     * @param hosts null if names are disabled
      * @param wanted where to leave the names when {@code hosts} cannot be written
      */
     public HostsKeeper(@Nullable Path hosts, Path wanted, Clock clock) {
@@ -51,9 +51,9 @@ public final class HostsKeeper {
     }
 
     /**
-     * On a slow machine.
+     * Allows a longer timeout, for slow machines.
      *
-     * @param takenWithinMillis how long it may take until somebody who may write the file has taken the names
+     * @param takenWithinMillis how long a privileged process may take to pick up the names
      */
     public HostsKeeper(@Nullable Path hosts, Path wanted, Clock clock, long takenWithinMillis) {
         this.handOver = new HandOver(Math.max(TAKEN_WITHIN_MILLIS, takenWithinMillis));
@@ -62,12 +62,12 @@ public final class HostsKeeper {
         this.clock = clock;
     }
 
-    /** Why the names are not in the file, with the way out; empty when they are, or when they are switched off. */
+    /** Why the names are not in the file, and the remedy; empty if they are there or are disabled. */
     public String trouble() {
         return lastTrouble.isEmpty() ? "" : hosts + ": " + lastTrouble;
     }
 
-    /** Makes the file as the snapshot says, unless it is so already. */
+    /** Updates the file to match the snapshot, if it differs. */
     public synchronized void update(Snapshot snapshot) {
         if (hosts == null || gone || snapshot.standing() == Snapshot.Standing.JOINING) {
             return;
@@ -82,7 +82,7 @@ public final class HostsKeeper {
         set(hosts, snapshot.view(), names.lines());
     }
 
-    /** Takes the names out of the file; nothing puts them back. */
+    /** Removes the names from the file; later updates are ignored. */
     public synchronized void remove(Snapshot snapshot) {
         gone = true;
         network = snapshot.view().network();
@@ -97,7 +97,7 @@ public final class HostsKeeper {
         try {
             HostsFile.Outcome outcome = new HostsFile(file, clock).setBlock(whose, lines);
             switch (outcome) {
-                // Read-only may be true of this process alone: a sandbox shows it so.
+                // A sandbox may make the file read-only for this process only.
                 case DENIED, READ_ONLY -> leave(file, whose, lines);
                 case IMMUTABLE -> trouble(file, "it is immutable", "chattr -i " + file + "; " + WantedNames.NO_NAMES);
                 case WRITTEN -> {
@@ -116,7 +116,7 @@ public final class HostsKeeper {
         }
     }
 
-    /** Nobody shall put them into the file later. */
+    /** Clears the handed-over names so that they are not applied later. */
     private void takeBack(NetworkId whose) {
         try {
             if (Files.exists(wanted)) {
@@ -135,7 +135,7 @@ public final class HostsKeeper {
 
     private void leave(Path file, NetworkId whose, List<String> lines) throws IOException {
         List<String> inFile = HostsText.parse(HostsFile.read(file), whose).block();
-        // Written again although it says the same: whoever watches the file may have missed the last time.
+        // Rewrite even if unchanged: the watcher may have missed the last write.
         WantedNames.write(wanted, whose, lines);
         if (handOver.isOverdue(inFile, clock.monotonicMillis())) {
             trouble(
@@ -145,7 +145,7 @@ public final class HostsKeeper {
         }
     }
 
-    /** Once: the agent does all else without names. */
+    /** Warns only once; the rest of the agent works without names. */
     private void trouble(Path file, String reason, String wayOut) {
         String trouble = reason + "; " + wayOut;
         if (!trouble.equals(lastTrouble)) {

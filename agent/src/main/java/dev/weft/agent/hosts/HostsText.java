@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The content of a hosts file, in which each network has a block of lines between two marks. Whatever else is in the
- * file stays as it is, to the byte; with the block taken out again, the file is as it was before.
+ * The content of a hosts file, in which each network has a block of lines between two markers. Everything else is
+ * preserved byte for byte, so removing the block restores the original file.
  */
 final class HostsText {
     private static final String REMARK = " (names of its members; the agent replaces these lines)";
-    /** The file did not end with a line's end before the block came; so this is how it ends again without the block. */
+    /** Records that the file had no final newline before the block was added, so that removal can restore this. */
     private static final String UNENDED = " after an unended line";
 
     private static final Pattern LINE =
             Pattern.compile("[0-9a-fA-F.:]{2,45}( [a-z0-9.-]{1,200}\\." + Pattern.quote(HostNames.DOMAIN) + "){1,2}");
-    /** Every byte is one character of this set, and back. */
+    /** Maps bytes to characters one to one. */
     private static final java.nio.charset.Charset BYTES = StandardCharsets.ISO_8859_1;
 
     private final String before;
@@ -34,10 +34,7 @@ final class HostsText {
         this.after = after;
     }
 
-    /**
-     * Finds the block of the network; of several, which somebody made by copying, the first is the one, and the others
-     * go.
-     */
+    /** Finds the network's block. If it has been duplicated, keeps the first and drops the others. */
     static HostsText parse(byte[] content, NetworkId network) {
         List<String> lines = lines(new String(content, BYTES));
         StringBuilder before = new StringBuilder();
@@ -62,7 +59,7 @@ final class HostsText {
                     block.add(ours);
                 }
             }
-            // Without its end, somebody changed the block: what is no line of ours is kept.
+            // A missing end marker means that the block was edited; lines that are not ours are kept.
             if (next < lines.size() && isMark(lines.get(next), end(network))) {
                 next++;
             }
@@ -79,7 +76,7 @@ final class HostsText {
         return LINE.matcher(line.stripTrailing()).matches();
     }
 
-    /** Each with its end. */
+    /** Splits the text, keeping the line endings. */
     private static List<String> lines(String text) {
         List<String> lines = new ArrayList<>();
         int start = 0;
@@ -104,12 +101,12 @@ final class HostsText {
         return line.stripTrailing().equals(mark);
     }
 
-    /** The lines of the block, without their ends. */
+    /** The lines of the block, without line endings. */
     List<String> block() {
         return block;
     }
 
-    /** @throws IllegalArgumentException when a line is none that this block may have */
+    /** @throws IllegalArgumentException when a line is not allowed in this block */
     HostsText with(List<String> lines) {
         lines.stream().filter(line -> !isOurs(line)).findFirst().ifPresent(line -> {
             throw new IllegalArgumentException("\"" + line + "\" is not a line with names in ." + HostNames.DOMAIN);

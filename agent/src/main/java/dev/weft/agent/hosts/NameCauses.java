@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Which entries are behind a change of the names, for the log. */
+/** Finds the entries that caused a change of names, for the log. */
 final class NameCauses {
     private static final int MAX_SHOWN = 5;
 
     private NameCauses() {}
 
     /**
-     * The entries of those whose lines differ.
+     * The entries of the members whose lines changed.
      *
-     * @param before when the names were written last; null when this agent has not written any yet
+     * @param before the view at the last write; null if this agent has not written any names yet
      */
     static String of(@Nullable View before, View now) {
         if (before == null) {
@@ -36,11 +36,11 @@ final class NameCauses {
                         .ifPresent(causes::add);
             }
         }
-        // Nobody's names have changed: somebody else has written the file.
+        // If no names changed, another program must have modified the file.
         return causes.isEmpty() ? "drift" : String.join(",", causes);
     }
 
-    /** What a member's lines say; empty when it has none. */
+    /** The data in a member's lines; empty when it has none. */
     private static Optional<List<Object>> lines(View view, NodeId id) {
         return view.member(id)
                 .filter(member -> member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED)

@@ -13,8 +13,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /**
- * What an agent that may not write the hosts file leaves in its own folder, for somebody who may: the network's id,
- * then the lines of its block.
+ * The file that an agent leaves in its own folder for a privileged process when it may not write the hosts file. It
+ * holds the network's id, followed by the lines of its block.
  */
 public final class WantedNames {
     /** The name of the file, beside the agent's socket. */
@@ -31,7 +31,7 @@ public final class WantedNames {
         lines.forEach(line -> text.append(line).append('\n'));
         Path fresh = file.resolveSibling("." + FILE + ".new");
         Path unused = Files.writeString(fresh, text, StandardCharsets.US_ASCII);
-        // The folder lets in who may read it.
+        // The folder's permissions control who can read it.
         Path unusedToo = Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
         Path unusedMove = Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
     }
@@ -46,10 +46,10 @@ public final class WantedNames {
     }
 
     /**
-     * Puts into the hosts file what the agent wants there. Whoever runs this may write the file, and the agent may not:
-     * each line is looked at, and one that does more than give a name in the mesh's own domain is refused.
+     * Writes the agent's requested names to the hosts file. The caller has a privilege that the agent lacks, so each
+     * line is validated and may only define names in the mesh's own domain.
      *
-     * @return what was done, for people
+     * @return a summary for the user
      */
     public static String apply(Path file, Path hosts) {
         try {

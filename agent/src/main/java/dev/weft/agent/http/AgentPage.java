@@ -3,7 +3,7 @@ package dev.weft.agent.http;
 import dev.weft.program.http.PageFiles;
 import java.util.List;
 
-/** The files of the agent's page. The page of a lab uses its style and words, too. */
+/** The files of the agent's page. The lab's page shares its style and wording. */
 public final class AgentPage {
     static final List<String> ASSETS = List.of(
             "app.js",

@@ -26,13 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The agent's HTTP interface. It listens and takes note of what happens from the beginning; {@link HttpServer}, which
- * answers, starts with the first connection.
+ * The agent's HTTP interface. It listens and records events from the start; the {@link HttpServer} that handles
+ * requests starts on the first connection.
  */
 public final class AgentServer implements AutoCloseable {
     static final int MAX_BODY_BYTES = 64 * 1024;
     private static final int CARE_MILLIS = 1_000;
-    /** More often than the idle time of a connection. */
+    /** Shorter than a connection's idle timeout. */
     private static final int HEARTBEAT_MILLIS = 10_000;
 
     private static final int CLOSE_WITHIN_MILLIS = 2_000;
@@ -55,7 +55,7 @@ public final class AgentServer implements AutoCloseable {
     private final SocketActivation activation = new SocketActivation(this::serve);
     private final TcpListeners ports;
     private final ControlPlane.Subscription timesSubscription;
-    /** Null until somebody has connected. */
+    /** Null until the first connection. */
     private volatile @Nullable HttpServer server;
 
     private AgentServer(AgentNode agent, Listen listen, ServerSocketChannel socket, long requestWithinMillis) {
@@ -73,17 +73,17 @@ public final class AgentServer implements AutoCloseable {
         hub.listenTo(agent.controlPlane());
         timesSubscription = agent.controlPlane().subscribe((snapshot, events) -> {
             times.happened(events);
-            careSoon(); // the mesh may have given this node another address
+            careSoon(); // this node's mesh address may have changed
         });
     }
 
-    /** Listens on the socket alone. */
+    /** Listens on the Unix socket only. */
     public static AgentServer start(AgentNode agent, Path socket) {
         return start(agent, Listen.on(socket));
     }
 
     /**
-     * Listens from now on.
+     * Starts listening.
      *
      * @throws SocketException when it cannot listen on the socket
      */
@@ -97,7 +97,7 @@ public final class AgentServer implements AutoCloseable {
         return server;
     }
 
-    /** Somebody has connected. */
+    /** Called on the first connection. */
     private void serve() {
         HttpServer begun = made();
         begun.start(this::careSoon);
@@ -110,7 +110,7 @@ public final class AgentServer implements AutoCloseable {
         return new HttpServer(agent, socket, listen.socket(), ports, hub, times, requestWithinMillis);
     }
 
-    /** Nothing wakes the agent when nobody is connected and all ports are open. */
+    /** Scheduled on demand, so that nothing wakes the agent while all ports are open and no client is connected. */
     private void careSoon() {
         if (careDue.compareAndSet(false, true)) {
             try {
@@ -121,7 +121,7 @@ public final class AgentServer implements AutoCloseable {
         }
     }
 
-    /** A task that fails once is not dropped for ever. */
+    /** Catches exceptions so that one failure does not cancel the periodic task. */
     private void every(long millis, Runnable task) {
         var unused = worker.scheduleWithFixedDelay(
                 () -> {
@@ -166,11 +166,11 @@ public final class AgentServer implements AutoCloseable {
         return hub.dropped();
     }
 
-    /** What was handed to the worker is done, such as the end of streams; what is due later is not. */
+    /** Finishes the tasks that are already due, such as ending streams, and drops those scheduled for later. */
     private void endWorker() {
         worker.shutdown();
         for (Runnable task : worker.getQueue()) {
-            // What is due only later would be waited for.
+            // Otherwise termination would wait for delayed tasks.
             if (task instanceof Delayed later && later.getDelay(TimeUnit.MILLISECONDS) > 0) {
                 boolean unused = worker.remove(task);
             }

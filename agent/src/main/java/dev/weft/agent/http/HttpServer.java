@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What answers requests. Few threads, and a bound on everything that a client can make grow. */
+/** Handles requests with few threads, and limits every resource that a client can consume. */
 final class HttpServer {
     static final int MAX_THREADS = 12;
     private static final int MIN_THREADS = 3;
     private static final int MAX_HEADER_BYTES = 8 * 1024;
     private static final int THREAD_IDLE_MILLIS = 30_000;
     private static final int STOP_MILLIS = 1_000;
-    /** Jetty looks every second by itself; slow clients lose their connections without it. */
+    /** Jetty's default is every second; slow clients are disconnected without this monitor anyway. */
     private static final int LOW_RESOURCES_MILLIS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
@@ -47,11 +47,11 @@ final class HttpServer {
     private @Nullable HttpConfiguration http;
 
     /**
-     * Puts it together; it does not serve yet.
+     * Builds the server without starting it.
      *
-     * @param listening the Unix socket, on which this process listens already
-     * @param socket where that one is
-     * @param ports those on which it listens besides
+     * @param listening the Unix socket, on which this process is already listening
+     * @param socket that socket's path
+     * @param ports the additional TCP ports
      */
     HttpServer(
             AgentNode agent,
@@ -94,9 +94,9 @@ final class HttpServer {
         server.setErrorHandler(new ProblemErrorHandler());
         server.setStopAtShutdown(false);
         server.getBeans(LowResourceMonitor.class).forEach(monitor -> monitor.setPeriod(LOW_RESOURCES_MILLIS));
-        // Time for answers that are on their way, and for the end of streams.
+        // Allows time for in-flight responses and for streams to end.
         server.setStopTimeout(STOP_MILLIS);
-        // A body that trickles in holds no thread: a request is handled when all of it is here.
+        // A slowly arriving body holds no thread: a request is handled only once it is complete.
         server.setHandler(new EagerContentHandler(
                 slowClients,
                 new EagerContentHandler.RetainedContentLoaderFactory(2L * AgentServer.MAX_BODY_BYTES, 0, false)));
@@ -116,7 +116,7 @@ final class HttpServer {
         return threads;
     }
 
-    /** Serves from now on. */
+    /** Starts serving. */
     void start(Runnable onConnection) {
         slowClients.onOpened(onConnection);
         Javalin unused = javalin.start();
@@ -124,7 +124,7 @@ final class HttpServer {
                 ports, javalin.jettyServer().server(), Objects.requireNonNull(http), slowClients.connections());
     }
 
-    /** To be called every second or so while there are connections. */
+    /** Call about once a second while there are connections. */
     void closeSlow() {
         slowClients.closeSlow();
     }
@@ -133,7 +133,7 @@ final class HttpServer {
         return slowClients.count();
     }
 
-    /** Every route, as {@code GET /v1/status}; whatever can be read has HEAD, too. */
+    /** Every route, in the form {@code GET /v1/status}; each GET route also supports HEAD. */
     List<String> routes() {
         return javalin.unsafe.internalRouter.allHttpHandlers().stream()
                 .map(parsed -> parsed.endpoint)
@@ -146,7 +146,7 @@ final class HttpServer {
         try {
             Javalin unused = javalin.stop();
         } catch (JavalinException e) {
-            // It is over all the same: somebody who went on asking, such as an open page, was cut off.
+            // The server has stopped anyway; a client that kept sending requests, such as an open page, was cut off.
             LOG.info("http.cut-off", e);
         }
     }

@@ -81,7 +81,7 @@ final class InviteRoutes {
                 Duration.ofSeconds(orElse(body.validitySeconds(), InviteRequestJson.DEFAULT_VALIDITY_SECONDS));
         int uses = orElse(body.uses(), 1);
         boolean admin = orElse(body.admin(), false);
-        // One after the other, so that the problem names the one that is wrong.
+        // Validate the fields one at a time, so that the error names the invalid one.
         var unused = Routes.checked("validitySeconds", () -> new InviteRequest(validity, 1, admin));
         return Routes.checked("uses", () -> new InviteRequest(validity, uses, admin));
     }

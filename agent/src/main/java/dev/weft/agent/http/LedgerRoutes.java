@@ -31,7 +31,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the ledger holds, and what follows from it. All the work is done here, on a copy, not on the control plane's
+ * Serves the ledger's entries and the state derived from them. All work is done on a copy, off the control plane's
  * thread.
  */
 final class LedgerRoutes {
@@ -53,7 +53,7 @@ final class LedgerRoutes {
         Member member = member(context.pathParam("idOrName"), ledger);
         Explanation explanation = Explanation.of(ledger, member.id())
                 .orElseThrow(() -> new Problem(404, "the ledger holds nothing of " + member.name()));
-        // What is shown now, not what was shown before the ledger was copied.
+        // Use the current status, which may have changed while the ledger was copied.
         Snapshot snapshot = agent.controlPlane().snapshot();
         Member shown = snapshot.view().member(member.id()).orElse(member);
         TunnelJson tunnel = shown.id().equals(snapshot.self())
@@ -62,7 +62,7 @@ final class LedgerRoutes {
         Answers.json(context, ExplanationJson.of(explanation, shown.status(), agent.peerChanges(shown.id()), tunnel));
     }
 
-    /** Who is in no view any more can be asked about by its id, and gets the reason for an answer. */
+    /** A node that is no longer in the view can be looked up by id; the 404 response then gives the reason. */
     private Member member(String idOrName, LedgerCopy ledger) {
         try {
             return Views.find(agent.controlPlane().snapshot(), idOrName);

@@ -6,11 +6,11 @@ import dev.weft.controlplane.Endpoint;
 import io.javalin.config.RoutesConfig;
 import java.util.function.Supplier;
 
-/** Serves the page, which shows in a browser what the other routes tell, and says where it is. */
+/** Serves the page that shows the other routes' data in a browser, and reports its URL. */
 final class PageRoutes {
     private final Supplier<Endpoint> address;
 
-    /** Whoever asks where the page is gets the answer of {@code address}, or the problem that it throws. */
+    /** A request for the page's URL gets the result of {@code address}, or the problem that it throws. */
     PageRoutes(Supplier<Endpoint> address) {
         this.address = address;
     }

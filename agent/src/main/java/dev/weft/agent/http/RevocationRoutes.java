@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Throws a member out, and says who else is out because of it. */
+/** Revokes a member and reports who else is revoked as a result. */
 final class RevocationRoutes {
     private final AgentNode agent;
     private final Clock clock;
@@ -86,7 +86,7 @@ final class RevocationRoutes {
                 .toList();
         List<String> openInvites = Invites.of(ledger, Instant.ofEpochSecond(clock.epochSeconds())).stream()
                 .filter(item -> item.state() == Invites.State.OPEN
-                        // The one that it joined with lets it in again, under another name.
+                        // The invite that it joined with would let it rejoin under another name.
                         && (item.invite().inviterId().equals(target.id())
                                 || item.joined().contains(target.id())))
                 .map(item -> item.invite().name())

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which path does what. */
+/** Maps paths to handlers. */
 final class Routes {
     private static final int CONTROL_PLANE_TIMEOUT_SECONDS = 15;
     private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
@@ -45,7 +45,7 @@ final class Routes {
     }
 
     void register(RoutesConfig routes) {
-        // Longer answers are compressed for who can read that.
+        // Longer responses are compressed for clients that support it.
         routes.before(context -> context.header("Vary", "Accept-Encoding"));
         routes.before(AccessCheck::check);
         Answers.read(routes, "/v1/status", context -> Answers.json(context, Views.status(agent, snapshot())));
@@ -93,7 +93,7 @@ final class Routes {
                 context, Views.member(Views.find(snapshot, context.pathParam("idOrName")), snapshot, agent.tunnels()));
     }
 
-    /** Makes a value; what it refuses is the fault of this field. */
+    /** Creates a value, and reports an invalid argument as an error in {@code field}. */
     static <T> T checked(String field, java.util.function.Supplier<T> maker) {
         try {
             return maker.get();
@@ -118,7 +118,7 @@ final class Routes {
         end(context, Views.status(agent, snapshot()));
     }
 
-    /** The whole answer is on its way before the agent is asked to end. */
+    /** Sends the whole response before asking the agent to stop. */
     private void end(Context context, StatusJson last) throws IOException {
         agent.down();
         context.res().setStatus(200);

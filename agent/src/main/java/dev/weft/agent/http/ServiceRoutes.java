@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What this machine offers to the others. One change at a time, each answered when it is announced. */
+/** Changes the services that this machine offers. Changes run one at a time, and each returns once it is announced. */
 final class ServiceRoutes {
     private static final int ANY_PORT = 1;
 
@@ -84,7 +84,7 @@ final class ServiceRoutes {
         return Routes.checked("attributes", () -> new Service(name, port, checkedTexts(attributes)));
     }
 
-    @SuppressWarnings("NullAway") // looked at just before
+    @SuppressWarnings("NullAway") // the caller has just checked for nulls
     private static Map<String, String> checkedTexts(Map<String, @Nullable String> attributes) {
         return Map.copyOf(attributes);
     }

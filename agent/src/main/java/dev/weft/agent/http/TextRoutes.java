@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What {@code weft status} and {@code weft members} print, ready made: a command that had to start a Java for it would
- * take ten times as long.
+ * Serves the rendered output of {@code weft status} and {@code weft members}; starting a JVM to render it would take
+ * ten times as long.
  */
 final class TextRoutes {
     private static final String TEXT = "text/plain; charset=utf-8";

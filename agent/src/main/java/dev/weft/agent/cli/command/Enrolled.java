@@ -3,7 +3,7 @@ package dev.weft.agent.cli.command;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code init} and {@code join} print.
+ * The output of {@code init} and {@code join}.
  *
  * @param networkId 26 characters
  * @param networkName null until the first contact with a member

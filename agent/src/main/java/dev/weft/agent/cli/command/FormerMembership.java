@@ -16,12 +16,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The state of a network that this machine has left, or was thrown out of: it makes room for another one. */
+/** Moves aside the state of a network that this machine has left or was revoked from, to make room for another. */
 public final class FormerMembership {
     private FormerMembership() {}
 
     /**
-     * Returns where it is now; empty when there was none, or one that is not over: founding and joining refuse then.
+     * Returns the state's new location; empty if there was no state, or if the membership has not ended, in which case
+     * founding and joining fail.
      */
     public static Optional<Path> putAside(AgentPaths paths, Optional<Service> service) {
         Path state = paths.stateFolder();
@@ -35,7 +36,7 @@ public final class FormerMembership {
                     + running.get().network().id() + "). To leave it for good: weft leave");
         }
         if (running.isPresent() && service.isPresent()) {
-            service.get().stop(); // it would go on for good, and say why it may do nothing
+            service.get().stop(); // a revoked agent would keep running, only to report why it is idle
         }
         if (Departure.read(state).isEmpty() && !isOver(state)) {
             return Optional.empty();

@@ -6,20 +6,20 @@ import dev.weft.agent.instance.FormerState;
 import dev.weft.agent.instance.InstanceException;
 import java.nio.file.Path;
 
-/** The network without a name as version 0.1 kept it. The first command of root moves it to where instances are. */
+/** The unnamed network of version 0.1. The first command run as root moves it into the instance layout. */
 public final class FormerNetwork {
     public static final FormerState STATE = new FormerState(AgentPaths.STATE_BASE);
 
     private FormerNetwork() {}
 
-    /** The folder that held its state is still a name for it, wherever that is by now. */
+    /** Resolves the old state folder to the network's current location. */
     static Path follow(Path stateFolder) {
         return stateFolder.toAbsolutePath().normalize().equals(AgentPaths.STATE_BASE)
                 ? settle().stateFolder()
                 : stateFolder;
     }
 
-    /** Where the network without a name is: in its new place, unless it cannot be moved now. */
+    /** The paths of the unnamed network: the new ones, unless it cannot be moved now. */
     static AgentPaths settle() {
         AgentPaths usual = AgentPaths.usual();
         if (!STATE.isThere()) {
@@ -31,7 +31,7 @@ public final class FormerNetwork {
                 return usual;
             }
         } catch (InstanceException e) {
-            // 'weft take-over' tells why. Until then all goes on where it was.
+            // 'weft take-over' reports the reason. Until then, the old location stays in use.
         }
         return new AgentPaths(AgentPaths.STATE_BASE, AgentPaths.WELL_KNOWN_SOCKET, usual.configFile());
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Where the agent keeps its things: an option after or before the command, else the environment, else the usual place.
+ * The agent's file locations: from an option after or before the command, else from the environment, else the default.
  */
 public final class Locations {
     @Option(
@@ -38,14 +38,14 @@ public final class Locations {
                     + " (default: $WEFT_INSTANCE, else weft).")
     private @Nullable String instance;
 
-    /** Those of an instance. */
+    /** The locations of an instance. */
     public static Locations ofInstance(String name) {
         Locations locations = new Locations();
         locations.instance = name;
         return locations;
     }
 
-    /** What is not said here is taken from what was said before, left of it on the command line. */
+    /** Fills in unset options from those given earlier on the command line. */
     Locations after(Locations before) {
         Locations both = new Locations();
         both.state = state == null ? before.state : state;
@@ -55,10 +55,10 @@ public final class Locations {
         return both;
     }
 
-    /** Where that is. */
+    /** Resolves the options to paths. */
     public AgentPaths resolve(Map<String, String> environment) {
         String name = instance != null ? instance : environment.getOrDefault("WEFT_INSTANCE", "");
-        // Who names an instance on the command line means that one, whatever the environment says.
+        // An instance named on the command line overrides the environment.
         Map<String, String> paths = instance != null ? Map.of() : environment;
         Path chosenState = chosen(state, paths.get("WEFT_STATE"));
         Path chosenSocket = chosen(socket, paths.get("WEFT_SOCKET"));
@@ -70,7 +70,7 @@ public final class Locations {
                 chosenConfig != null ? chosenConfig : usual.configFile());
     }
 
-    /** These options as they were given, to be typed again. */
+    /** These options as given, for use in a suggested command. */
     String words() {
         StringBuilder words = new StringBuilder();
         append(words, "--instance", instance);
@@ -86,13 +86,13 @@ public final class Locations {
         }
     }
 
-    /** What the instance is called that these options or the environment name; else the usual one. */
+    /** The instance name from these options or the environment, else the default. */
     String instanceName(Map<String, String> environment) {
         String named = instance != null ? instance : environment.getOrDefault("WEFT_INSTANCE", "");
         return named.isEmpty() ? AgentPaths.DEFAULT_INSTANCE : named;
     }
 
-    /** Whether an option says which settings are meant. */
+    /** Whether an option names the settings file. */
     boolean namesConfig() {
         return config != null;
     }

@@ -5,11 +5,11 @@ import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.Service;
 import java.util.Optional;
 
-/** What to type so that an agent runs here: as a service where the machine has it, else in the foreground. */
+/** Suggests the command that starts an agent: as a service if the machine has one, else in the foreground. */
 public final class NextStep {
     private NextStep() {}
 
-    /** The service that runs a network whose things are where services look for them. */
+    /** The service for a network whose files are in the standard locations. */
     public static Optional<Service> service(AgentPaths paths) {
         return paths.instance().flatMap(Service::of);
     }
@@ -19,7 +19,7 @@ public final class NextStep {
         return FolderOwner.isRoot() ? service(paths) : Optional.empty();
     }
 
-    /** @param command {@code weft}, with the options that lead to this network */
+    /** @param command {@code weft}, with the options that select this network */
     public static String start(AgentPaths paths, String command) {
         return (FolderOwner.isRoot() ? "" : "sudo ") + command + (service(paths).isPresent() ? " up" : " agent");
     }

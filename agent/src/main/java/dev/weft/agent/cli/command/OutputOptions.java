@@ -3,7 +3,7 @@ package dev.weft.agent.cli.command;
 import dev.weft.agent.cli.text.Screen;
 import picocli.CommandLine.Option;
 
-/** How a command prints what the agent answers. */
+/** Options for how a command prints the agent's response. */
 public final class OutputOptions {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;

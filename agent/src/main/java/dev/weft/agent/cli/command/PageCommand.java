@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** A command that shows one answer of the agent: once or again and again, to people or to programs. */
+/** A command that shows one response of the agent, once or repeatedly, as text or JSON. */
 public abstract class PageCommand<T> extends WeftCommand {
     private static final Duration MAX_PAUSE = Duration.ofDays(1);
 

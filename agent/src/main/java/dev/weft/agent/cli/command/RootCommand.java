@@ -3,12 +3,12 @@ package dev.weft.agent.cli.command;
 import java.io.InputStream;
 import java.util.Map;
 
-/** What the commands learn from {@code weft} itself. */
+/** The context that subcommands get from {@code weft} itself. */
 public interface RootCommand {
-    /** The options that stand before the command. */
+    /** The options that precede the command. */
     Locations locations();
 
-    /** Whether somebody sits at a terminal and could be asked. */
+    /** Whether a user is at a terminal and can be prompted. */
     boolean hasPerson();
 
     InputStream input();

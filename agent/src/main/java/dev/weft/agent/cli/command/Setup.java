@@ -20,7 +20,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Founding and joining, on the state folder alone. */
+/** Founds or joins a network, using only the state folder. */
 public final class Setup {
     private Setup() {}
 
@@ -38,7 +38,7 @@ public final class Setup {
         return describe(paths);
     }
 
-    /** What this machine knew when its agent last ran. Nobody else may work on the folder meanwhile. */
+    /** The snapshot from the agent's last run. Needs exclusive access to the state folder. */
     public static Snapshot lastKnown(AgentPaths paths, AgentConfig config) {
         try (NodePlane plane =
                 NodePlane.open(paths.stateFolder(), NodePlaneConfig.of(new InetSocketAddress(config.controlPort())))) {
@@ -48,15 +48,13 @@ public final class Setup {
         }
     }
 
-    /**
-     * @throws MachineException when this machine reaches addresses of the range in another way: its own network, say
-     */
+    /** @throws MachineException when this machine already has another route into the range, such as its own LAN */
     public static void requireFree(Ipv4Range range, String meshInterface) {
         List<Route> routes;
         try {
             routes = Machine.local().routes();
         } catch (MachineException e) {
-            // Where nobody may look, the agent will when it starts.
+            // The routes cannot be read here; the agent checks them when it starts.
             return;
         }
         RouteOverlap.check(List.of(IpPrefix.parse(range.toString())), routes, meshInterface);

@@ -17,14 +17,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a network's service, and tells how far it is until the interface is up, a member was met, and names lead
- * there.
+ * Starts a network's service and reports progress until the interface is up, a member is reached, and names resolve.
  */
 final class Startup {
-    /** The service manager gives up earlier than this, and then it is over here, too. */
+    /** The service manager times out before this, which also ends the wait here. */
     private static final Duration START_LIMIT = Duration.ofMinutes(6);
 
-    /** Whoever joins needs an answer; a member that comes back goes on without. */
+    /** A joining node needs a response; a returning member can continue without one. */
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(60);
 
     private static final Duration MEMBERS_LIMIT = Duration.ofSeconds(10);
@@ -38,10 +37,10 @@ final class Startup {
     private final Consumer<String> progress;
 
     /**
-     * Nothing is started yet.
+     * Does not start anything yet.
      *
-     * @param hosts the hosts file; null where names are switched off
-     * @param progress is given a line for each thing that is done
+     * @param hosts the hosts file; null if names are disabled
+     * @param progress receives a line for each completed stage
      */
     Startup(Service service, Path socket, @Nullable Path hosts, Clock clock, Consumer<String> progress) {
         this.service = service;
@@ -51,7 +50,7 @@ final class Startup {
         this.progress = progress;
     }
 
-    /** @throws CliException when it does not get there, with the reason that the service's log gives */
+    /** @throws CliException when startup fails, with the reason from the service's log */
     void run() {
         long start = clock.monotonicMillis();
         service.start();
@@ -65,7 +64,7 @@ final class Startup {
         awaitNames(status, clock.monotonicMillis());
     }
 
-    /** Whoever has just joined tries a ping first, and does so by name. But a member is one without names, too. */
+    /** The first thing users try after joining is a ping by name. Missing names are not fatal, though. */
     private void awaitNames(StatusJson status, long start) {
         try {
             while (hosts != null && names(hosts, status) < alive(status)) {

@@ -2,15 +2,15 @@ package dev.weft.agent.cli.command;
 
 import picocli.CommandLine.IVersionProvider;
 
-/** Which version this is. */
+/** The program's version. */
 public final class Version implements IVersionProvider {
-    /** As the build wrote it into the jar. */
+    /** The version that the build wrote into the jar. */
     public static String text() {
         String version = Version.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;
     }
 
-    /** What {@code weft --version} prints. */
+    /** The output of {@code weft --version}. */
     public static String line() {
         return "weft " + text();
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** Prints a page again and again, on a terminal always at the same place, until nobody reads it any more. */
+/** Prints a page repeatedly (in place on a terminal) until the reader goes away. */
 final class Watch {
     private static final String HOME = "\u001b[H";
     private static final String CLEAR_LINE = "\u001b[K";
@@ -26,7 +26,7 @@ final class Watch {
     private final Duration pause;
     private final String title;
 
-    /** @param resize the screen as it is after a pause */
+    /** @param resize returns the screen with its current size; called after each pause */
     Watch(Screen screen, UnaryOperator<Screen> resize, Duration pause, String title) {
         this.screen = screen;
         this.resize = resize;
@@ -35,11 +35,11 @@ final class Watch {
         this.title = title;
     }
 
-    /** Ends when the reader is gone, or by a signal. A page that fails is tried again, unless it is the first. */
+    /** Runs until the reader is gone or a signal arrives. A failed page is retried, unless it is the first. */
     void run(Consumer<Screen> page) {
         String first = render(page);
         if (inPlace) {
-            // What stands on the terminal goes up instead of being written over.
+            // Scroll the terminal's contents up instead of overwriting them.
             screen.out().print("\n".repeat(screen.height() - 1));
         }
         show(first);
@@ -57,7 +57,7 @@ final class Watch {
         }
     }
 
-    /** Ctrl-C: the terminal has written that below the page, where the prompt goes now. */
+    /** Erases the Ctrl-C that the terminal echoed below the page, where the prompt will appear. */
     void end() {
         if (inPlace) {
             screen.out().print("\r" + CLEAR_LINE);

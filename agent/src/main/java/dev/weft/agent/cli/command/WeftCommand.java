@@ -31,10 +31,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** What all commands share. A command does its work in {@link #run} and throws when it fails. */
+/** The base class of all commands. A command does its work in {@link #run} and throws when it fails. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public abstract class WeftCommand implements Callable<Integer> {
-    /** {@code weft} itself, or the command that this one is a part of. */
+    /** {@code weft} itself, or the parent command. */
     @ParentCommand
     private Object parent;
 
@@ -57,7 +57,7 @@ public abstract class WeftCommand implements Callable<Integer> {
         return exitCode;
     }
 
-    /** For a command that has printed what it found, and found it wanting. */
+    /** Sets the exit code, for a command that has already printed the problems it found. */
     public final void endWith(int code) {
         exitCode = code;
     }
@@ -70,7 +70,7 @@ public abstract class WeftCommand implements Callable<Integer> {
         return places().resolve(weft().environment());
     }
 
-    /** {@code weft} with the options that lead to the network that is meant here. */
+    /** {@code weft} with the options that select the current network. */
     public final String command() {
         return "weft" + places().words();
     }
@@ -83,7 +83,7 @@ public abstract class WeftCommand implements Callable<Integer> {
         return locations.after(parent instanceof WeftCommand whole ? whole.places() : weft().locations());
     }
 
-    /** Asks the running agent; when there is none, says what to do first. */
+    /** Queries the running agent; if there is none, the error says what to do first. */
     public final <T> T ask(Function<AgentClient, T> question) {
         try {
             return question.apply(new AgentClient(paths().whereToAsk()));
@@ -98,7 +98,7 @@ public abstract class WeftCommand implements Callable<Integer> {
         }
     }
 
-    /** Says what is to be done first where this machine is in no network. */
+    /** Fails with advice on what to do first if this machine is not in a network. */
     public final void requireMembership() {
         Path state = paths().stateFolder();
         if (!Files.notExists(state) && !Files.isReadable(state)) {
@@ -111,8 +111,8 @@ public abstract class WeftCommand implements Callable<Integer> {
     }
 
     /**
-     * Starts the service and waits until it is ready. A wireguard-go that an agent of root has left obeys nobody but
-     * root, and ends when its socket gets another owner: the service makes the interface anew.
+     * Starts the service and waits until it is ready. A wireguard-go left by a root agent accepts commands only from
+     * root, and exits when its socket changes owner, so the service has to recreate the interface.
      */
     public final void start(Service service, Consumer<String> progress) {
         AgentPaths paths = paths();
@@ -128,7 +128,7 @@ public abstract class WeftCommand implements Callable<Integer> {
         return spec.commandLine();
     }
 
-    /** A file that was asked for by an option has to be there. */
+    /** Reads the settings. A file named by an option must exist. */
     public final AgentConfig config() {
         Path file = paths().configFile();
         if (places().namesConfig()) {
@@ -149,7 +149,7 @@ public abstract class WeftCommand implements Callable<Integer> {
         out().println(Json.pretty(value));
     }
 
-    /** A name as a piece of a path; an empty one would lead elsewhere. */
+    /** Escapes a name as a path segment. Rejects an empty name, which would select a different route. */
     public final String piece(String name, String what) {
         if (name.isBlank()) {
             throw new ParameterException(commandLine(), "say which " + what + ": the name is empty");

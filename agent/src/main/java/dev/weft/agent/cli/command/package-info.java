@@ -1,4 +1,4 @@
-/** What all commands share. */
+/** Code shared by all commands. */
 @NullMarked
 package dev.weft.agent.cli.command;
 

@@ -5,7 +5,7 @@ import dev.weft.program.command.ShellCompletion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Prints what a shell needs to complete this command. */
+/** Prints a shell completion script. */
 @Command(
         name = "completion",
         description = "Print a script that lets bash, zsh or fish complete the weft command.",
@@ -27,6 +27,6 @@ public final class CompletionCommand extends WeftCommand {
     @Override
     protected void run() {
         out().print(shell.script(commandLine().getParent()));
-        out().flush(); // without it, what follows the last full buffer never comes out
+        out().flush(); // otherwise the last, partial buffer is never written
     }
 }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Shows the help of a command, as many expect it. */
+/** Shows a command's help; many users expect a {@code help} verb. */
 @Command(
         name = "help",
         description = "Show the help of a command, as 'weft COMMAND --help' does.",

@@ -17,16 +17,16 @@ public final class Manual {
     private Manual() {}
 
     /**
-     * Takes the folder to write to, the version, the program's class, and its files. The class is named because this
-     * module knows nothing of the chat's.
+     * The arguments are the output folder, the version, the program's class and its files. The class is passed by name
+     * because this module does not depend on the chat module.
      */
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
-        // Pages say the same numbers wherever they are built.
+        // Format numbers the same way wherever the pages are built.
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         write(Path.of(arguments[0]), arguments[1], program(arguments[2]), arguments[3]);
     }
 
-    /** As its {@code commandLine(InputStream, Map)} makes it. */
+    /** Builds the program by calling its {@code commandLine(InputStream, Map)}. */
     static CommandLine program(String className) throws ReflectiveOperationException {
         return (CommandLine) Class.forName(className)
                 .getMethod("commandLine", InputStream.class, Map.class)
@@ -51,7 +51,7 @@ public final class Manual {
         }
     }
 
-    /** What the program's own command prints. */
+    /** The output of the program's own {@code completion} command. */
     private static String completion(CommandLine root, ShellCompletion shell) {
         StringWriter script = new StringWriter();
         int exitCode = root.setOut(new PrintWriter(script, true))

@@ -23,7 +23,7 @@ final class ManualPage {
         this.files = files;
     }
 
-    /** Its name, as in {@code weft-lab-up}. */
+    /** The page's name, such as {@code weft-lab-up}. */
     static String name(CommandSpec command) {
         return command.qualifiedName("-");
     }
@@ -57,7 +57,7 @@ final class ManualPage {
         return text.toString();
     }
 
-    /** What {@code apropos} lists. */
+    /** The summary that {@code apropos} lists. */
     private static String summary(String[] description) {
         return oneLine(description).replaceFirst("\\.( .*)?$", "");
     }
@@ -144,7 +144,7 @@ final class ManualPage {
 
     private void line(String content) {
         String escaped = escape(content);
-        // A line that begins so would be taken for a request.
+        // roff would read a line that starts with one of these characters as a request.
         text.append(escaped.startsWith(".") || escaped.startsWith("'") ? "\\&" : "")
                 .append(escaped)
                 .append('\n');

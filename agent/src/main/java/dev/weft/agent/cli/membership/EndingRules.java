@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Access rules that end with the membership of who has signed them. */
+/** Finds the access rules that end when their signer's membership ends. */
 final class EndingRules {
     private EndingRules() {}
 
     /**
-     * A line for each member whose rules end, for people; empty when there are none.
+     * A line for the user about each member whose rules end; empty when there are none.
      *
-     * @param members their names or ids; asked for only where there are rules
+     * @param members supplies their names or ids; called only if there are rules
      */
     static String of(WeftCommand command, Supplier<List<String>> members) {
         RulesJson rules;
         try {
             rules = command.ask(agent -> agent.get("/v1/rules", RulesJson.class));
         } catch (RefusedException e) {
-            // An agent that was not restarted since it was updated knows none.
+            // An agent that has not been restarted since the update does not support rules.
             return "";
         }
         List<RulesJson.SignedJson> binding = rules.rules().stream()

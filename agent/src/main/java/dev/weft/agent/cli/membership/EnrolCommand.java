@@ -15,7 +15,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
- * What founding and joining share: a network that is over makes room, and where the machine has a service, it starts.
+ * The common part of founding and joining: moves a former network aside, and starts the service if the machine has one.
  */
 abstract class EnrolCommand extends WeftCommand {
     @Option(
@@ -29,7 +29,7 @@ abstract class EnrolCommand extends WeftCommand {
     /** Makes this machine a member. */
     abstract Enrolled enrol(AgentPaths paths);
 
-    /** What has happened, in a line. */
+    /** A one-line summary of the result. */
     abstract String headline(Enrolled enrolled);
 
     /** What to do once the agent runs; may be empty. */

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Who came in by whose invites. */
+/** Traces which members joined through whose invites. */
 public final class Invited {
     private Invited() {}
 
-    /** Names of whoever the member invited after a time, whoever those invited, and so on. */
+    /** The names of the members that {@code member} invited after {@code time}, those they invited, and so on. */
     public static List<String> after(InvitesJson invites, String member, Instant time) {
         Map<String, String> found = new LinkedHashMap<>();
         Set<String> asked = new HashSet<>(Set.of(member));

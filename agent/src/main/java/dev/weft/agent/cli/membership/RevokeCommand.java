@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Throws a member out. */
+/** Revokes a member. */
 @Command(
         name = "revoke",
         description = "Revoke a member: everybody stops talking to it, for good.",
@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class RevokeCommand extends WeftCommand {
-    /** As many as the agent gives at once; a member has fewer that still count. */
+    /** The agent's maximum page size; a member has fewer entries that still count. */
     private static final int MAX_ENTRIES = 1_000;
 
     @Parameters(paramLabel = "NODE", description = "Its name, its id or the first 8 characters of it.")
@@ -113,7 +113,7 @@ public final class RevokeCommand extends WeftCommand {
                 .toList();
     }
 
-    /** Whoever is out with the member. */
+    /** The members that are revoked along with this one. */
     private List<String> invitedSince(MemberJson member, @Nullable Instant end) {
         Instant last = end;
         if (cut != null) {

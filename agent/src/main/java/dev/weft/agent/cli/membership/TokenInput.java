@@ -14,7 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads an invite token from wherever it is. */
+/** Reads an invite token from a file, a stream or a string. */
 final class TokenInput {
     static final int MAX_BYTES = 16 * 1024;
 
@@ -49,16 +49,16 @@ final class TokenInput {
         return in(new String(bytes, charset(bytes)), from);
     }
 
-    /** Editors on other systems write UTF-16, with a mark at the beginning. */
+    /** Editors on other systems write UTF-16 with a byte-order mark. */
     private static Charset charset(byte[] bytes) {
         boolean isMarked = bytes.length >= 2 && (bytes[0] & bytes[1] & 0xFE) == 0xFE && bytes[0] != bytes[1];
         return isMarked ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }
 
     /**
-     * The token in a text.
+     * Extracts the token from a text.
      *
-     * @param from where the text comes from, for people
+     * @param from the text's source, for error messages
      * @throws CliException when there is none or more than one, with the reason
      */
     static String in(String text, String from) {
@@ -75,7 +75,7 @@ final class TokenInput {
         return tokens.get(0);
     }
 
-    /** Whether there is a whole one in it: whoever types or pastes need not say that this was all. */
+    /** Whether the text contains a complete token, so that the user need not signal the end of input. */
     static boolean isWhole(String text) {
         return !TEXT.find(text).isEmpty();
     }

@@ -8,30 +8,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the invite token in what a person pasted: wrapped or quoted by a mail program, in quotation marks, with a full
- * stop behind it, between other words. What a token is, its own checksum decides, so nothing is guessed.
+ * Finds the invite token in pasted text: wrapped or quoted by a mail program, in quotation marks, followed by a full
+ * stop, or among other words. The token's checksum decides what matches, so nothing is guessed.
  */
 final class TokenText {
     private static final Pattern BEGINNING = Pattern.compile("weft[12]-");
     private static final int MAX_PIECES = 256;
-    /** Not shown, and added by programs: byte-order mark, spaces without width, soft hyphen. */
+    /** Invisible characters that programs insert: byte-order mark, zero-width spaces, soft hyphen. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\uFEFF\\u200B-\\u200D\\u2060\\u00AD]");
-    /**
-     * What stands between the parts of a token that was wrapped: blanks, marks of a quoted mail, signs that a line goes
-     * on.
-     */
+    /** Separators between the parts of a wrapped token: whitespace, mail quote markers and line continuations. */
     private static final Pattern BETWEEN = Pattern.compile("[\\s\\u00A0>|=\\\\]+");
 
     private static final Pattern PIECE = Pattern.compile("[A-Za-z0-9_-]*");
 
     private final Predicate<String> isToken;
 
-    /** @param isToken whether a text is a whole token that nobody altered */
+    /** @param isToken whether a text is a complete, unaltered token */
     TokenText(Predicate<String> isToken) {
         this.isToken = isToken;
     }
 
-    /** The tokens in a text; more than one when it holds several different ones, none when it holds no whole one. */
+    /** The distinct, complete tokens in a text; there may be several or none. */
     List<String> find(String text) {
         String visible = INVISIBLE.matcher(text).replaceAll("");
         Set<String> found = new LinkedHashSet<>();
@@ -44,7 +41,7 @@ final class TokenText {
         return List.copyOf(found);
     }
 
-    /** Part by part, until it is whole: what follows may look like one more part. */
+    /** Adds parts only until the token is complete, since the text after it may look like another part. */
     private String startingAt(String text) {
         StringBuilder token = new StringBuilder();
         for (String word : BETWEEN.split(text, MAX_PIECES)) {

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Says which network this machine is in. Whoever manages many machines has to know that before founding or joining. */
+/**
+ * Shows which network this machine is in. Anyone managing many machines needs to know this before founding or joining.
+ */
 @Command(
         name = "whoami",
         description = "Show which network this machine is in, and as whom; needs no running agent.",
@@ -31,12 +33,12 @@ public final class WhoamiCommand extends WeftCommand {
     private boolean json;
 
     /**
-     * The form of {@code --json}.
+     * The output of {@code --json}.
      *
      * @param inNetwork whether this machine is enrolled and has not left; 'weft init' and 'weft join' would be refused
-     * @param agentRunning whether an agent has answered; only an agent knows what is null without one
+     * @param agentRunning whether an agent responded; if not, the fields that only an agent knows are null
      * @param standing {@code joining}, {@code member}, {@code left} or {@code revoked}
-     * @param networkId null when it was never in one
+     * @param networkId null if this machine was never in a network
      */
     record Page(
             boolean inNetwork,
@@ -80,7 +82,7 @@ public final class WhoamiCommand extends WeftCommand {
         }
     }
 
-    /** Without taking the folder: an agent may be starting on it. */
+    /** Does not lock the folder, because an agent may be starting on it. */
     private static Page readState(Path state) {
         if (Files.isDirectory(state) && !Files.isReadable(state)) {
             throw new CliException("no agent answers, and this user may not read " + state + ": run this as root");

@@ -1,4 +1,4 @@
-/** The commands by which machines come into a network and leave it. */
+/** The commands that add machines to a network and remove them. */
 @NullMarked
 package dev.weft.agent.cli.membership;
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Runs a coordinator. It has nothing to do with an agent on the same machine, nor with its folders. */
+/** Runs a coordinator. It is independent of any agent on the same machine and of that agent's folders. */
 @Command(
         name = "coordinator",
         description = "Run a coordinator: a central service where machines register, report and learn of each other.",
@@ -118,7 +118,7 @@ final class CoordinatorCommand implements Runnable {
             description = "error, warn, info or debug (default: info).")
     private LogLevel logLevel;
 
-    /** What machines need. */
+    /** The details that machines need to use this coordinator. */
     private record CardJson(String network, String coordinator, String coordinatorKey, String readerToken) {}
 
     @Override

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Names a control plane, and what it needs where the settings do not say it. */
+/** Options that select a control plane and supply any parameters missing from the settings. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class PlaneOptions {
     @Parameters(paramLabel = "NAME", description = "gossip, coordinator or static.")

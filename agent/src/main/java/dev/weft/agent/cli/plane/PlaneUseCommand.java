@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Changes the control plane while everything runs. */
+/** Switches the control plane at runtime. */
 @Command(
         name = "use",
         description = "Let another control plane lead this machine, or all machines; tunnels stay as they are.",

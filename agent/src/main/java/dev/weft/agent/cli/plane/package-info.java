@@ -1,4 +1,4 @@
-/** The commands about control planes: which one leads, another one, and a coordinator to run. */
+/** The commands that show or switch the leading control plane, or run a coordinator. */
 @NullMarked
 package dev.weft.agent.cli.plane;
 

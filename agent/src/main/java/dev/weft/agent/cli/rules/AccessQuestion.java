@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code server:22}, or {@code server}: what somebody wants to reach. */
+/** An access query for a target such as {@code server:22} or {@code server}. */
 public final class AccessQuestion {
     private static final Pattern PLACE = Pattern.compile("([^:]+)(?::([0-9]{1,5}))?");
 
@@ -25,13 +25,13 @@ public final class AccessQuestion {
         this.port = matcher.group(2) == null ? "" : matcher.group(2);
     }
 
-    /** What to ask of the agent. */
+    /** The path to request from the agent. */
     public String path() {
         Query query = new Query("/v1/access").with("from", from).with("to", to);
         return (port.isEmpty() ? query : query.with("port", port)).toString();
     }
 
-    /** Tells people the answer. */
+    /** Prints the result for the user. */
     public static void print(AccessJson access, PrintWriter out) {
         String what = access.to() + (access.port() > 0 ? " on port " + access.port() : "");
         out.println(access.from() + (access.allowed() ? " may reach " : " may not reach ") + what + ".");

@@ -42,7 +42,7 @@ public final class RulesCommand extends WeftCommand {
         }
     }
 
-    /** As a file of rules: what is said about them are comments. */
+    /** Prints in the format of a rules file, with the explanations as comments. */
     static void print(RulesJson rules, PrintWriter out) {
         if (rules.rules().isEmpty()) {
             out.println("# No access rules: every member reaches every port of every other.");

@@ -12,10 +12,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
-/** A file of rules, as commands take it. */
+/** The rules file argument of a command. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class RulesInput {
-    /** The agent takes requests of 64 KiB, with an escape for the end of each line. */
+    /** The agent accepts requests of up to 64 KiB, and each line ending needs an escape. */
     static final int MAX_BYTES = 48 * 1024;
 
     private static final String STANDARD_INPUT = "-";

@@ -5,7 +5,7 @@ import dev.weft.agent.rules.RulesJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Ends a trial well. */
+/** Makes the trial rules permanent. */
 @Command(
         name = "keep",
         description = "Sign the rules for good that this machine has on trial.",

@@ -1,4 +1,4 @@
-/** The commands about access rules. */
+/** The commands for access rules. */
 @NullMarked
 package dev.weft.agent.cli.rules;
 

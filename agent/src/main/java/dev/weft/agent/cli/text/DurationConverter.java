@@ -4,7 +4,7 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads how long something is. */
+/** Parses a duration. */
 public final class DurationConverter implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
@@ -13,7 +13,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
                         "'" + text + "' is not a duration; write " + DurationText.EXAMPLES));
     }
 
-    /** The shortest form that says the same. */
+    /** The shortest equivalent form. */
     public static String text(Duration duration) {
         long seconds = duration.toSeconds();
         if (seconds % 86_400 == 0) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How long something is, as people type it: {@code 90s}, {@code 1h30m}, {@code 1 day}, {@code 2 weeks}. */
+/** Parses durations as users type them: {@code 90s}, {@code 1h30m}, {@code 1 day}, {@code 2 weeks}. */
 final class DurationText {
     static final String EXAMPLES = "90s, 30m, 1h, 1h30m, 7d, 2w or \"1 day\"";
 
@@ -21,7 +21,7 @@ final class DurationText {
             "([0-9]{1,8}) ?(s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?)(?![a-z])";
     private static final Pattern FIRST = Pattern.compile(PIECE);
     private static final Pattern WHOLE = Pattern.compile("(?:[0-9]{1,8} ?[a-z]+ ?)+");
-    /** An upper-case M is a month to some. */
+    /** An upper-case M could mean months. */
     private static final Pattern AMBIGUOUS = Pattern.compile("[0-9 ]*M");
 
     private DurationText() {}

@@ -12,9 +12,9 @@ import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.FailureText;
 
-/** Which failures have messages for people. */
+/** Decides which exceptions have messages meant for the user. */
 public final class ErrorText {
-    /** The agent could not make anything of what was asked: an option's value is wrong. */
+    /** The agent rejected the request because an option's value is wrong. */
     private static final int BAD_REQUEST = 400;
 
     private ErrorText() {}
@@ -23,7 +23,7 @@ public final class ErrorText {
         return FailureText.of(thrown, isMeantForPeople(thrown));
     }
 
-    /** Whether the same would fail for good until somebody changes something: a service manager need not try again. */
+    /** Whether the failure will recur until the user changes something, so that a service manager need not retry. */
     public static boolean isLasting(Throwable thrown) {
         return thrown instanceof ConfigException
                 || (thrown instanceof AgentException refused && refused.isLasting())

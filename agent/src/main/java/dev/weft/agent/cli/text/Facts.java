@@ -3,7 +3,7 @@ package dev.weft.agent.cli.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines of a name and what it is; what does not fit beside the name goes on below, aligned. */
+/** Prints name-value lines; long values wrap and stay aligned. */
 public final class Facts {
     private static final int INDENT = 11;
 
@@ -13,7 +13,7 @@ public final class Facts {
         this.screen = screen;
     }
 
-    /** Plain pieces; a line is broken only between them, or within one that alone is too long. */
+    /** Prints unstyled pieces, wrapping only between them; a piece longer than a line is truncated. */
     public void print(String name, String... pieces) {
         List<Table.Cell> cells = new ArrayList<>();
         for (String piece : pieces) {
@@ -22,7 +22,7 @@ public final class Facts {
         print(name, cells, " ");
     }
 
-    /** A sentence, broken between words. */
+    /** Prints a sentence, wrapping between words. */
     public void print(String name, Style style, String sentence) {
         List<Table.Cell> cells = new ArrayList<>();
         for (String word : sentence.split(" ", -1)) {
@@ -31,7 +31,7 @@ public final class Facts {
         print(name, cells, " ");
     }
 
-    /** A list with commas. */
+    /** Prints a comma-separated list. */
     public void print(String name, List<Table.Cell> pieces) {
         print(name, pieces, ", ");
     }

@@ -2,7 +2,7 @@ package dev.weft.agent.cli.text;
 
 import dev.weft.agent.http.json.StatusJson.ForkJson;
 
-/** What a fork means, and what a person should do about it. */
+/** Explains a fork to the user, and what to do about it. */
 public final class ForkText {
     private ForkText() {}
 

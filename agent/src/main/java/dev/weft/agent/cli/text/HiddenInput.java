@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Asks a person at a terminal for a secret, which the terminal does not show. */
+/** Prompts for a secret on the terminal, with echo turned off. */
 public final class HiddenInput {
     private static final int MAX_LENGTH = 16 * 1024;
 
@@ -26,10 +26,10 @@ public final class HiddenInput {
         this.runner = runner;
     }
 
-    /** Reads lines until they are whole, one is empty, or nothing more comes. */
+    /** Reads lines until the text is complete, a line is blank, or the input ends. */
     public String ask(String question, Predicate<String> isWhole) {
         Thread restore = new Thread(() -> show(true), "show-input");
-        Runtime.getRuntime().addShutdownHook(restore); // Ctrl-C, too, leaves a terminal that shows what is typed
+        Runtime.getRuntime().addShutdownHook(restore); // restores echo after Ctrl-C too
         show(false);
         prompts.print(question);
         prompts.flush();
@@ -60,7 +60,7 @@ public final class HiddenInput {
         try {
             String unused = runner.run(List.of("stty", "-F", "/dev/tty", typed ? "echo" : "-echo"));
         } catch (MachineException e) {
-            // It is shown, then, which the person sees.
+            // Echo stays on, which the user will notice.
         }
     }
 }

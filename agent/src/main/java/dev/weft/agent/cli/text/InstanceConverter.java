@@ -4,7 +4,7 @@ import dev.weft.agent.AgentPaths;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A name that can be an instance's. */
+/** Validates an instance name. */
 public final class InstanceConverter implements ITypeConverter<String> {
     @Override
     public String convert(String text) {

@@ -2,7 +2,7 @@ package dev.weft.agent.cli.text;
 
 import java.util.Comparator;
 
-/** As people sort: {@code node2} before {@code node10}. */
+/** Natural sort order: {@code node2} before {@code node10}. */
 public enum NaturalOrder implements Comparator<String> {
     INSTANCE;
 
@@ -37,7 +37,7 @@ public enum NaturalOrder implements Comparator<String> {
         return end;
     }
 
-    /** Of any length. */
+    /** Handles numbers of any length. */
     private static int compareNumbers(String one, String other) {
         String bare = one.replaceFirst("^0+(?=.)", "");
         String bareOther = other.replaceFirst("^0+(?=.)", "");

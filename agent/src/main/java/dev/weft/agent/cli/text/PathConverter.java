@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A file as somebody typed it. */
+/** Parses a file path from the command line. */
 public final class PathConverter implements ITypeConverter<Path> {
     @Override
     public Path convert(String text) {

@@ -4,7 +4,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A path with parameters, as it is asked of the agent. */
+/** Builds the path and query parameters of a request to the agent. */
 public final class Query {
     private final StringBuilder path;
     private char separator = '?';
@@ -22,7 +22,7 @@ public final class Query {
         return this;
     }
 
-    /** Fit for a path and for a parameter: whatever a person typed stays one piece of text. */
+    /** Escapes user input so that it stays a single path segment or parameter value. */
     public static String escape(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
 
-/** Asks a person before something is done that cannot be undone. */
+/** Asks the user to confirm an irreversible action. */
 public final class Question {
     private static final Set<String> YES = Set.of("y", "yes");
 

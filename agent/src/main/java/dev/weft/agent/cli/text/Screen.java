@@ -8,19 +8,19 @@ import java.util.Map;
 /**
  * Where a page is printed.
  *
- * @param out the page
- * @param colour whether colours are understood
- * @param width in characters; {@link #UNBOUNDED} when it is no terminal: what programs and files get is never cut
+ * @param out receives the page
+ * @param colour whether colours are supported
+ * @param width in characters; {@link #UNBOUNDED} if not a terminal, so output to programs and files is never truncated
  * @param height in lines, likewise
  */
 public record Screen(PrintWriter out, boolean colour, int width, int height) {
     public static final int UNBOUNDED = Integer.MAX_VALUE;
-    /** Below this nothing can be shown that makes sense. */
+    /** Nothing useful fits in a narrower screen. */
     public static final int MIN_WIDTH = 20;
 
     static final int MIN_HEIGHT = 5;
 
-    /** Standard output as it is; how large a terminal is, the launcher says in the environment. */
+    /** The screen for standard output; the launcher passes the terminal size in the environment. */
     public static Screen of(PrintWriter out, boolean noColour, Map<String, String> environment) {
         boolean colour = Terminal.wantsColour(noColour, environment);
         boolean terminal = Terminal.is(Terminal.OUTPUT);
@@ -39,7 +39,7 @@ public record Screen(PrintWriter out, boolean colour, int width, int height) {
         }
     }
 
-    /** The same screen as large as the terminal is now; one that is no terminal has no size. */
+    /** This screen with the terminal's current size; unchanged if it is not a terminal. */
     public Screen asLargeAsNow() {
         return height == UNBOUNDED
                 ? this
@@ -49,7 +49,7 @@ public record Screen(PrintWriter out, boolean colour, int width, int height) {
                         .orElse(this);
     }
 
-    /** The same screen, but the page goes somewhere else first. */
+    /** This screen with its output redirected to another writer. */
     public Screen into(PrintWriter other) {
         return new Screen(other, colour, width, height);
     }

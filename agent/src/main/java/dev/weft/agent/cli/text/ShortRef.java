@@ -2,7 +2,7 @@ package dev.weft.agent.cli.text;
 
 import dev.weft.controlplane.identity.NodeId;
 
-/** The form of an entry's name for people. */
+/** Shortens an entry reference for display. */
 public final class ShortRef {
     private ShortRef() {}
 

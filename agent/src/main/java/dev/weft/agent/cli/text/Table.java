@@ -8,15 +8,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Aligned columns with two spaces between them. Where they do not fit side by side, those that matter least are left
- * out, which a line below says; then the last one is cut, or goes on below.
+ * Aligned columns separated by two spaces. If they do not fit, the least important are omitted and named in a line
+ * below; after that, the last column is truncated or wrapped.
  */
 public final class Table {
     private static final String GAP = "  ";
     private static final String CUT = "…";
-    /** So wide a column of sentences should be before others make room for it. */
+    /** Other columns are omitted to give a wrapping column this width. */
     private static final int READABLE = 40;
-    /** With less room the sentences have lines of their own. */
+    /** With less room than this, the wrapping column gets its own lines. */
     private static final int MIN_ROOM = 20;
 
     private static final int INDENT = 4;
@@ -24,7 +24,7 @@ public final class Table {
     /**
      * One cell.
      *
-     * @param text what it says; must not hold control characters that came from another machine
+     * @param text must not contain control characters that came from another machine
      * @param style how it looks
      */
     public record Cell(String text, Style style) {
@@ -45,13 +45,13 @@ public final class Table {
         rows.add(row);
     }
 
-    /** Which columns can be left out, the first of them first. */
+    /** Sets the columns that may be omitted, least important first. */
     public Table leavingOut(String... headings) {
         expendable = List.of(headings);
         return this;
     }
 
-    /** The last column has sentences: what does not fit goes on below. */
+    /** Wraps the last column, which holds sentences. */
     public Table wrapping() {
         wrapping = true;
         return this;
@@ -61,7 +61,7 @@ public final class Table {
         rows.add(List.of(cells));
     }
 
-    /** Prints it, and what was left out. */
+    /** Prints the table and names any omitted columns. */
     public void print(Screen screen) {
         int columns = rows.get(0).size();
         int[] widths = new int[columns];
@@ -119,7 +119,7 @@ public final class Table {
         }
     }
 
-    /** Broken between words; a word that alone is too long is broken where it must be. */
+    /** Wraps between words; a word longer than a line is split. */
     static List<String> wrapped(String text, int width) {
         List<String> lines = new ArrayList<>();
         String rest = text;

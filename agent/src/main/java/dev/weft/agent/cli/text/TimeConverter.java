@@ -6,12 +6,12 @@ import java.time.ZoneId;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads a moment in the past. */
+/** Parses a time in the past. */
 public final class TimeConverter implements ITypeConverter<TimeConverter.Moment> {
     /**
-     * A moment.
+     * A parsed time.
      *
-     * @param shown in full, when it was typed in another way
+     * @param shown the time in full; empty if the user typed an exact timestamp
      */
     public record Moment(Instant time, String shown) {}
 

@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A moment in the past as people type it: {@code 10:30}, {@code yesterday 18:00}, {@code 2026-12-18 10:30}, {@code 2h
- * ago}, or as programs write it. What names no zone is meant in this machine's.
+ * Parses a past time as users type it ({@code 10:30}, {@code yesterday 18:00}, {@code 2026-12-18 10:30}, {@code 2h
+ * ago}) or as programs write it. The default time zone is this machine's.
  */
 public record TimeText(Instant now, ZoneId zone) {
     public static final String EXAMPLES = "10:30, yesterday 18:00, 2026-12-18 10:30, 2h ago or 2026-01-02T03:04:05Z";
@@ -44,7 +44,7 @@ public record TimeText(Instant now, ZoneId zone) {
         }
     }
 
-    /** RFC 3339; a blank may stand between date and time there. */
+    /** Parses RFC 3339, which allows a space between date and time. */
     static Optional<Instant> exact(String text) {
         try {
             return Optional.of(Instant.parse(text.replaceFirst("^(\\d{4}-\\d{2}-\\d{2}) (?=\\d)", "$1T")));
@@ -64,7 +64,7 @@ public record TimeText(Instant now, ZoneId zone) {
                 ? LocalTime.MIDNIGHT
                 : LocalTime.of(number(matcher, 2), number(matcher, 3), number(matcher, 4));
         if (day == null) {
-            // The last time that it was so late.
+            // The most recent occurrence of this time of day.
             Instant last = today.atTime(time).atZone(zone).toInstant();
             return Optional.of(
                     last.isAfter(now)
@@ -84,7 +84,7 @@ public record TimeText(Instant now, ZoneId zone) {
         return digits == null ? 0 : Integer.parseInt(digits);
     }
 
-    /** In full, so that a slip is seen. */
+    /** Formats the time in full, so that the user can spot a typo. */
     String show(Instant time) {
         ZonedDateTime here = time.truncatedTo(ChronoUnit.SECONDS).atZone(zone);
         return SHOWN.format(here);

@@ -1,4 +1,4 @@
-/** How commands read what people type and print what people read. */
+/** Input parsing and output formatting for the commands. */
 @NullMarked
 package dev.weft.agent.cli.text;
 

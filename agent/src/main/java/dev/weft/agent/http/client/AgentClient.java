@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Asks the agent on this machine. */
+/** An HTTP client for the agent on this machine. */
 public final class AgentClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -28,7 +28,7 @@ public final class AgentClient {
         return call("GET", path, null, type);
     }
 
-    /** An answer that is plain text. */
+    /** Fetches a plain-text response. */
     public String text(String path) {
         return new String(call("GET", path, null).body(), StandardCharsets.UTF_8);
     }

@@ -3,7 +3,7 @@ package dev.weft.agent.http.client;
 import dev.weft.agent.http.connection.SocketException;
 import java.nio.file.Path;
 
-/** Nobody listens on the socket. */
+/** No agent is listening on the socket. */
 public final class AgentNotRunningException extends SocketException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class AgentNotRunningException extends SocketException {
         super("no agent listens on " + socket, cause);
     }
 
-    /** With what is known of the reason. */
+    /** Takes a more specific reason. */
     public AgentNotRunningException(String reason, Throwable cause) {
         super(reason, cause);
     }

@@ -7,14 +7,14 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * An answer, taken apart.
+ * A parsed HTTP response.
  *
  * @param status the HTTP status
  * @param body without any transfer coding
  */
 public record HttpReply(int status, byte[] body) {
 
-    /** Takes apart everything that came until the connection's end. */
+    /** Parses all bytes received before the connection closed. */
     public static HttpReply parse(byte[] bytes) throws IOException {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         int end = text.indexOf("\r\n\r\n");

@@ -2,7 +2,7 @@ package dev.weft.agent.http.client;
 
 import dev.weft.program.http.ProblemJson;
 
-/** The agent understood and said no; the message is its own. */
+/** The agent rejected the request; the message comes from the agent. */
 public final class RefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -13,9 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** One request and its answer over a Unix socket, with a time limit and a bound on the answer. */
+/** One request and response over a Unix socket, with a timeout and a limit on the response size. */
 public final class SocketExchange {
-    /** A mesh of 10,000 members has a list of about 8 MB. */
+    /** The member list of a 10,000-node mesh takes about 8 MB. */
     static final int MAX_ANSWER_BYTES = 32 * 1024 * 1024;
 
     private SocketExchange() {}

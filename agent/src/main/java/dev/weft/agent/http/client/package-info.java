@@ -1,4 +1,4 @@
-/** Asks the agent on this machine, over its Unix socket. */
+/** A client for the local agent's Unix socket. */
 @NullMarked
 package dev.weft.agent.http.client;
 

@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Turns away what a door does not serve, before any route sees it. */
+/** Rejects requests that their access point does not allow, before any route sees them. */
 public final class AccessCheck {
-    /** The stream of events: whoever opens it holds one of few places for as long as it listens. */
+    /** The event stream; each listener holds one of a few slots for as long as it is connected. */
     public static final String EVENTS = "/v1/events";
 
     private static final Set<String> READING = Set.of("GET", "HEAD");
     private static final Set<String> OF_THE_MESH = Set.of("/metrics", "/healthz", "/readyz");
-    /** A page in a browser can let a name of its own point to this machine, but never an address or this name. */
+    /** A web page can point its own domain at this machine (DNS rebinding), but not an IP address or localhost. */
     private static final Pattern UNFORGED_HOST =
             Pattern.compile("(localhost|[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-fA-F:.]+\\])(:[0-9]{1,5})?");
 
@@ -27,7 +27,7 @@ public final class AccessCheck {
             return;
         }
         String host = context.header("Host");
-        // No browser leaves the name out: it speaks HTTP/1.1, which wants one.
+        // Browsers always send Host, because HTTP/1.1 requires it.
         if (host != null && !UNFORGED_HOST.matcher(host).matches()) {
             throw new Problem(403, "ask for this machine by an address or as localhost, not as '" + host + "'");
         }
@@ -47,8 +47,9 @@ public final class AccessCheck {
     }
 
     /**
-     * Such a page could read nothing, but hold a place among the listeners. Browsers say where a request comes from; a
-     * link that a person follows is fine, except to the events, which a hidden frame could follow as well.
+     * A cross-site page could not read anything, but it could occupy a listener slot. Browsers report where a request
+     * comes from. A link that the user follows is allowed, except to the event stream, which a hidden frame could also
+     * open.
      */
     private static boolean isFromAnotherSite(Context context, @Nullable String host) {
         String origin = context.header("Origin");

@@ -2,11 +2,11 @@ package dev.weft.agent.http.connection;
 
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Where a request came in; what it may ask for depends on that. */
+/** Where a request arrived, which determines what it may do. */
 enum AccessPoint {
-    /** The Unix socket: whoever may open it may ask for everything. */
+    /** The Unix socket: full access for anyone who can open it. */
     SOCKET,
-    /** The TCP port for programs on this machine: reading only. */
+    /** The TCP port for programs on this machine: read-only. */
     LOCAL,
     /** The TCP port on the mesh addresses: metrics and health only. */
     MESH;

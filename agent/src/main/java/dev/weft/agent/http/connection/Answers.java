@@ -8,16 +8,16 @@ import io.javalin.http.HandlerType;
 import jakarta.servlet.ServletOutputStream;
 import java.io.IOException;
 
-/** Writes answers. One that a client may read slowly holds no thread. */
+/** Writes responses without blocking a thread on a slow client. */
 public final class Answers {
-    /** What fits into the buffers below is written at once. */
+    /** A body up to this size fits the underlying buffers and is written directly. */
     private static final int AT_ONCE_BYTES = 16 * 1024;
 
     public static final String JSON = "application/json";
 
     private Answers() {}
 
-    /** Registers something to read: HEAD answers as GET would, without the body. */
+    /** Registers a handler for GET and for HEAD, which omits the body. */
     public static void read(RoutesConfig routes, String path, Handler handler) {
         routes.get(path, handler);
         routes.head(path, handler);

@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What goes to one client, as fast as it reads and without a thread that waits for it. Any thread may offer; the
- * server's threads say when the client has room again.
+ * Sends data to one client as fast as it reads, without blocking a thread. Any thread may offer data; the server's
+ * threads signal when the client can take more.
  */
 public final class AsyncResponse implements WriteListener {
     private final ServletOutputStream out;
@@ -31,7 +31,7 @@ public final class AsyncResponse implements WriteListener {
         return done;
     }
 
-    /** Takes one more piece; false when the client reads too slowly for that. */
+    /** Queues a piece; returns false if the queue is full because the client reads too slowly. */
     public boolean offer(byte[] piece) {
         synchronized (this) {
             if (queue.size() >= maxQueued) {
@@ -45,7 +45,7 @@ public final class AsyncResponse implements WriteListener {
         return true;
     }
 
-    /** Nothing follows. */
+    /** Marks the end of the response. */
     public void end() {
         synchronized (this) {
             ended = true;
@@ -75,7 +75,7 @@ public final class AsyncResponse implements WriteListener {
             try {
                 finished = failed || (open && writeWhatFits());
             } catch (IOException | IllegalStateException e) {
-                // The client is gone, and nobody is left to be told.
+                // The client is gone, so there is nobody to report the error to.
                 fail();
                 finished = true;
             }
@@ -85,7 +85,7 @@ public final class AsyncResponse implements WriteListener {
         }
     }
 
-    /** True when all is written and nothing follows. */
+    /** Returns true when the response has ended and is fully written. */
     private boolean writeWhatFits() throws IOException {
         while (out.isReady()) {
             byte[] piece = queue.poll();

@@ -10,19 +10,19 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
 
-/** The ways in: each with few threads and a bound of its own on connections, so that none locks out another. */
+/** Creates the connectors. Each has few threads and its own connection limit, so that none can starve another. */
 public final class Connectors {
     public static final int MAX_CONNECTIONS = 192;
 
     private static final int IDLE_TIMEOUT_MILLIS = 30_000;
-    /** A client that keeps its connection for later must not hold up the end. */
+    /** An idle keep-alive connection must not delay shutdown. */
     private static final int STOP_IDLE_MILLIS = 100;
-    /** What a client does not read waits in the kernel up to this, then in bounded queues. */
+    /** Unread data is buffered in the kernel up to this size, then in bounded queues. */
     private static final int SEND_BUFFER_BYTES = 64 * 1024;
 
     private Connectors() {}
 
-    /** @param listening the socket, on which this process listens already */
+    /** @param listening the socket, on which this process is already listening */
     public static UnixDomainServerConnector socket(
             Server server, HttpConfiguration http, ServerSocketChannel listening, Path socket) {
         UnixDomainServerConnector connector =
@@ -34,7 +34,7 @@ public final class Connectors {
         return connector;
     }
 
-    /** In the same folder, and no longer: the path of a socket has little room. */
+    /** A sibling path of the same length, since socket paths have a tight length limit. */
     private static Path aside(Path socket) {
         String name = String.valueOf(socket.getFileName());
         return socket.resolveSibling(name.substring(0, name.length() - 1) + (name.endsWith("~") ? "-" : "~"));

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where the agent listens.
  *
- * @param socket the Unix socket, for everything
- * @param local TCP, for reading; null when it is switched off
- * @param meshMetricsPort TCP port on the mesh addresses, for metrics and health; 0 when it is switched off
+ * @param socket the Unix socket, with full access
+ * @param local the read-only TCP address; null if disabled
+ * @param meshMetricsPort TCP port on the mesh addresses, for metrics and health; 0 if disabled
  */
 public record Listen(Path socket, @Nullable InetSocketAddress local, int meshMetricsPort) {
-    /** The socket alone. */
+    /** The Unix socket only. */
     public static Listen on(Path socket) {
         return new Listen(socket, null, 0);
     }

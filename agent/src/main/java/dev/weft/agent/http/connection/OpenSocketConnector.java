@@ -13,15 +13,15 @@ import org.eclipse.jetty.util.IO;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a Unix socket on which this process listens already. Jetty's own connector serves only one that it has made,
- * so it gets one that nobody can find, and accepts from this one as well. It closes only the other.
+ * Serves a Unix socket on which this process is already listening. Jetty's connector serves only a socket that it
+ * created, so it gets an unreachable dummy socket and accepts from the real one as well. It closes only the dummy.
  */
 final class OpenSocketConnector extends UnixDomainServerConnector {
     private final ServerSocketChannel socket;
     /** Null while there are too many connections. */
     private final AtomicReference<@Nullable Closeable> acceptor = new AtomicReference<>();
 
-    /** @param aside where Jetty may make its socket for a moment */
+    /** @param aside a temporary path for Jetty's own socket */
     OpenSocketConnector(Server server, HttpConnectionFactory http, ServerSocketChannel socket, Path aside) {
         super(server, 0, 1, http);
         this.socket = socket;

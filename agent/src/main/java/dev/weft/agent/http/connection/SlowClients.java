@@ -12,8 +12,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Closes connections on which a request does not arrive, or an answer is not read, within a time. Without it a client
- * that sends a byte now and then would keep its connection for ever, and few of them would lock everybody out.
+ * Closes connections whose request does not arrive, or whose response is not read, in time. Otherwise a client that
+ * sends an occasional byte would keep its connection forever, and a few such clients would lock everyone out.
  */
 public final class SlowClients extends Handler.Wrapper {
     public static final long REQUEST_WITHIN_MILLIS = 10_000;
@@ -22,10 +22,10 @@ public final class SlowClients extends Handler.Wrapper {
     private static final String ATTRIBUTE = SlowClients.class.getName();
 
     private enum Phase {
-        /** Opened, or answered before; the next request is not here yet. */
+        /** Waiting for the first or next request. */
         ASKING,
         ANSWERING,
-        /** Reads events for as long as it likes; who queues them notices when it does not read. */
+        /** Streaming events with no time limit; the event queue detects a client that stops reading. */
         STREAMING
     }
 
@@ -41,7 +41,7 @@ public final class SlowClients extends Handler.Wrapper {
         this.requestWithinMillis = requestWithinMillis;
     }
 
-    /** Hears of every connection of a connector. */
+    /** A listener that tracks every connection of a connector. */
     public Connection.Listener connections() {
         return new Connection.Listener() {
             @Override
@@ -57,12 +57,12 @@ public final class SlowClients extends Handler.Wrapper {
         };
     }
 
-    /** Whom to tell that there is a connection to look after; it must return at once. */
+    /** Sets the listener for new connections; it must not block. */
     public void onOpened(Runnable listener) {
         openedListener = listener;
     }
 
-    /** The whole request is here. */
+    /** Called once the whole request has arrived. */
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
         EndPoint connection = request.getConnectionMetaData().getConnection().getEndPoint();
@@ -76,21 +76,21 @@ public final class SlowClients extends Handler.Wrapper {
         connections.computeIfPresent(connection, (same, before) -> new State(phase, clock.monotonicMillis()));
     }
 
-    /** This request is answered for as long as the client likes. */
+    /** Exempts this request's response from the time limit. */
     public void streams(HttpServletRequest request) {
         if (request.getAttribute(ATTRIBUTE) instanceof EndPoint connection) {
             enter(connection, Phase.STREAMING);
         }
     }
 
-    /** Ends the connection on which this request came. */
+    /** Closes this request's connection. */
     public static void close(HttpServletRequest request) {
         if (request.getAttribute(ATTRIBUTE) instanceof EndPoint connection) {
             connection.close();
         }
     }
 
-    /** Closes those whose time is over; to be called every second or so while there are connections. */
+    /** Closes connections that have timed out. Call about once a second while there are connections. */
     public void closeSlow() {
         long now = clock.monotonicMillis();
         connections.forEach((connection, state) -> {

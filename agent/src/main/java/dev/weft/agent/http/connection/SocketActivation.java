@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the HTTP server when somebody connects for the first time: to load it takes a fifth of an agent's start, and
- * memory for as long as the agent runs. Until then connections wait in the kernel, and the server takes over the
- * sockets as they are.
+ * Starts the HTTP server on the first connection, because loading it takes a fifth of the agent's startup time and
+ * holds memory for the agent's lifetime. Until then connections queue in the kernel; the server takes over the open
+ * sockets.
  */
 public final class SocketActivation implements AutoCloseable {
-    /** Whoever has connected goes on waiting, and is served when the next attempt succeeds. */
+    /** Connected clients keep waiting and are served once a retry succeeds. */
     static final long RETRY_MILLIS = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(SocketActivation.class);
@@ -28,18 +28,18 @@ public final class SocketActivation implements AutoCloseable {
     private volatile @Nullable Selector selector;
     private volatile boolean closed;
 
-    /** @param server starts it; when that fails, it is tried again */
+    /** @param server starts the server; retried on failure */
     public SocketActivation(Runnable server) {
         this.server = server;
         thread.setDaemon(true);
     }
 
-    /** Begins to wait. */
+    /** Starts waiting for a connection. */
     public void start() {
         thread.start();
     }
 
-    /** A connection to this socket counts, too; from any thread. */
+    /** Adds a socket to watch; may be called from any thread. */
     public void watch(ServerSocketChannel socket) {
         sockets.add(socket);
         wakeUp();
@@ -64,7 +64,9 @@ public final class SocketActivation implements AutoCloseable {
         }
     }
 
-    /** The server cannot take a socket that still belongs to a selector, so this one is closed before. */
+    /**
+     * The server cannot take over a socket that is still registered with a selector, so the selector is closed first.
+     */
     private void awaitConnection() throws IOException {
         try (Selector current = Selector.open()) {
             selector = current;
@@ -90,7 +92,7 @@ public final class SocketActivation implements AutoCloseable {
         }
     }
 
-    /** Waits no longer. A start that goes on is waited for. */
+    /** Stops waiting for connections; blocks until any server start in progress has finished. */
     @Override
     public void close() {
         closed = true;

@@ -1,6 +1,6 @@
 package dev.weft.agent.http.connection;
 
-/** The agent's socket cannot be made or used; the message names the cause and the way out. */
+/** The agent's socket cannot be created or used; the message gives the cause and the remedy. */
 public class SocketException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -12,11 +12,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * The place of the socket. A socket file itself comes up open to everybody, so what protects it is its folder: made
- * with mode 0750, and refused when others may enter it.
+ * Creates the socket file. The file is made accessible to everyone, so its folder protects it: the folder is created
+ * with mode 0750, and rejected if other users can enter it.
  */
 public final class SocketFile {
-    /** What a Unix socket address can hold, without its final zero byte. */
+    /** The longest path in a Unix socket address, excluding the final zero byte. */
     static final int MAX_PATH_BYTES = 107;
 
     private static final String FOLDER_MODE = "rwxr-x---";
@@ -27,9 +27,9 @@ public final class SocketFile {
     private SocketFile() {}
 
     /**
-     * Listens, on a socket of this process alone.
+     * Listens on a socket that no other process serves.
      *
-     * @throws SocketException when it cannot, or when not only those would get in who may
+     * @throws SocketException when that fails, or when unauthorized users could connect
      */
     public static ServerSocketChannel listen(Path socket) {
         prepare(socket);
@@ -48,7 +48,7 @@ public final class SocketFile {
         }
     }
 
-    /** Makes the folder, checks it, and removes what a crashed agent left. */
+    /** Creates and checks the folder, and removes a stale socket left by a crashed agent. */
     static void prepare(Path socket) {
         if (socket.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
             throw new SocketException("the socket path " + socket + " is longer than " + MAX_PATH_BYTES
@@ -89,9 +89,7 @@ public final class SocketFile {
         Files.delete(socket);
     }
 
-    /**
-     * Lets in whoever may enter the folder, which is what guards it: the socket itself comes up with the umask's mode.
-     */
+    /** Opens the socket, whose initial mode follows the umask, to anyone who may enter the folder that protects it. */
     private static void open(Path socket) {
         try {
             Path unused = Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString(SOCKET_MODE));

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TCP ports. One that cannot be had (another program holds it, the mesh has no address yet) is said once and tried
- * again: the machine's network does not wait for it.
+ * The TCP ports. If a port is unavailable (another program holds it, or there is no mesh address yet), the failure is
+ * logged once and retried; the machine's network does not wait for it.
  */
 public final class TcpListeners {
     private static final Logger LOG = LoggerFactory.getLogger(TcpListeners.class);
@@ -30,21 +30,21 @@ public final class TcpListeners {
     /** A port on which this process listens. */
     record Port(InetSocketAddress address, AccessPoint accessPoint, ServerSocketChannel socket) {}
 
-    /** What becomes of a port. */
+    /** Receives an open port. */
     interface Use {
         void take(Port port) throws Exception;
     }
 
-    /** @param activation is told of each port until there is a server */
+    /** @param activation watches each port until the server has started */
     public TcpListeners(Listen listen, SocketActivation activation) {
         this.listen = listen;
         this.use = port -> activation.watch(port.socket());
     }
 
     /**
-     * Opens what is not open yet; called again and again.
+     * Opens the ports that are not open yet; called repeatedly.
      *
-     * @return whether nothing is missing now
+     * @return whether all ports are now open
      */
     public synchronized boolean openMissing(Snapshot snapshot) {
         Map<InetSocketAddress, AccessPoint> wanted = wanted(snapshot);
@@ -56,7 +56,7 @@ public final class TcpListeners {
         return open.keySet().containsAll(wanted.keySet());
     }
 
-    /** From now on this is what becomes of a port, and of those that are open. */
+    /** Hands all open and future ports to {@code next}. */
     synchronized void useFor(Use next) {
         use = next;
         open.values().forEach(port -> {
@@ -66,15 +66,15 @@ public final class TcpListeners {
         });
     }
 
-    /** Closes what nobody has taken over. */
+    /** Closes the ports, in case the server has not taken them over. */
     public synchronized void close() {
         open.values().forEach(port -> close(port.socket()));
     }
 
     /**
-     * Where programs of this machine read.
+     * The read-only endpoint for local programs.
      *
-     * @throws Problem when they cannot, with the reason
+     * @throws Problem when it is unavailable, with the reason
      */
     public Endpoint local() {
         InetSocketAddress local = listen.local();
@@ -130,7 +130,7 @@ public final class TcpListeners {
     private static ServerSocketChannel bind(InetSocketAddress address) throws IOException {
         ServerSocketChannel socket = ServerSocketChannel.open();
         try {
-            // A port can be had again at once although connections of the agent before are still ending.
+            // Allows an immediate rebind while the previous agent's connections are still closing.
             return socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address);
         } catch (IOException | RuntimeException e) {
             socket.close();

@@ -8,7 +8,7 @@ import java.time.Instant;
 public final class Times {
     private Times() {}
 
-    /** Reads a time in the form of RFC 3339; whatever else it is, is the fault of this field. */
+    /** Parses an RFC 3339 time; anything else is reported as an error in {@code field}. */
     public static Instant parse(String field, String text) {
         try {
             return Instant.parse(text);

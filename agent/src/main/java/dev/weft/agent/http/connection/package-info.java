@@ -1,6 +1,5 @@
 /**
- * The ways into the HTTP interface: sockets and ports, who may ask what, limits, and how requests are read and
- * answered.
+ * The connection layer of the HTTP interface: sockets and ports, access checks, limits, and request and response I/O.
  */
 @NullMarked
 package dev.weft.agent.http.connection;

@@ -24,12 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells listeners what changes. The control plane's thread only puts a change into a bounded queue; everything else
- * happens on one worker, so that what a new listener is told first and what follows fit together without a gap.
+ * Sends membership changes to listeners. The control plane's thread only puts each change into a bounded queue.
+ * Everything else runs on one worker, so there is no gap between a new listener's initial state and the events that
+ * follow.
  */
 public final class EventHub implements AutoCloseable {
     static final int MAX_LISTENERS = 32;
-    /** Changes that wait for the worker. */
+    /** The maximum number of changes queued for the worker. */
     static final int MAX_CHANGES = 256;
 
     private static final byte[] HEARTBEAT = ": still here\n\n".getBytes(StandardCharsets.UTF_8);
@@ -44,7 +45,7 @@ public final class EventHub implements AutoCloseable {
     private final AtomicBoolean overrun = new AtomicBoolean();
     private final AtomicInteger listeners = new AtomicInteger();
     private final AtomicLong dropped = new AtomicLong();
-    /** Of the worker alone, like the history. */
+    /** Confined to the worker thread, like the history. */
     private final Set<EventStream> streams = new LinkedHashSet<>();
 
     private volatile Snapshot current;
@@ -60,7 +61,7 @@ public final class EventHub implements AutoCloseable {
         subscription = controlPlane.subscribe(this::changed);
     }
 
-    /** Called on the control plane's thread: returns at once. */
+    /** Called on the control plane's thread; does not block. */
     private void changed(Snapshot snapshot, List<MembershipEvent> events) {
         if (!changes.offer(new Change(snapshot, events))) {
             overrun.set(true);
@@ -109,7 +110,7 @@ public final class EventHub implements AutoCloseable {
     private void tellAll(byte[] bytes) {
         for (EventStream stream : List.copyOf(streams)) {
             if (!stream.offer(bytes)) {
-                // It would hold what it does not read for ever, or miss some without knowing.
+                // Otherwise its unread events would be held forever, or it would miss some without knowing.
                 streams.remove(stream);
                 dropped.incrementAndGet();
                 stream.drop();
@@ -117,12 +118,12 @@ public final class EventHub implements AutoCloseable {
         }
     }
 
-    /** Keeps connections alive, and finds out which of them are not. */
+    /** Keeps connections alive and detects dead ones. */
     public void heartbeat() {
         tellAll(HEARTBEAT);
     }
 
-    /** Takes one of the places for listeners; false when there is none left. */
+    /** Reserves a listener slot; returns false if none is free. */
     boolean reserve() {
         if (listeners.incrementAndGet() > MAX_LISTENERS) {
             listeners.decrementAndGet();
@@ -131,7 +132,7 @@ public final class EventHub implements AutoCloseable {
         return true;
     }
 
-    /** Tells a listener, that has a place, what it missed, and from now on what happens. */
+    /** Sends a listener the events that it missed, then subscribes it. It must have reserved a slot. */
     void join(EventStream stream, @Nullable String lastEventId) {
         run(() -> {
             drain();
@@ -142,13 +143,13 @@ public final class EventHub implements AutoCloseable {
         });
     }
 
-    /** The listener is gone, and its place is free. */
+    /** Removes the listener and frees its slot. */
     void leave(EventStream stream) {
         listeners.decrementAndGet();
         run(() -> streams.remove(stream));
     }
 
-    /** One piece, so that what was missed takes one place in the listener's queue. */
+    /** Joins the missed events so that they take only one slot in the listener's queue. */
     private static byte[] concatenate(List<byte[]> pieces) {
         byte[] all = new byte[pieces.stream().mapToInt(piece -> piece.length).sum()];
         int at = 0;
@@ -168,7 +169,7 @@ public final class EventHub implements AutoCloseable {
         return dropped.get();
     }
 
-    /** Hears nothing more, and lets the listeners know that nothing follows. */
+    /** Unsubscribes from the control plane and ends all streams. */
     @Override
     public void close() {
         if (subscription != null) {

@@ -14,7 +14,7 @@ import java.io.IOException;
 
 /** The stream of events. */
 public final class EventRoutes {
-    /** Events that wait for a listener that reads slowly. */
+    /** The maximum number of events queued for a slow listener. */
     static final int MAX_QUEUED = 256;
 
     private final EventHub hub;
@@ -35,7 +35,7 @@ public final class EventRoutes {
             return;
         }
         if (!hub.reserve()) {
-            // Kept open, it would take a connection from somebody else.
+            // If kept open, the connection would use up another client's slot.
             context.header("Connection", "close").header("Retry-After", "10");
             throw new Problem(
                     503,

@@ -2,12 +2,12 @@ package dev.weft.agent.http.event;
 
 /** One listener, as the hub sees it. */
 interface EventStream {
-    /** Takes bytes to send; false when it has not read what it was sent before. */
+    /** Queues bytes to send; returns false if the listener has fallen behind. */
     boolean offer(byte[] bytes);
 
-    /** Nothing follows. */
+    /** Ends the stream. */
     void end();
 
-    /** It did not read: its connection is closed. */
+    /** Closes the connection of a listener that stopped reading. */
     void drop();
 }

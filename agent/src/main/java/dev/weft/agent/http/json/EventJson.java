@@ -8,7 +8,7 @@ import dev.weft.controlplane.Snapshot;
  *
  * @param event {@code member-joined}, {@code member-dead}, …: the same as the event's name
  * @param viewVersion the version of the view that holds the change
- * @param entry {@code AUTHOR/SEQUENCE}: the entry that brought it
+ * @param entry {@code AUTHOR/SEQUENCE}: the entry that caused the change
  * @param member the member after the change, without the state of its tunnel
  */
 public record EventJson(String event, long viewVersion, String entry, MemberJson member) {

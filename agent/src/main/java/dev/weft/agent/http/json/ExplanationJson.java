@@ -15,21 +15,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a member is what it is.
+ * Explains a member's state.
  *
  * @param id 26 characters
- * @param name what people call it
- * @param status what this node shows it as
- * @param ledgerStatus what the ledger says of it
- * @param incarnation its present one
+ * @param name its display name
+ * @param status the status that this node shows
+ * @param ledgerStatus the status according to the ledger
+ * @param incarnation its current incarnation
  * @param since RFC 3339, when the ledger's status began
  * @param note why the two differ; left out when they do not
- * @param entries the chain, from the invite on
- * @param leftOut how many entries about it are not told here
- * @param wholeSince RFC 3339, since when all that was said about it is held; left out when nothing older was dropped
- * @param peerChanges what this machine has done to its WireGuard peer since the agent began, the oldest first
- * @param peer what has become of that peer, a sentence for people; left out of this machine itself, and where no
- *     verdict is in question
+ * @param entries the chain of entries, starting with the invite
+ * @param leftOut how many entries about the member are omitted
+ * @param wholeSince RFC 3339, the time since which all entries about it are held; left out when nothing older was
+ *     dropped
+ * @param peerChanges this machine's changes to its WireGuard peer since the agent started, oldest first
+ * @param peer a sentence for the user about that peer's state; left out for this machine, and when no verdict is
+ *     involved
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @JsonIgnoreProperties(
@@ -52,19 +53,20 @@ public record ExplanationJson(
      * One change of the member's WireGuard peer on this machine.
      *
      * @param time RFC 3339, by this machine's clock
-     * @param cause the entry that it follows from, in the short form; {@code drift} when somebody else had changed the
-     *     peer, {@code local} when it follows from how packets get through
-     * @param text a sentence for people; the member is {@code it}
+     * @param cause the entry that caused it, in short form; {@code drift} if the peer had been changed externally,
+     *     {@code local} if the cause is connectivity
+     * @param text a sentence for the user, which refers to the member as {@code it}
      * @param after how many of the entries come before it
      */
     public record PeerChangeJson(String time, String cause, String text, int after) {
-        /** One that has no place among entries yet. */
+        /** A change that has not been placed among the entries yet. */
         public PeerChangeJson(String time, String cause, String text) {
             this(time, cause, text, 0);
         }
 
         /**
-         * Behind the last entry that is not later, and behind its cause, whatever the clock of that one's author says.
+         * Places the change after the last entry that is not later, and after its cause regardless of that author's
+         * clock.
          */
         private PeerChangeJson among(List<Explanation.Line> lines) {
             Instant done = Instant.parse(time);
@@ -84,12 +86,12 @@ public record ExplanationJson(
      * @param entry {@code AUTHOR/SEQUENCE}
      * @param time RFC 3339, by its author's clock
      * @param author 26 characters
-     * @param authorName what people call the author now
+     * @param authorName the author's current name
      * @param kind as in {@link LedgerJson.EntryJson}, or {@code missed-probe}
-     * @param text a sentence for people; the member is {@code it}
-     * @param evidence of a suspicion: {@code refused} or {@code silent}
-     * @param probedAt of a suspicion: RFC 3339, when the ping left that was not answered
-     * @param cites of a verdict: the entries it rests on
+     * @param text a sentence for the user, which refers to the member as {@code it}
+     * @param evidence for a suspicion: {@code refused} or {@code silent}
+     * @param probedAt for a suspicion: RFC 3339, when the unanswered ping was sent
+     * @param cites for a verdict: the entries that it is based on
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record LineJson(
@@ -121,10 +123,10 @@ public record ExplanationJson(
     }
 
     /**
-     * Puts the answer together.
+     * Builds the response.
      *
-     * @param shown what this node shows the member as
-     * @param tunnel to the member; null of this node itself
+     * @param shown the status that this node shows for the member
+     * @param tunnel the tunnel to the member; null for this node itself
      */
     public static ExplanationJson of(
             Explanation explanation,
@@ -149,7 +151,7 @@ public record ExplanationJson(
                 tunnel == null ? null : peer(shown, tunnel));
     }
 
-    /** What a verdict has done to the peer here: less than people think. */
+    /** Describes a verdict's effect on the local peer, which is smaller than users expect. */
     private static @Nullable String peer(MemberStatus shown, TunnelJson tunnel) {
         boolean hasPeer = !tunnel.state().equals(TunnelJson.NONE.state());
         return switch (shown) {
@@ -170,7 +172,7 @@ public record ExplanationJson(
         };
     }
 
-    /** What the entries leave out, in sentences for people. */
+    /** Notes for the user about missing entries. */
     @JsonProperty
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>();
@@ -184,7 +186,7 @@ public record ExplanationJson(
         return remarks;
     }
 
-    /** What follows from the entries, in sentences for people. */
+    /** A summary of the entries for the user. */
     @JsonProperty
     public List<String> conclusion() {
         String state = name + " is " + status + ", as incarnation " + incarnation + ", since " + since + ".";

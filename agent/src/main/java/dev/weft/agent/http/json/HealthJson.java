@@ -3,10 +3,10 @@ package dev.weft.agent.http.json;
 import java.util.List;
 
 /**
- * Whether all is well.
+ * The result of a health check.
  *
  * @param status {@code ok} or {@code failing}
- * @param reasons why it is not, for people; empty when it is
+ * @param reasons explains a failure to the user; empty when healthy
  */
 public record HealthJson(String status, List<String> reasons) {
     public static HealthJson of(List<String> reasons) {

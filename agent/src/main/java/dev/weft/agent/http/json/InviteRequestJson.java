@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param admin whether those who join with it may invite others
  * @param coordinator whether the token names the coordinator that leads this machine, if one does; true when left out
  */
-@JsonInclude(JsonInclude.Include.NON_NULL) // An agent from before an upgrade may still run, and does not know all.
+@JsonInclude(JsonInclude.Include.NON_NULL) // An older agent may still be running and not know every field.
 public record InviteRequestJson(
         Long validitySeconds,
         Integer uses,
@@ -19,7 +19,7 @@ public record InviteRequestJson(
         @Nullable Boolean coordinator) {
     public static final long DEFAULT_VALIDITY_SECONDS = 3600;
 
-    /** Nothing is said of a coordinator. */
+    /** Leaves {@code coordinator} unset. */
     public InviteRequestJson(long validitySeconds, int uses, boolean admin) {
         this(validitySeconds, uses, admin, null);
     }

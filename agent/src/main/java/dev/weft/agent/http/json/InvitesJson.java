@@ -12,16 +12,16 @@ import java.util.List;
  */
 public record InvitesJson(List<ItemJson> invites) {
     /**
-     * One invite, without what makes it a token.
+     * One invite, without the token's secret.
      *
      * @param name the first 8 hexadecimal digits of its key
      * @param issuer 26 characters
-     * @param issuerName what people call the issuer
+     * @param issuerName the issuer's display name
      * @param issuedAt RFC 3339, by the issuer's clock
      * @param expiresAt RFC 3339; nobody joins with it after that
      * @param uses how many may join with it
-     * @param used how many have
-     * @param admin whether those may invite others
+     * @param used how many have joined
+     * @param admin whether those who join may invite others
      * @param state {@code open}, {@code used-up}, {@code expired}, {@code withdrawn}, or {@code void} when no admin
      *     issued it
      * @param joined who joined with it

@@ -6,16 +6,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some entries of the ledger.
+ * A page of ledger entries.
  *
- * @param total how many entries fit the question, here or not
- * @param entries in the order of their times
- * @param next give this as {@code after} for the page that follows; left out when there is none
- * @param at the time that was asked for; left out when none was
- * @param members the view as it was at that time, as far as that is known; left out when none was asked for
- * @param unknown who was a member too, in a state that nobody can tell here any more; left out when no time was asked
- *     for
- * @param wholeSince since when all entries are held that count or counted; left out when those of that time are
+ * @param total how many entries match the query, across all pages
+ * @param entries in time order
+ * @param next pass this as {@code after} to get the next page; left out on the last page
+ * @param at the requested time; left out when none was requested
+ * @param members the view at that time, as far as it is known; left out when no time was requested
+ * @param unknown other members at that time, whose state this node can no longer determine; left out when no time was
+ *     requested
+ * @param wholeSince the time since which all entries that count or once counted are held; left out when the entries for
+ *     the requested time are complete
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LedgerJson(
@@ -32,9 +33,9 @@ public record LedgerJson(
      * @param entry {@code AUTHOR/SEQUENCE}
      * @param time RFC 3339, by its author's clock
      * @param author 26 characters
-     * @param authorName what people call the author now
+     * @param authorName the author's current name
      * @param kind {@code genesis}, {@code admission}, {@code suspected}, …; {@code kind-N} when it is not known here
-     * @param text what it says, for people; the author is the subject and is left out
+     * @param text a description for the user, with the author as its implied subject
      */
     public record EntryJson(String entry, String time, String author, String authorName, String kind, String text) {
         public static EntryJson of(LedgerPage.Item item) {

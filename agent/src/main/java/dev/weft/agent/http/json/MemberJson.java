@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
  * One member as programs see it.
  *
  * @param id 26 characters
- * @param name what people call it; need not be unique
+ * @param name its display name; need not be unique
  * @param status {@code alive}, {@code suspect}, {@code dead}, {@code left} or {@code revoked}
- * @param incarnation only grows
- * @param since RFC 3339, by the clock of whoever stated the status
+ * @param incarnation never decreases
+ * @param since RFC 3339, by the clock of the node that recorded the status
  * @param meshIp4 null when the range has no address left
  * @param meshIp6 address inside the mesh
  * @param wireguardKey base64
  * @param endpoints {@code ADDRESS:PORT}, best first
- * @param services what it offers
+ * @param services the services that it offers
  * @param admin whether it may invite
  * @param forked whether it signed contradicting entries: its state was cloned or rolled back
- * @param self whether this is the node that answers
- * @param tunnel what WireGuard says of the link to it; null for the node itself
+ * @param self whether this is the responding node
+ * @param tunnel the state of the WireGuard link to it; null for the node itself
  */
 public record MemberJson(
         String id,

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The view.
  *
- * @param viewVersion grows with every change on the answering node
+ * @param viewVersion increases with every change on the responding node
  * @param members ordered by id
  */
 public record MembersJson(long viewVersion, List<MemberJson> members) {}

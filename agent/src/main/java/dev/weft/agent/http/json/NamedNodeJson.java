@@ -5,10 +5,10 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.identity.NodeId;
 
 /**
- * A node by its id and its name.
+ * A node's id and name.
  *
  * @param id 26 characters
- * @param name what people call it
+ * @param name its display name
  */
 public record NamedNodeJson(String id, String name) {
     public static NamedNodeJson of(Member member) {

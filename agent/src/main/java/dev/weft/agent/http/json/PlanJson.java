@@ -7,17 +7,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the agent would do now.
  *
- * @param steps in the order in which they would be carried out; empty when all is as it should be
- * @param skipped members that get no peer because their record makes no sense, and why, for people
+ * @param steps in execution order; empty when nothing needs to change
+ * @param skipped messages for the user about members that get no peer because their record is invalid
  */
 public record PlanJson(List<StepJson> steps, List<String> skipped) {
     /**
      * One step.
      *
      * @param step what sort of step: {@code add-peer}, {@code remove-peer}, {@code add-address}, …
-     * @param description what it does, for people
-     * @param peer the WireGuard key that it is about; left out when it is about no peer
-     * @param name what people call that peer; left out when nobody knows
+     * @param description describes the step to the user
+     * @param peer the affected peer's WireGuard key; left out when no peer is affected
+     * @param name that peer's display name; left out when unknown
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record StepJson(

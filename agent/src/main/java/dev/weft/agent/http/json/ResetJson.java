@@ -4,10 +4,10 @@ import dev.weft.controlplane.Snapshot;
 import java.util.List;
 
 /**
- * The data of the event {@code reset}: forget what you know, this is how it is.
+ * The data of the {@code reset} event, which replaces the client's entire state.
  *
- * @param reason {@code first}: nothing was asked to be resumed; {@code gone}: what was missed is not kept any more, or
- *     was of another run of the agent; {@code overrun}: more happened at once than the agent could tell
+ * @param reason {@code first}: the client did not ask to resume; {@code gone}: the missed events are no longer kept, or
+ *     belong to another run of the agent; {@code overrun}: changes came faster than the agent could report them
  * @param viewVersion the version of the view
  * @param members all members, without the state of their tunnels
  */

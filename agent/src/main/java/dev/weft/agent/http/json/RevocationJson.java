@@ -3,15 +3,15 @@ package dev.weft.agent.http.json;
 import java.util.List;
 
 /**
- * A revocation and what follows from it.
+ * A revocation and its consequences.
  *
- * @param id whom it throws out, 26 characters
- * @param name what people call it
+ * @param id the revoked member, 26 characters
+ * @param name its display name
  * @param entry the entry that revokes it, {@code AUTHOR/SEQUENCE}
  * @param time RFC 3339, of that entry
- * @param cut number of its own last entry that counts
- * @param alsoOut who is out because of it: whoever it invited after the cut, whoever those invited, and so on
- * @param openInvites names of invites that it issued before the cut, or joined with, and that still let somebody in
+ * @param cut the number of the member's last entry that counts
+ * @param alsoOut the members revoked with it: those it invited after the cut, those they invited, and so on
+ * @param openInvites names of the still usable invites that it issued before the cut or joined with
  */
 public record RevocationJson(
         String id,

@@ -4,7 +4,7 @@ import dev.weft.controlplane.Service;
 import java.util.Map;
 
 /**
- * Something that a member offers.
+ * A service that a member offers.
  *
  * @param name lower-case letters, digits and '-'
  * @param port on the member's mesh addresses

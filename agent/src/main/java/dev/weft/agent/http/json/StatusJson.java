@@ -5,20 +5,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the answering node is.
+ * The status of the responding node.
  *
  * @param node the node itself
- * @param network what it belongs to
+ * @param network the network that it belongs to
  * @param version of the agent
  * @param interfaceName its WireGuard interface
- * @param interfaceProblem why that is not as the membership says; empty when it is
- * @param controlPlane who tells it about the members
+ * @param interfaceProblem why the interface does not match the membership; empty when it does
+ * @param controlPlane its source of membership information
  * @param members how many are in each state
  * @param tunnels to members that are alive or suspect: how many have each state
- * @param warnings what a person should look at, about single members; nearly always none
+ * @param warnings problems that need the user's attention; nearly always none
  * @param forks members that signed contradicting entries; nearly always none
  * @param viewVersion grows with every change
- * @param ledger what it holds on disk
+ * @param ledger its ledger on disk
  */
 public record StatusJson(
         NodeJson node,
@@ -42,7 +42,8 @@ public record StatusJson(
      * @param standing {@code joining}, {@code member}, {@code left} or {@code revoked}
      * @param meshIp4 null until known
      * @param meshIp6 null until known
-     * @param observedEndpoints where others see its WireGuard, when that is none of its own addresses: behind a NAT
+     * @param observedEndpoints its WireGuard endpoints as others see them, if these are not its own addresses (behind a
+     *     NAT)
      */
     public record NodeJson(
             String id,
@@ -66,7 +67,7 @@ public record StatusJson(
      * The control plane.
      *
      * @param kind {@code nodeplane}, {@code coordinator} or {@code static}
-     * @param note what a person should know now; empty when all is well
+     * @param note a notice for the user; empty when all is well
      * @param counters since the start of the agent, by name
      */
     public record ControlPlaneJson(String kind, String note, Map<String, Long> counters) {}
@@ -75,8 +76,8 @@ public record StatusJson(
      * A warning.
      *
      * @param id the member that it is about, 26 characters; null when it is about several
-     * @param name what people call that one
-     * @param text what is wrong and what the cause may be, for people
+     * @param name that member's display name
+     * @param text explains the problem and its likely cause to the user
      */
     public record WarningJson(@Nullable String id, @Nullable String name, String text) {}
 
@@ -84,9 +85,9 @@ public record StatusJson(
      * A fork: two runs of one member have signed with its keys.
      *
      * @param id the member, 26 characters
-     * @param name what people call it
+     * @param name its display name
      * @param status its state
-     * @param self whether it is the node that answers
+     * @param self whether it is the responding node
      * @param entry the number that it has used more than once
      * @param times RFC 3339, when it signed each of the entries, by its own clock
      */

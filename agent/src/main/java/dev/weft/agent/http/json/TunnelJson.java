@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What WireGuard says of the link to a member, and probes inside of it.
+ * The state of the link to a member, according to WireGuard and in-tunnel probes.
  *
  * @param state {@code up}, {@code down}, {@code relayed}, {@code unknown} or {@code none}
- * @param relay through whom its traffic goes; null when it is not relayed
+ * @param relay the member that relays its traffic; null when it is not relayed
  * @param roundTripMillis of the last probe inside the tunnel that was answered; null when none was
  * @param lastHandshake RFC 3339; null when there was none
  * @param receivedBytes since the interface was made
@@ -24,9 +24,9 @@ public record TunnelJson(
     public static final String DOWN = "down";
     public static final String RELAYED = "relayed";
     public static final String UNKNOWN = "unknown";
-    /** Of a member that has no peer here. */
+    /** For a member that has no peer here. */
     public static final TunnelJson NONE = new TunnelJson("none", null, null, null, 0, 0);
 
-    /** All that there are. */
+    /** All possible states. */
     public static final List<String> STATES = List.of(UP, RELAYED, DOWN, UNKNOWN, NONE.state());
 }

@@ -9,18 +9,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Who reaches whom, by what members say of their own tunnels.
+ * Connectivity between members, from their reports on their own tunnels.
  *
- * @param reports of those that have answered; the answering node's own is always among them
+ * @param reports from the members that responded; always includes this node's own
  */
 public record TunnelReportsJson(List<ReportJson> reports) {
     /**
-     * What one member says.
+     * One member's report.
      *
      * @param id of that member
-     * @param usual how it reaches all that it does not name: {@code up}, {@code down} or {@code unknown}
-     * @param others whom it reaches otherwise, by their ids
-     * @param relays whom it reaches through another member, and through whom, by their ids
+     * @param usual the state of all tunnels that are not listed: {@code up}, {@code down} or {@code unknown}
+     * @param others the tunnels in a different state, by member id
+     * @param relays maps the id of each relayed member to the id of its relay
      */
     public record ReportJson(String id, String usual, Map<String, String> others, Map<String, String> relays) {}
 

@@ -3,9 +3,9 @@ package dev.weft.agent.http.json;
 import java.util.List;
 
 /**
- * An invite that nobody else can join with.
+ * A withdrawn invite.
  *
  * @param name of the invite
- * @param joined who joined with it before, and stays
+ * @param joined the nodes that already joined with it; they remain members
  */
 public record WithdrawalJson(String name, List<NamedNodeJson> joined) {}

@@ -1,4 +1,4 @@
-/** What the agent's HTTP interface says and hears, as JSON. */
+/** The JSON request and response bodies of the agent's HTTP interface. */
 @NullMarked
 package dev.weft.agent.http.json;
 

@@ -8,7 +8,7 @@ import dev.weft.controlplane.Snapshot;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What the control plane tells of itself. Counters that are not known here get a family for all of them. */
+/** The control plane's metrics. Unrecognized counters share one catch-all family. */
 final class ControlPlaneMetrics {
     private static final Map<String, Family> FAMILIES = Map.of(
             "dropped", new Family("weft_drops_total", "reason", "Datagrams, or parts of one, that were not used."),
@@ -34,7 +34,7 @@ final class ControlPlaneMetrics {
         text.gauge("weft_ledger_entries", "Entries that this node holds.", (double) status.ledgerEntries());
         Map<Family, Map<Labels, Long>> counters = new LinkedHashMap<>();
         status.counters().forEach((name, value) -> {
-            // Sent ones are no verdict.
+            // "sent" is not a verdict, so it does not belong to the entries family.
             int dot = name.equals("entries.sent") ? -1 : name.indexOf('.');
             Family family = dot < 0 ? OTHER : FAMILIES.getOrDefault(name.substring(0, dot), OTHER);
             String label = family.equals(OTHER) ? name : name.substring(dot + 1);

@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * When the next invite ends with which somebody could still join. To find that out takes a copy of the ledger, so it is
- * asked for beside the answer, and only now and then.
+ * Reports when the next usable invite expires. This needs a copy of the ledger, so the value is refreshed
+ * asynchronously and only occasionally.
  */
 final class InviteMetrics {
     private static final long REFRESH_MILLIS = 30_000;

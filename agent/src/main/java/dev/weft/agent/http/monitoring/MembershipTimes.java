@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How often members change, and how long a suspicion lasts until it is a verdict or refuted. */
+/** Counts membership events, and measures how long suspicions last until a verdict or refutation. */
 public final class MembershipTimes {
     private static final double[] SECONDS = {0.25, 0.5, 1, 2, 3, 5, 10, 30, 60};
 

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What supervisors and monitoring ask for. */
+/** The routes for supervisors and monitoring. */
 public final class OperationsRoutes {
     private static final int MAX_PORT = 65_535;
     private static final Set<String> TARGET_PARAMETERS = Set.of("service", "port");

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The members as Prometheus' HTTP service discovery wants them: who should answer, and at which port. */
+/** The members and their ports as targets for Prometheus' HTTP service discovery. */
 final class PrometheusTargets {
     private static final Set<MemberStatus> GONE = Set.of(MemberStatus.LEFT, MemberStatus.REVOKED);
 
@@ -27,9 +27,9 @@ final class PrometheusTargets {
     record Group(List<String> targets, Map<String, String> labels) {}
 
     /**
-     * All but those who left or were thrown out. A dead one stays: that it does not answer is what an alert is made of.
+     * All members that have not left or been revoked. Dead members stay, because their failed scrapes trigger alerts.
      *
-     * @param service whose port is meant, for those who offer it; null: a fixed port
+     * @param service selects the members that offer this service, at its port; null to use a fixed port
      * @param port the fixed port of all members
      */
     static List<Group> of(Snapshot snapshot, @Nullable String service, int port) {

@@ -1,4 +1,4 @@
-/** What monitoring asks for: metrics, health, and the members as targets for Prometheus. */
+/** Monitoring endpoints: metrics, health, and the members as Prometheus targets. */
 @NullMarked
 package dev.weft.agent.http.monitoring;
 
