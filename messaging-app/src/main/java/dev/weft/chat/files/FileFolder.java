@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One file for each that is here, named by its hash; what is still coming has another ending. No more than a piece of
- * any file is in memory. Any thread may use it.
+ * Stores files under their hashes; partial downloads have a suffix. Holds at most one piece of a file in memory. Any
+ * thread may use it.
  */
 public final class FileFolder {
     private static final String COMING = ".part";
-    /** Stands for a file that the user removed, so that it does not come again by itself. */
+    /** Marks a file that the user removed, so that it is not downloaded again automatically. */
     private static final String UNWANTED = ".unwanted";
 
     private static final String TAKEN = "taken-";
@@ -35,7 +35,7 @@ public final class FileFolder {
     private final Path folder;
     private final long leftFree;
 
-    /** @param leftFree so many bytes of the disk are not used up */
+    /** @param leftFree bytes of disk space that must stay free */
     public FileFolder(Path folder, long leftFree) {
         this.folder = folder;
         this.leftFree = leftFree;
@@ -44,7 +44,9 @@ public final class FileFolder {
     /** A file that was found. */
     public record Found(FileId file, long bytes, boolean isWhole) {}
 
-    /** What is there; what was being taken when the daemon ended goes. */
+    /**
+     * Lists complete and partial files, and deletes copies that {@link #take} left unfinished when the daemon stopped.
+     */
     public List<Found> list() throws IOException {
         if (Files.notExists(folder)) {
             return List.of();
@@ -63,7 +65,7 @@ public final class FileFolder {
         return found;
     }
 
-    /** What the user removed. */
+    /** The files that the user removed. */
     public List<FileId> unwanted() throws IOException {
         if (Files.notExists(folder)) {
             return List.of();
@@ -85,7 +87,7 @@ public final class FileFolder {
         Path unused = Files.createFile(mark(file));
     }
 
-    /** Where a whole file is. */
+    /** The path of a complete file. */
     public Path path(FileId file) {
         return folder.resolve(file.hex());
     }
@@ -107,7 +109,7 @@ public final class FileFolder {
         }
     }
 
-    /** So much of a file that is coming is there. */
+    /** The number of bytes downloaded so far. */
     long bytes(FileId file) throws IOException {
         try {
             return Files.size(coming(file));
@@ -116,7 +118,7 @@ public final class FileFolder {
         }
     }
 
-    /** Adds a piece at the end; the first one takes the place of all that was there. */
+    /** Appends a piece; a piece at offset 0 replaces any earlier partial download. */
     void write(FileId file, long offset, byte[] bytes) throws IOException {
         make();
         if (offset == 0) {
@@ -129,7 +131,7 @@ public final class FileFolder {
         }
     }
 
-    /** Whether what came is the file: then it is on the disk under its name, else it is gone. */
+    /** Verifies a download's hash. On a match, syncs the file and gives it its final name; otherwise deletes it. */
     boolean check(FileId file) throws IOException {
         make();
         try (FileChannel channel = FileChannel.open(
@@ -160,7 +162,7 @@ public final class FileFolder {
         }
     }
 
-    /** Keeps a copy of what somebody wants to send, as it is now. */
+    /** Stores a snapshot of a file that the user wants to send. */
     public Found take(InputStream content) throws IOException {
         make();
         Path taken = Files.createTempFile(folder, TAKEN, "");

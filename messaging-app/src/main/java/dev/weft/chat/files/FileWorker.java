@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does what the exchange wants done with files, on a thread of its own: messages do not wait for the disk. */
+/** Runs the file exchange's disk I/O on its own thread, so that messages do not wait for the disk. */
 public final class FileWorker implements AutoCloseable {
     static final int MAX_WAITING = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(FileWorker.class);
@@ -27,7 +27,7 @@ public final class FileWorker implements AutoCloseable {
                 return made;
             });
 
-    /** What became of something, for the thread that owns the exchange. */
+    /** The outcome of a task, to be applied on the thread that owns the exchange. */
     @FunctionalInterface
     public interface Result {
         void tell(FileExchange files, Moment now);
@@ -38,7 +38,7 @@ public final class FileWorker implements AutoCloseable {
         this.results = results;
     }
 
-    /** Returns at once. What is too much is forgotten: it is asked for again. */
+    /** Queues the work without blocking. If the queue is full, the work is dropped and will be requested again. */
     public void begin(FileWork work) {
         try {
             thread.execute(() -> run(work));
@@ -74,7 +74,7 @@ public final class FileWorker implements AutoCloseable {
         }
     }
 
-    /** What comes after a piece that could not be written is no good. */
+    /** Skips pieces that follow a failed write. */
     private void write(FileWork.Write write) throws IOException {
         if (write.offset() == 0 || folder.bytes(write.file()) == write.offset()) {
             folder.write(write.file(), write.offset(), write.bytes());

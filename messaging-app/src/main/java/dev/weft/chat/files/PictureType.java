@@ -6,13 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Whether a file is a picture that a browser may show, by how it begins: its name could say anything. */
+/** Detects images that a browser may display from their first bytes, since file names cannot be trusted. */
 public final class PictureType {
     private static final int LONGEST_BEGINNING = 12;
 
     private PictureType() {}
 
-    /** Its media type; empty for everything else, also for SVG, which can hold scripts. */
+    /** The image's media type; empty for any other file, including SVG, which can contain scripts. */
     public static String of(Path file) throws IOException {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All connections to other chats, for one owner thread: it waits in {@link #await}, then calls {@link #turn}. Nothing
- * here blocks, and whatever comes in or waits to go out is bounded.
+ * Manages all connections to other chats. A single owner thread waits in {@link #await}, then calls {@link #turn}.
+ * Nothing else blocks, and all input and output buffers are bounded.
  */
 public final class ChatNetwork implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChatNetwork.class);
@@ -62,10 +62,10 @@ public final class ChatNetwork implements AutoCloseable {
     }
 
     /**
-     * Who may connect and is to be dialled, and where this machine is in the mesh. Connections with others end.
+     * Sets the peers to accept and dial, and this machine's mesh addresses. Closes connections to any other peer.
      *
      * @param own addresses of this machine inside the mesh
-     * @param incarnation of this machine
+     * @param incarnation this machine's incarnation
      */
     public void peers(List<Peer> peers, List<InetAddress> own, long incarnation, long now) {
         nowMillis = now;
@@ -90,8 +90,7 @@ public final class ChatNetwork implements AutoCloseable {
     }
 
     /**
-     * Sends a frame over an open connection, with others at the next {@link #flush}; it may be lost with the
-     * connection.
+     * Queues a frame on an open connection for the next {@link #flush}. The frame may be lost if the connection closes.
      */
     public void send(long connection, byte[] frame, long now) {
         if (FrameTypes.of(frame) < FrameTypes.FIRST_OF_CORE || frame.length > FrameReader.MAX_FRAME_BYTES) {
@@ -103,13 +102,13 @@ public final class ChatNetwork implements AutoCloseable {
         });
     }
 
-    /** What is to be sent goes out. */
+    /** Writes out the queued frames. */
     public void flush(long now) {
         unflushed.forEach(connection -> connection.flush(now));
         unflushed.clear();
     }
 
-    /** Closes a connection because of what came over it. */
+    /** Closes a connection because of data received on it. */
     public void refuse(long connection, String reason) {
         connections.find(connection).ifPresent(found -> {
             LOG.atInfo()
@@ -122,7 +121,7 @@ public final class ChatNetwork implements AutoCloseable {
         });
     }
 
-    /** Waits until something can be done, somebody calls {@link #wakeUp}, or the time is over. */
+    /** Waits until a socket is ready, {@link #wakeUp} is called, or the timeout expires. */
     public void await(long millis) throws IOException {
         if (millis > 0) {
             selector.select(millis);
@@ -136,7 +135,7 @@ public final class ChatNetwork implements AutoCloseable {
         selector.wakeup();
     }
 
-    /** When {@link #turn} has something to do, whatever comes in. */
+    /** When {@link #turn} is next due, even if nothing arrives. */
     public long nextWakeMillis() {
         long next = Math.min(dialling.nextMillis(), listeners.nextMillis());
         for (PeerConnection connection : connections.all()) {
@@ -145,7 +144,7 @@ public final class ChatNetwork implements AutoCloseable {
         return next;
     }
 
-    /** Does all that can be done now. */
+    /** Handles all ready sockets and due timers. */
     public void turn(long now) {
         nowMillis = now;
         List<SelectionKey> ready = new ArrayList<>(selector.selectedKeys());
@@ -163,7 +162,7 @@ public final class ChatNetwork implements AutoCloseable {
         dialling.due(now).forEach(this::dial);
     }
 
-    /** What a selection key names: the connection may be gone meanwhile. */
+    /** Refers a selection key to its connection by number, since the connection may be gone by then. */
     private record Attached(long number) {}
 
     private void accept(ServerSocketChannel server) {
@@ -276,13 +275,13 @@ public final class ChatNetwork implements AutoCloseable {
         }
     }
 
-    /** Takes away what is to be closed. What that leads to may close more. */
+    /** Removes connections marked for closing, which may in turn close others. */
     private void reap() {
         for (PeerConnection connection : connections.all()) {
             if (connection.closed() != null) {
                 boolean wasOpen = connections.remove(connection);
                 release(connection, wasOpen);
-                // Whoever else fails at our door does not slow our own tries.
+                // A failed incoming handshake must not delay our own dialling.
                 if (!connections.engagedWith(connection.chatId()) && (connection.dialled() || connection.isOpen())) {
                     dialling.free(connection.chatId(), connection.isOpen(), nowMillis);
                 }
@@ -321,12 +320,12 @@ public final class ChatNetwork implements AutoCloseable {
         return counts;
     }
 
-    /** Connections whose other side has proven itself. */
+    /** The number of authenticated connections. */
     public int openConnections() {
         return connections.openCount();
     }
 
-    /** Whether the other side of an open connection understands what is said of files. */
+    /** Whether the peer on an open connection supports file frames. */
     public boolean knowsFiles(long connection) {
         return connections
                 .find(connection)
@@ -334,12 +333,12 @@ public final class ChatNetwork implements AutoCloseable {
                 .isPresent();
     }
 
-    /** Where it listens. */
+    /** The addresses that the chat listens on. */
     public List<InetAddress> listening() {
         return List.copyOf(listeners.bound());
     }
 
-    /** Why it does not listen where it should; empty when it does. */
+    /** Why the chat cannot listen on its addresses; empty if it can. */
     public String listenProblem() {
         return listeners.problem();
     }
@@ -354,7 +353,7 @@ public final class ChatNetwork implements AutoCloseable {
         }
     }
 
-    /** Closes all, and nobody hears of it any more. */
+    /** Closes all connections without reporting the disconnects. */
     public void abandon() throws IOException {
         abandoned = true;
         close();

@@ -1,6 +1,6 @@
 package dev.weft.chat.net;
 
-/** Something that came over a connection ends it. */
+/** Signals that received data requires closing the connection. */
 final class ClosedException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** All connections, and the rule by which of two with one chat only one stays. */
+/** Holds all connections, and decides which to keep when there are two to the same chat. */
 final class ConnectionTable {
-    /** Connections whose other side has not proven itself yet. */
+    /** Limit on connections that are not yet authenticated. */
     static final int MAX_UNPROVEN = 128;
 
     static final int MAX_UNPROVEN_PER_CHAT = 4;
@@ -61,10 +61,10 @@ final class ConnectionTable {
     }
 
     /**
-     * A connection's other side has proven itself: it takes the place of the one there is, or not.
+     * Registers a newly authenticated connection, which may replace an existing one to the same chat.
      *
-     * @return the one whose place it took, with its closure set; null when there was none
-     * @throws ClosedException when the other one stays
+     * @return the replaced connection, with its closure set; null if there was none
+     * @throws ClosedException if the existing connection is kept instead
      */
     @Nullable
     PeerConnection opened(PeerConnection fresh) throws ClosedException {
@@ -85,7 +85,7 @@ final class ConnectionTable {
             }
             return Closure.NEWER_START;
         }
-        // Who dials again has given up the old one. Else both sides must choose alike.
+        // A side that redials has abandoned the old connection. Otherwise both sides must pick the same one.
         boolean byLower = fresh.dialled() == (self.compareTo(fresh.chatId()) < 0);
         if (fresh.dialled() != old.dialled() && !byLower) {
             throw new ClosedException(Closure.DUPLICATE);

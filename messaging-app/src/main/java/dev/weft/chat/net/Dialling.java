@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * When to dial whom. Plain object: it is told what happened and answers who is due.
+ * Schedules when to dial each peer. Does no I/O: it receives events and returns the peers that are due.
  *
- * <p>Of a pair both may dial. The one with the higher id waits a little before its first try, so that there is nearly
- * always one connection only.
+ * <p>Either side may dial. The side with the higher id briefly delays its first attempt, so that there is nearly always
+ * just one connection.
  */
 final class Dialling {
     static final long FIRST_BACKOFF_MILLIS = 1_000;
     static final long LONGEST_BACKOFF_MILLIS = 30_000;
     static final long HIGHER_WAITS_MILLIS = 300;
-    /** A connection that stood so long was a good one. */
+    /** A connection that lasted this long resets the backoff. */
     static final long GOOD_MILLIS = 5_000;
 
     private static final class Plan {
@@ -45,7 +45,7 @@ final class Dialling {
         this.random = random;
     }
 
-    /** Whom the agent shows now. Who is new, or has changed, is dialled at once. */
+    /** Sets the peers that the agent currently lists. New or changed peers are dialled without backoff. */
     void peers(Map<NodeId, Peer> present, long nowMillis) {
         plans.keySet().retainAll(present.keySet());
         present.forEach((chatId, peer) -> {
@@ -61,7 +61,7 @@ final class Dialling {
         });
     }
 
-    /** Who is to be dialled now. */
+    /** The peers to dial now. */
     List<Peer> due(long nowMillis) {
         List<Peer> due = new ArrayList<>();
         for (Plan plan : plans.values()) {
@@ -72,14 +72,14 @@ final class Dialling {
         return due;
     }
 
-    /** Which of its addresses is next: they take turns. */
+    /** The peer's next address to try, in rotation. */
     InetAddress address(Peer peer) {
         Plan plan = plans.get(peer.chatId());
         int tries = plan == null ? 0 : plan.tries;
         return peer.addresses().get(tries % peer.addresses().size());
     }
 
-    /** Dialled, or connected by the other side: nothing is due until {@link #free}. */
+    /** Marks a peer as being dialled or connected; it is not due again until {@link #free}. */
     void busy(NodeId chatId, long nowMillis) {
         Plan plan = plans.get(chatId);
         if (plan != null) {
@@ -89,9 +89,9 @@ final class Dialling {
     }
 
     /**
-     * There is no connection, nor a try, any more.
+     * Schedules a retry after a connection or an attempt has ended.
      *
-     * @param wasOpen whether there was a connection whose other side had proven itself
+     * @param wasOpen whether the connection had been authenticated
      */
     void free(NodeId chatId, boolean wasOpen, long nowMillis) {
         Plan plan = plans.get(chatId);
@@ -105,12 +105,12 @@ final class Dialling {
         } else {
             plan.tries++;
         }
-        // Spread, so that a pair whose tries cross does not meet again and again.
+        // Add jitter, so that two peers whose attempts collide do not keep colliding.
         long pauseMillis = plan.backoff.next();
         plan.dueAt = nowMillis + pauseMillis / 2 + random.nextLong(pauseMillis);
     }
 
-    /** When somebody is due next. */
+    /** When the next attempt is due. */
     long nextMillis() {
         return plans.values().stream()
                 .filter(plan -> !plan.busy)

@@ -5,15 +5,15 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a stream of frames apart: four bytes of length, then so many bytes. */
+/** Splits a stream into frames, each with a four-byte length prefix. */
 final class FrameReader {
     static final int LENGTH_BYTES = Integer.BYTES;
-    /** No frame is larger. */
+    /** Maximum size of any frame. */
     static final int MAX_FRAME_BYTES = 128 * 1024;
 
     private static final int FIRST_CAPACITY = 4 * 1024;
 
-    /** From position 0 to its position: what has come and was not taken. */
+    /** Holds the received but unconsumed bytes, from 0 to its position. */
     private ByteBuffer buffer = ByteBuffer.allocate(FIRST_CAPACITY);
 
     private int maxFrameBytes;
@@ -26,15 +26,15 @@ final class FrameReader {
         maxFrameBytes = newMaxFrameBytes;
     }
 
-    /** Reads what is there and fits; as a channel does, -1 at the end. */
+    /** Reads as many available bytes as fit; like a channel, returns -1 at end of stream. */
     int readFrom(ReadableByteChannel channel) throws IOException {
         return channel.read(buffer);
     }
 
     /**
-     * Takes the next whole frame; null when it is not complete yet.
+     * Returns the next frame; null if it is still incomplete.
      *
-     * @throws ClosedException when its length is more than allowed
+     * @throws ClosedException if its length exceeds the limit
      */
     byte @Nullable [] next() throws ClosedException {
         if (buffer.position() < LENGTH_BYTES) {
@@ -53,7 +53,7 @@ final class FrameReader {
         buffer.flip().position(LENGTH_BYTES);
         buffer.get(frame).compact();
         if (buffer.position() == 0 && buffer.capacity() > FIRST_CAPACITY) {
-            // A large frame was an exception: a thousand connections need not keep room for one each.
+            // Large frames are rare; a thousand connections should not each keep a buffer for one.
             buffer = ByteBuffer.allocate(FIRST_CAPACITY);
         }
         return frame;

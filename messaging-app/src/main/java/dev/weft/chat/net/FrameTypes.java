@@ -1,7 +1,8 @@
 package dev.weft.chat.net;
 
 /**
- * The first byte of a frame. Lower ones than {@link #FIRST_OF_CORE} belong to the connection; unknown ones are skipped.
+ * The first byte of a frame. Types below {@link #FIRST_OF_CORE} belong to the connection layer; unknown types are
+ * skipped.
  */
 final class FrameTypes {
     static final int HELLO = 0;
@@ -18,7 +19,7 @@ final class FrameTypes {
         return frame;
     }
 
-    /** The type; -1 of an empty frame. */
+    /** The frame's type; -1 for an empty frame. */
     static int of(byte[] frame) {
         return frame.length == 0 ? -1 : Byte.toUnsignedInt(frame[0]);
     }

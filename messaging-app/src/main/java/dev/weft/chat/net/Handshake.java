@@ -9,11 +9,11 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two frames each way, before anything else: a hello, and the signature over both hellos that proves the key. Both
- * sides say hello at once. Plain object: bytes in, bytes out.
+ * Opens a connection with two frames in each direction: a hello, then a signature over both hellos that proves key
+ * ownership. Both sides send their hello immediately. Does no I/O: bytes in, bytes out.
  *
- * <p>The key has to be the one that the member at the connection's source address announces. WireGuard lets nobody else
- * send from that address, so a member cannot pass on the handshake of two others.
+ * <p>The key must match the one announced by the member at the connection's source address. WireGuard lets no other
+ * node send from that address, so a member cannot relay a handshake between two others.
  */
 final class Handshake {
     private static final byte[] DOMAIN = "weft-chat-proof-1\0".getBytes(StandardCharsets.US_ASCII);
@@ -32,7 +32,7 @@ final class Handshake {
      * Begins a handshake.
      *
      * @param dialled whether this side made the connection
-     * @param peer who has to be at the other end
+     * @param peer the peer expected at the other end
      */
     Handshake(Crypto crypto, PrivateKey32 signingKey, boolean dialled, Peer peer, Hello own) {
         this.crypto = crypto;
@@ -48,7 +48,7 @@ final class Handshake {
         return FrameTypes.frame(FrameTypes.HELLO, ownFrame);
     }
 
-    /** Takes the next frame of the other side, and returns what to send; nothing once {@link #isDone}. */
+    /** Processes the peer's next frame and returns the response; empty once {@link #isDone}. */
     byte[] receive(byte[] frame) throws ClosedException {
         if (FrameTypes.of(frame) != (other == null ? FrameTypes.HELLO : FrameTypes.PROOF)) {
             throw new ClosedException(Closure.MALFORMED);
@@ -89,7 +89,7 @@ final class Handshake {
         return done;
     }
 
-    /** What the other side said of itself, once {@link #isDone}. */
+    /** The peer's hello, available once {@link #isDone}. */
     Hello other() {
         if (other == null) {
             throw new IllegalStateException("no hello yet");

@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The first frame of each side.
+ * The first frame that each side sends.
  *
- * @param versions of the protocol that it speaks
- * @param startNumber how often its daemon has started
- * @param ownIncarnation of its machine, as its agent tells
- * @param otherIncarnation of the other machine, as its agent tells; 0 when not known
+ * @param versions the protocol versions that the sender supports
+ * @param startNumber how many times the sender's daemon has started
+ * @param ownIncarnation the incarnation of the sender's machine, according to its agent
+ * @param otherIncarnation the incarnation of the receiver's machine, according to the sender's agent; 0 if unknown
  * @param challenge 32 random bytes, which the other side has to sign
  */
 record Hello(
@@ -26,7 +26,7 @@ record Hello(
         long otherIncarnation,
         byte[] challenge) {
     static final int VERSION = 1;
-    /** The same, with frames about files. */
+    /** Version 1 plus file frames. */
     static final int WITH_FILES = 2;
 
     static final int CHALLENGE_BYTES = 32;

@@ -7,9 +7,9 @@ import dev.weft.controlplane.identity.PublicKey32;
 import java.util.function.LongSupplier;
 
 /**
- * Who this chat is, in a handshake.
+ * This chat's identity in a handshake.
  *
- * @param startNumber raised at each start of the daemon, and now and then in between
+ * @param startNumber raised each time the daemon starts, and occasionally while it runs
  */
 public record LocalChat(NetworkId network, PublicKey32 key, PrivateKey32 signingKey, LongSupplier startNumber) {
     public NodeId chatId() {

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens on the mesh addresses of this machine and on nothing else. An address that the interface does not have yet is
- * tried again; one that is no longer ours is let go.
+ * Listens only on this machine's mesh addresses. Retries an address that the interface does not have yet, and releases
+ * one that is no longer ours.
  */
 final class MeshListeners {
     static final long RETRY_MILLIS = 1_000;
@@ -106,12 +106,12 @@ final class MeshListeners {
         }
     }
 
-    /** Where it listens now. */
+    /** The addresses currently bound. */
     Set<InetAddress> bound() {
         return Set.copyOf(bound.keySet());
     }
 
-    /** Why it does not listen where it should; empty when it does. */
+    /** Why some addresses could not be bound; empty if all are. */
     String problem() {
         return problems.values().stream().sorted().collect(Collectors.joining("; "));
     }

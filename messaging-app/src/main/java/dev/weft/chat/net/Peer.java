@@ -6,13 +6,13 @@ import java.net.InetAddress;
 import java.util.List;
 
 /**
- * A chat that may connect, and may be dialled: a present member with what it announces.
+ * A chat that may connect and be dialled: a present member and its announcement.
  *
- * @param name of the machine, for log lines
- * @param key that it announces for its chat
- * @param addresses of the machine inside the mesh
- * @param port of its chat
- * @param incarnation of the machine, as the own agent tells
+ * @param name the machine's name, for log lines
+ * @param key the announced chat key
+ * @param addresses the machine's mesh addresses
+ * @param port the chat's port
+ * @param incarnation the machine's incarnation, according to the local agent
  */
 public record Peer(String name, PublicKey32 key, List<InetAddress> addresses, int port, long incarnation) {
     public Peer {

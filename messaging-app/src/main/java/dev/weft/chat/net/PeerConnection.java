@@ -9,25 +9,25 @@ import org.jspecify.annotations.Nullable;
 
 /** One TCP connection: first the handshake, then frames. */
 final class PeerConnection {
-    /** The other side hears something from us at least so often. */
+    /** An idle connection sends a ping after this long. */
     static final long PING_MILLIS = 5_000;
-    /** Nothing came, or nothing could be written, for so long: there is nobody. */
+    /** The connection is closed if nothing was received, or nothing could be written, for this long. */
     static final long SILENCE_MILLIS = 15_000;
 
     static final long HANDSHAKE_MILLIS = 5_000;
-    /** How long nothing is read from somebody who has used up what it may send. */
+    /** How long reading pauses when the peer exceeds its rate limit. */
     static final long PAUSE_MILLIS = 50;
 
     static final int MAX_FRAMES_PER_SECOND = 4_000;
     static final int MAX_BYTES_PER_SECOND = 32 * 1024 * 1024;
-    /** Frames of one connection before the others have their turn. */
+    /** Frames read from one connection before the others get a turn. */
     private static final int FRAMES_AT_A_TIME = 64;
 
     private static final byte[] PING = {FrameTypes.PING};
 
-    /** What it does with frames once the handshake is done. */
+    /** Receives frames once the handshake is done. */
     interface Receiver {
-        /** The other side has proven itself. */
+        /** The peer has authenticated. */
         void opened(PeerConnection connection) throws ClosedException;
 
         void frame(PeerConnection connection, byte[] frame);
@@ -90,17 +90,17 @@ final class PeerConnection {
         return dialled;
     }
 
-    /** Whether the other side has proven itself. */
+    /** Whether the peer has authenticated. */
     boolean isOpen() {
         return open;
     }
 
-    /** What the other side said of itself; for open connections. */
+    /** The peer's hello; only for open connections. */
     Hello hello() {
         return handshake.other();
     }
 
-    /** Why it is to be closed; null while it lives. */
+    /** Why the connection is marked for closing; null while it is live. */
     @Nullable
     Closure closed() {
         return closed;
@@ -112,7 +112,7 @@ final class PeerConnection {
         }
     }
 
-    /** Sends a frame, as far as the other side reads. */
+    /** Queues a frame, and flushes at once if the queue was empty. */
     void send(byte[] frame, long now) {
         boolean idle = queue.isEmpty();
         enqueue(frame, now);
@@ -121,7 +121,7 @@ final class PeerConnection {
         }
     }
 
-    /** Takes a frame that goes out with others at the next {@link #flush}, or when the other side reads. */
+    /** Queues a frame until the next {@link #flush}, or until the channel is writable. */
     void enqueue(byte[] frame, long now) {
         if (closed != null) {
             return;
@@ -138,7 +138,7 @@ final class PeerConnection {
         interest();
     }
 
-    /** Carries on with what the channel is ready for. */
+    /** Performs the I/O that the channel is ready for. */
     void ready(Receiver receiver, long now) {
         if (connecting && key.isConnectable()) {
             try {
@@ -171,7 +171,7 @@ final class PeerConnection {
         interest();
     }
 
-    /** Whole frames that came before the end of the stream still count. */
+    /** Complete frames received before the end of the stream are still delivered. */
     private void read(Receiver receiver, long now) {
         more = false;
         try {
@@ -200,7 +200,7 @@ final class PeerConnection {
                     }
                 }
             }
-            // The rest may be in the buffer, of which the selector knows nothing.
+            // More frames may be in the buffer, which the selector cannot see.
             more = true;
         } catch (ClosedException e) {
             close(e.closure());
@@ -211,7 +211,7 @@ final class PeerConnection {
 
     private void take(byte[] frame, Receiver receiver, long now) throws ClosedException {
         if (open) {
-            // What no type is known for goes on too: it is counted there.
+            // Frames of unknown type are passed on too; the receiver counts them.
             if (FrameTypes.of(frame) != FrameTypes.PING) {
                 receiver.frame(this, frame);
             }
@@ -223,13 +223,13 @@ final class PeerConnection {
         }
         if (handshake.isDone()) {
             reader.allow(FrameReader.MAX_FRAME_BYTES);
-            // Whoever hears of it may send at once.
+            // Set first, because the receiver may send immediately.
             open = true;
             receiver.opened(this);
         }
     }
 
-    /** Pings, carries on after a pause, and notices silence. */
+    /** Sends pings, resumes reading after a pause, and detects timeouts. */
     void tick(Receiver receiver, long now) {
         if (closed != null) {
             return;
@@ -256,7 +256,7 @@ final class PeerConnection {
         }
     }
 
-    /** When {@link #tick} has something to do. */
+    /** When {@link #tick} is next due. */
     long nextTickMillis() {
         if (!open) {
             return bornMillis + HANDSHAKE_MILLIS;
@@ -282,7 +282,7 @@ final class PeerConnection {
         }
     }
 
-    /** Closes the channel; {@link #close} only says that it has to be done. */
+    /** Closes the channel; {@link #close} only marks it for closing. */
     void release() throws IOException {
         key.cancel();
         channel.close();

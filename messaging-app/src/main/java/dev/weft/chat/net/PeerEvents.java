@@ -2,7 +2,7 @@ package dev.weft.chat.net;
 
 import dev.weft.controlplane.identity.NodeId;
 
-/** Hears of connections whose other side has proven who it is. Called on the owner's thread. */
+/** Receives events from authenticated connections. Called on the owner's thread. */
 public interface PeerEvents {
     void connected(long connection, NodeId chatId, long startNumber);
 

@@ -6,18 +6,18 @@ import java.nio.channels.GatheringByteChannel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Frames that wait for the other side to read. */
+/** Frames waiting to be written to a connection. */
 final class SendQueue {
-    /** What waits for one connection; more, and it is given up. */
+    /** Queue limit per connection; a connection that exceeds it is closed. */
     static final int MAX_QUEUED_BYTES = 4 * 1024 * 1024;
 
-    /** Frames of one write. */
+    /** Maximum number of frames per write. */
     private static final int MAX_AT_ONCE = 64;
 
     private final Deque<ByteBuffer> waiting = new ArrayDeque<>();
     private int bytes;
 
-    /** Takes one more frame; false when there is no room for it. */
+    /** Queues a frame; returns false if it does not fit. */
     boolean offer(byte[] frame) {
         int whole = FrameReader.LENGTH_BYTES + frame.length;
         if (bytes + whole > MAX_QUEUED_BYTES) {
@@ -32,7 +32,7 @@ final class SendQueue {
         return waiting.isEmpty();
     }
 
-    /** Writes what the channel takes, small frames together, and returns how many bytes that was. */
+    /** Writes as much as the channel accepts, batching small frames; returns the number of bytes written. */
     int writeTo(GatheringByteChannel channel) throws IOException {
         int written = 0;
         while (!waiting.isEmpty()) {

@@ -1,4 +1,4 @@
-/** Connections to other chats over TCP on mesh addresses: who is who, frames in and out, limits. */
+/** TCP connections to other chats on mesh addresses: authentication, framing and limits. */
 @NullMarked
 package dev.weft.chat.net;
 

@@ -14,43 +14,44 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the conversation and all that the core must not forget. All failures are {@code StoreException}s. */
+/** Persists the conversation and the core's durable state. All failures are {@code StoreException}s. */
 public interface ChatStore extends AutoCloseable {
-    /** What the core starts from. */
+    /** Loads the core's initial state. */
     StoredState load();
 
-    /** One transaction, all or nothing; on the disk when this returns. */
+    /** Applies the writes in one atomic transaction that is durable on return. */
     void write(List<StoreWrite> writes);
 
-    /**
-     * The same, but until the next {@link #write}, also one of nothing, it is lost when the machine loses its power.
-     */
+    /** Like {@link #write}, but a power failure can lose the data until the next {@link #write}, which may be empty. */
     default void writeSoon(List<StoreWrite> writes) {
         write(writes);
     }
 
     Optional<Entry> entry(NodeId author, long sequence);
 
-    /** Entries of one author that are held between two numbers, both included, in order. */
+    /** One author's stored entries from {@code first} to {@code last} inclusive, in order. */
     List<Entry> entries(NodeId author, long first, long last, int maximum);
 
-    /** The lowest number of this author's entries that came at that time or later, by this machine's clock. */
+    /** The lowest sequence number among the author's entries stored at or after that time, by this machine's clock. */
     OptionalLong firstStoredSince(NodeId author, long wallMillis);
 
-    /** A direct message of either direction; of old ones only the id, ends, state, receipt and times are left. */
+    /**
+     * An incoming or outgoing direct message. Old ones keep only their id, sender, receiver, state, receipt and times.
+     */
     Optional<StoredDirect> direct(MessageId.Direct id);
 
     Optional<ConversationItem> item(MessageId id);
 
     /**
-     * A page of the conversation, oldest first: what lies before a place, else what lies after one, else the newest.
+     * A page of the conversation, oldest first: the items preceding {@code before} if given, else those following
+     * {@code after} if given, else the newest.
      *
      * @param before exclusive
      * @param after exclusive
      */
     Page conversation(Scope scope, @Nullable Position before, @Nullable Position after, int limit);
 
-    /** Items that came after the one with this arrival number, in the order they came. */
+    /** Items with a higher arrival number, in arrival order. */
     List<ConversationItem> arrivedAfter(long arrival, int limit);
 
     /** Messages with these words, the newest first. */
@@ -59,38 +60,38 @@ public interface ChatStore extends AutoCloseable {
     /** What happened to a message, in order. */
     List<Evidence> evidence(MessageId message);
 
-    /** Which peers say to have one of the own group messages, and since when. */
+    /** The peers that report holding one of this chat's group messages, and since when. */
     List<StoreWrite.HeldElsewhere> heldElsewhere(long sequence);
 
-    /** Memberships that were heard of between two times, both included, by this machine's clock. */
+    /** Membership changes seen between two times inclusive, by this machine's clock. */
     List<ConversationItem.Membership> memberships(long fromMillis, long toMillis, int limit);
 
     Unread unread();
 
-    /** Messages whose text has one of these parts, the newest of them, oldest first. */
+    /** The newest messages whose text contains any of {@code parts}, sorted oldest first. */
     List<ConversationItem> containing(List<String> parts, int limit);
 
-    /** Unread messages to all, the newest first. */
+    /** Unread group messages, newest first. */
     List<ConversationItem.Group> newestUnread(int limit);
 
-    /** Where the first one is that nobody has read. */
+    /** The position of the first unread message. */
     Optional<Position> firstUnread(Scope scope);
 
-    /** What is kept of rooms beside their messages, and where these are. */
+    /** Queries about rooms and the positions of their messages. */
     RoomStore rooms();
 
     @Override
     void close();
 
-    /** A page, and whether there is more in the direction it was asked for. */
+    /** A page, and whether there are more items in the requested direction. */
     record Page(List<ConversationItem> items, boolean hasMore) {}
 
     /**
-     * How many messages nobody has read.
+     * Unread message counts.
      *
-     * @param group to all
-     * @param direct with each peer: what it wrote, and what was written to it and given up since
-     * @param givenUp the latter alone
+     * @param group group messages
+     * @param direct by peer: its messages, plus messages to it that have expired
+     * @param givenUp by peer: only the expired messages
      */
     record Unread(long group, Map<NodeId, Long> direct, Map<NodeId, Long> givenUp) {}
 }

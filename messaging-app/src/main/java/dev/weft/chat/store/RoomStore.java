@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What is to be known of rooms. */
+/** Read-only queries about rooms. */
 public interface RoomStore {
-    /** All that members signed about who is in which room, in the order in which it was stored. */
+    /** All signed room changes, in the order they were stored. */
     List<byte[]> changes();
 
-    /** Which messages of each author in each room are, or were, here. */
+    /** The message numbers that are or were stored, per room and author. */
     List<Written> written();
 
     /** One message, as long as its text is kept. */
@@ -22,13 +22,13 @@ public interface RoomStore {
     /** The newest messages of a room, the newest first. */
     List<Place> newest(NodeId room, int limit);
 
-    /** The messages of a room that a peer says to have. */
+    /** The messages of a room that a peer reports having stored. */
     Set<MessageId.Direct> storedBy(NodeId room, NodeId peer);
 
     /**
-     * Of one author in one room.
+     * One author's message numbers in one room.
      *
-     * @param lastTime of its newest message
+     * @param lastTime the time of the author's newest message
      */
     record Written(NodeId room, NodeId author, Ranges numbers, long lastTime) {}
 

@@ -12,9 +12,9 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import org.jspecify.annotations.Nullable;
 
-/** One change of the store. All changes of a step are one transaction. */
+/** One change to the store. All changes of a step form one transaction. */
 public sealed interface StoreWrite {
-    /** So that a store can have a switch over all of them. */
+    /** Lets a store switch over all kinds of writes. */
     enum Kind {
         START_NUMBER,
         PEER_KNOWN,
@@ -35,7 +35,7 @@ public sealed interface StoreWrite {
 
     Kind kind();
 
-    /** The own start number. */
+    /** This chat's start number. */
     record StartNumber(long number) implements StoreWrite {
         @Override
         public Kind kind() {
@@ -44,13 +44,13 @@ public sealed interface StoreWrite {
     }
 
     /**
-     * A chat node, inserted or put in the place of what was known of it.
+     * Inserts or replaces a chat node.
      *
      * @param chatId the key of this row
-     * @param member who announced it
-     * @param name what that one is called
+     * @param member the member that announced it
+     * @param name that member's name
      * @param isReplaced whether its member has announced another key since
-     * @param highestStart the highest start number that it was seen with
+     * @param highestStart the highest start number seen from it
      */
     record PeerKnown(
             NodeId chatId,
@@ -67,7 +67,7 @@ public sealed interface StoreWrite {
         }
     }
 
-    /** A member as the agent told of it last, inserted or replaced by its id. */
+    /** Inserts or replaces, by id, the agent's latest report on a member. */
     record MemberKnown(
             NodeId member,
             String name,
@@ -81,7 +81,7 @@ public sealed interface StoreWrite {
         }
     }
 
-    /** A new item of any kind; no item with its {@link ConversationItem#key} or arrival is there. */
+    /** Adds an item of any kind. Its {@link ConversationItem#key} and arrival number must be new. */
     record ItemAdded(ConversationItem item) implements StoreWrite {
         @Override
         public Kind kind() {
@@ -89,7 +89,7 @@ public sealed interface StoreWrite {
         }
     }
 
-    /** A direct message gets another state; the receipt only ever comes once. */
+    /** Changes the state of a direct message; the receipt arrives only once. */
     record DirectMoved(MessageId.Direct id, DirectState state, String reason, byte @Nullable [] receipt)
             implements StoreWrite {
         @Override
@@ -98,7 +98,10 @@ public sealed interface StoreWrite {
         }
     }
 
-    /** Of this author group messages with lower numbers go, with their evidence and marks; none will be taken again. */
+    /**
+     * Prunes the author's group messages below {@code base}, with their evidence and marks. They are never accepted
+     * again.
+     */
     record FeedDropped(NodeId author, long base) implements StoreWrite {
         @Override
         public Kind kind() {
@@ -107,7 +110,8 @@ public sealed interface StoreWrite {
     }
 
     /**
-     * An author signed two entries with one number: the other one, as proof. The first such proof of an author is kept.
+     * Stores the conflicting entry as proof that an author signed two with the same number. Only the first proof per
+     * author is kept.
      */
     record Forked(NodeId author, long sequence, byte[] otherWire) implements StoreWrite {
         @Override
@@ -117,8 +121,8 @@ public sealed interface StoreWrite {
     }
 
     /**
-     * An entry at that place builds on one of this author that is not here; replaces what was named of the author
-     * before.
+     * The entry at position {@code at} refers to a missing entry by this author. Replaces the author's previously named
+     * head.
      */
     record HeadNamed(NodeId author, long sequence, Position at) implements StoreWrite {
         @Override
@@ -128,8 +132,8 @@ public sealed interface StoreWrite {
     }
 
     /**
-     * A peer says, over that connection, that it has these of the own group messages on its disk. The ranges of one
-     * peer do not overlap.
+     * A peer reported over that connection that it has stored this range of this chat's group messages. One peer's
+     * ranges do not overlap.
      */
     record HeldElsewhere(NodeId peer, long first, long last, long atMillis, long connection) implements StoreWrite {
         @Override
@@ -145,7 +149,7 @@ public sealed interface StoreWrite {
         }
     }
 
-    /** Items of the scope up to there, as far as they are here now, count as read. */
+    /** Marks the scope's currently stored items as read, up to that position. */
     record MarkedRead(Scope scope, Position upTo) implements StoreWrite {
         @Override
         public Kind kind() {
@@ -154,8 +158,9 @@ public sealed interface StoreWrite {
     }
 
     /**
-     * What is old goes: memberships and the texts, wires and evidence of direct messages that came before the first
-     * time and are not open; their ids and receipts stay, so that none is ever taken as new, until the second time.
+     * Prunes data that arrived before {@code itemsBeforeMillis}: membership changes, and the texts, wire forms and
+     * evidence of direct messages that are no longer pending. Ids and receipts are kept to detect duplicates, unless
+     * they arrived before {@code idsBeforeMillis}.
      */
     record OldDropped(long itemsBeforeMillis, long idsBeforeMillis) implements StoreWrite {
         @Override
@@ -164,7 +169,7 @@ public sealed interface StoreWrite {
         }
     }
 
-    /** The user wants to be told of other things than before. */
+    /** The user's notification preferences changed. */
     record Preferred(Preferences preferences) implements StoreWrite {
         @Override
         public Kind kind() {
@@ -172,7 +177,7 @@ public sealed interface StoreWrite {
         }
     }
 
-    /** A member signed who is in a room. */
+    /** Stores a room change signed by a member. */
     record RoomChanged(NodeId room, byte[] wire) implements StoreWrite {
         @Override
         public Kind kind() {
@@ -180,7 +185,7 @@ public sealed interface StoreWrite {
         }
     }
 
-    /** A chat signed who uses its machine; replaces what it signed before. */
+    /** Stores a chat's signed claim about who uses its machine, replacing its previous claim. */
     record PersonClaimed(NodeId chatId, byte[] wire) implements StoreWrite {
         @Override
         public Kind kind() {

@@ -10,19 +10,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the core wants to know at a start.
+ * The state that the core loads at startup.
  *
- * @param startNumber as it was written last; 0 in a new store
+ * @param startNumber the last value written; 0 in a new store
  * @param lastTime the highest hybrid time of any item
- * @param lastArrival the highest arrival number of any item, also of those that were dropped
- * @param peers all chat nodes that are known
- * @param members all members that are known
- * @param feeds one for each author of whom anything is or was held, or named
+ * @param lastArrival the highest arrival number of any item, including pruned ones
+ * @param peers all known chat nodes
+ * @param members all known members
+ * @param feeds one for each author whose entries are held, were held, or were referred to
  * @param open outgoing direct messages that are queued, sent or unknown, in the order they were written
  * @param askable the newest outgoing direct messages that have expired, at most {@link #MAX_ASKABLE}
- * @param heldElsewhere which of the own group messages each peer says to have
- * @param preferences what the user wants to be told of
- * @param claims what each chat signed last about who uses its machine
+ * @param heldElsewhere which of this chat's group messages each peer reports holding
+ * @param preferences the user's notification preferences
+ * @param claims each chat's latest signed claim about who uses its machine
  */
 public record StoredState(
         long startNumber,
@@ -39,13 +39,13 @@ public record StoredState(
     public static final int MAX_ASKABLE = 256;
 
     /**
-     * What is held of one author.
+     * The stored part of one author's feed.
      *
-     * @param base lower numbers were dropped; 1 at first
-     * @param held which numbers are here
-     * @param isForked whether there is proof that it signed two entries with one number
+     * @param base lower numbers were pruned; initially 1
+     * @param held the stored sequence numbers
+     * @param isForked whether there is proof that the author signed two entries with the same number
      * @param named the number of the last {@link StoreWrite.HeadNamed}; 0 when there is none
-     * @param namedAt its place; null when there is none
+     * @param namedAt its position; null when there is none
      */
     public record FeedState(
             NodeId author,

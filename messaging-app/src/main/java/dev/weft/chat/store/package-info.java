@@ -1,4 +1,4 @@
-/** What the chat keeps, and what it wants of a store. */
+/** The chat's persistent data, and the interfaces that a store implements. */
 @NullMarked
 package dev.weft.chat.store;
 

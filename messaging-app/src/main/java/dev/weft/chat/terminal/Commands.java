@@ -23,11 +23,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Does what a line of input asks for. */
+/** Executes a line of input. */
 final class Commands {
     private static final String FOUND_AT_MOST = "50";
     private static final int MAX_NUMBER_DIGITS = 6;
-    /** So much always fits into as many messages as may go at once. */
+    /** A text of this size always fits in the number of messages that may be sent at once. */
     private static final int MAX_SAID_BYTES = 32_000;
 
     private final ScreenState screenState;
@@ -40,7 +40,7 @@ final class Commands {
         this.glyphs = glyphs;
     }
 
-    /** {@code line} comes back into the input when it was refused. */
+    /** If the input is refused, {@code line} is restored to the editor. */
     void run(Input input, String line) {
         if (input instanceof Input.Say say) {
             send(screenState.aim, say.text(), line);
@@ -95,7 +95,7 @@ final class Commands {
         }
     }
 
-    /** Where the answered message was written. */
+    /** Replies in the same conversation as the original message. */
     private void answer(Input.Answer answer, String line) {
         Item item = screenState.talk(answer.ago()).orElse(null);
         if (item == null) {
@@ -126,7 +126,7 @@ final class Commands {
                 why -> refused(why, line));
     }
 
-    /** A text that no message can hold becomes a file; {@code then} gets what stands for it. */
+    /** Uploads a text that is too long for a message as a file; {@code then} receives the link. */
     void asFile(String text, Consumer<String> then, Consumer<String> otherwise) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         requests.upload("text.txt", () -> new ByteArrayInputStream(bytes), then, otherwise);
@@ -279,7 +279,7 @@ final class Commands {
         return new Overlay(count + " for: " + SafeText.line(words), lines);
     }
 
-    /** The id of a message that is named by it, or by how many messages ago it was. */
+    /** Resolves a message id, given either literally or as a count back from the newest message. */
     private Optional<String> message(String which) {
         if (which.length() > MAX_NUMBER_DIGITS || !which.chars().allMatch(Character::isDigit)) {
             return Optional.of(which);

@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Completes commands, and the names behind them. */
+/** Completes commands and their name arguments. */
 final class Completion {
     private Completion() {}
 
     /**
-     * What the text before the cursor becomes; with several possibilities as far as they agree. Empty when there is
+     * The completed text before the cursor, using the common prefix if there are several candidates. Empty if there is
      * nothing to add.
      */
     static Optional<String> complete(String before, List<String> names) {
@@ -30,7 +30,7 @@ final class Completion {
         return Math.max(before.lastIndexOf(' '), before.lastIndexOf('\n')) + 1;
     }
 
-    /** What the word before the cursor could be. */
+    /** The possible completions of the word before the cursor. */
     static List<String> candidates(String before, List<String> names) {
         String word = before.substring(wordAt(before));
         if (word.startsWith(Mentions.SIGN)) {

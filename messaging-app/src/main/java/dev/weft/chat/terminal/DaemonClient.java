@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the daemon over its HTTP interface. Every call waits for the answer. */
+/** A client for the daemon's HTTP interface. Every call blocks until the response arrives. */
 public final class DaemonClient {
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(3);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(15);
@@ -57,13 +57,13 @@ public final class DaemonClient {
         return ask("POST", path, body.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Gives a file to the daemon, which keeps a copy; returns what it is called in a text. */
+    /** Uploads a file to the daemon, which keeps a copy; returns the link to use in a message. */
     public String upload(String name, InputStream content) throws DaemonException {
         try {
             HttpURLConnection connection = open("POST", "/v1/files?name=" + encoded(name));
             connection.setRequestProperty("X-Weft-Chat", "1");
             connection.setRequestProperty("Content-Type", "application/octet-stream");
-            connection.setReadTimeout(0); // its disk may need its time
+            connection.setReadTimeout(0); // the daemon's disk may be slow
             connection.setDoOutput(true);
             connection.setChunkedStreamingMode(CHUNK_BYTES);
             try (OutputStream out = connection.getOutputStream()) {
@@ -75,7 +75,7 @@ public final class DaemonClient {
         }
     }
 
-    /** Copies a file that the daemon has; there must be none of that name yet. */
+    /** Downloads a file from the daemon; {@code to} must not exist yet. */
     public void download(String hash, Path to) throws DaemonException, IOException {
         HttpURLConnection connection = open("GET", "/v1/files/" + hash);
         if (connection.getResponseCode() != 200) {
@@ -107,7 +107,7 @@ public final class DaemonClient {
         }
     }
 
-    /** By Java's plain client: to load the newer one takes longer than all else that a command does. */
+    /** Uses {@code HttpURLConnection}, because loading the newer client takes longer than the rest of a command. */
     private JsonNode ask(String method, String pathAndQuery, byte @Nullable [] body) throws DaemonException {
         try {
             HttpURLConnection connection = open(method, pathAndQuery);
@@ -126,14 +126,14 @@ public final class DaemonClient {
         connection.setRequestProperty("X-Weft-Chat", "1");
         connection.setRequestProperty("Content-Type", "application/json");
         connection.setDoOutput(true);
-        // Else it would by itself send once more what it got no answer to, and a message would come twice.
+        // Otherwise the client would silently retry an unanswered request and duplicate the message.
         connection.setFixedLengthStreamingMode(body.length);
         try (OutputStream out = connection.getOutputStream()) {
             out.write(body);
         }
     }
 
-    /** The stream of events, from the one after this id on; empty: from now on. Who waits for it can be interrupted. */
+    /** Opens the event stream after {@code lastEventId}, or from now if that is empty. The wait is interruptible. */
     public InputStream events(String lastEventId) throws DaemonException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(address.url().resolve("/v1/events"))
                 .header(AUTHORIZATION, authorization())

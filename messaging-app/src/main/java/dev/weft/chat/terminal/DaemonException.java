@@ -1,6 +1,6 @@
 package dev.weft.chat.terminal;
 
-/** The daemon did not do what it was asked for; the message says why, in words for the reader. */
+/** A request to the daemon failed; the message explains why to the user. */
 public final class DaemonException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class DaemonException extends Exception {
         this.status = status;
     }
 
-    /** What it answered; 0 when it did not. */
+    /** The HTTP status; 0 if the daemon did not respond. */
     public int status() {
         return status;
     }

@@ -9,14 +9,14 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
-/** Follows the daemon's events, and connects again when the stream ends. */
+/** Follows the daemon's events, and reconnects when the stream ends. */
 final class EventFollower implements Runnable {
     private static final long FIRST_PAUSE_MILLIS = 500;
     private static final long LONGEST_PAUSE_MILLIS = 3_000;
 
-    /** Where events go. Called on the follower's thread. */
+    /** Receives the events. Called on the follower's thread. */
     interface Listener {
-        /** The stream is open. Nothing was missed when it was resumed; else everything is to be read anew. */
+        /** The stream is open. If it was resumed, nothing was missed; otherwise all state must be reloaded. */
         void opened(boolean resumed) throws InterruptedException;
 
         void told(String name, JsonNode data) throws InterruptedException;
@@ -25,7 +25,7 @@ final class EventFollower implements Runnable {
         void lost(String why) throws InterruptedException;
     }
 
-    /** Waits; a test has no time for it. */
+    /** Sleeps; replaceable so that tests need not wait. */
     interface Pause {
         void sleep(long millis) throws InterruptedException;
     }
@@ -42,7 +42,7 @@ final class EventFollower implements Runnable {
         this.pause = pause;
     }
 
-    /** Until it is interrupted. */
+    /** Runs until the thread is interrupted. */
     @Override
     public void run() {
         try {
@@ -55,7 +55,7 @@ final class EventFollower implements Runnable {
         }
     }
 
-    /** Reads one stream to its end; says why it ended. */
+    /** Reads one stream to its end; returns why it ended. */
     private String follow() throws InterruptedException {
         try (InputStream stream = client.events(lastEventId);
                 BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {

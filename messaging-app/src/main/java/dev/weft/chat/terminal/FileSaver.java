@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Takes the files of a message out of the chat, and waits for those that are still coming. */
+/** Saves a message's files outside the chat, waiting for any that are still downloading. */
 public final class FileSaver {
     private static final long LOOK_MILLIS = 500;
     private static final int MAX_SAME_NAMES = 1_000;
@@ -18,13 +18,13 @@ public final class FileSaver {
     private final DaemonClient daemon;
     private final Consumer<String> progress;
 
-    /** @param progress is told how it goes, in words */
+    /** @param progress receives progress messages for the user */
     public FileSaver(DaemonClient daemon, Consumer<String> progress) {
         this.daemon = daemon;
         this.progress = progress;
     }
 
-    /** Saves them in a folder, beside whatever has the same name there. */
+    /** Saves the files in a folder, numbering any whose name is already taken. */
     public List<Path> save(String message, Path folder) throws DaemonException, IOException, InterruptedException {
         List<Path> saved = new ArrayList<>();
         int count = files(message).size();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** What a line of input asks for. */
+/** A parsed line of input. */
 sealed interface Input {
     /** The commands, with what they do. */
     List<Help> COMMANDS = List.of(
@@ -34,23 +34,23 @@ sealed interface Input {
         }
     }
 
-    /** Text for whom the input is aimed at. */
+    /** A message to the current recipient. */
     record Say(String text) implements Input {}
 
     record Direct(String name, String text) implements Input {}
 
-    /** A room is made, or somebody is added to it. */
+    /** Creates a room, or adds members to it. */
     record Invite(String room, List<String> members) implements Input {}
 
-    /** @param what what the daemon calls the change: {@code member} to remove, or the new {@code name} */
+    /** @param what the request field: {@code member} to remove a member, or {@code name} to rename the room */
     record ChangeRoom(String room, String what, String value) implements Input {}
 
     record Leave(String room) implements Input {}
 
-    /** @param ago how many messages ago the answered one was */
+    /** @param ago how many messages back the original is */
     record Answer(int ago, String text) implements Input {}
 
-    /** @param text empty to take it back */
+    /** @param text empty to delete the message */
     record Amend(int ago, String text) implements Input {}
 
     record SendFile(String path) implements Input {}
@@ -65,7 +65,7 @@ sealed interface Input {
 
     record Mute(String name, boolean isMuted) implements Input {}
 
-    /** @param span how long; {@code on} for until it is ended, {@code off} to end it */
+    /** @param span a duration, {@code on} for no time limit, or {@code off} to end quiet mode */
     record Quiet(String span) implements Input {}
 
     record Members() implements Input {}
@@ -74,12 +74,12 @@ sealed interface Input {
 
     record Quit() implements Input {}
 
-    /** Not understood; says why. */
+    /** Invalid input, with the reason. */
     record Wrong(String why) implements Input {}
 
-    /** Reads a line. Two slashes in front make a message that begins with one. */
+    /** Parses a line. Two leading slashes give a message that starts with one slash. */
     static Input read(String typed) {
-        // With a blank before it a command is still one: else what is for one would go to all.
+        // Recognize commands after leading spaces too; otherwise a direct message could go to everyone.
         String line = typed.stripLeading();
         if (!line.startsWith("/")) {
             return new Say(typed);
@@ -128,7 +128,7 @@ sealed interface Input {
                 : new Answer(Integer.parseInt(parts[0]), parts[1]);
     }
 
-    /** The last colon ends the name, so that a name can have one. */
+    /** Splits at the last colon, so that a room name may contain colons. */
     private static Input room(String rest) {
         int colon = rest.lastIndexOf(':');
         List<String> members = colon < 1

@@ -4,7 +4,7 @@ import org.jline.keymap.KeyMap;
 import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp.Capability;
 
-/** What keys mean. */
+/** The actions that keys are bound to. */
 enum Key {
     TYPED,
     PASTE,
@@ -25,7 +25,7 @@ enum Key {
     PAGE_UP,
     PAGE_DOWN,
     REDRAW,
-    /** The terminal's window comes to the front, or goes. */
+    /** The terminal window gains or loses focus. */
     FOCUS_CAME,
     FOCUS_WENT,
     ESCAPE,

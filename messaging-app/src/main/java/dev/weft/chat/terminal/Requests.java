@@ -7,11 +7,9 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * Asks the daemon without waiting. Exactly one of the two answers comes, later, on the thread that owns the session.
- */
+/** Asynchronous requests to the daemon. Exactly one of the two callbacks runs later, on the session's thread. */
 interface Requests {
-    /** What is in a file; opened when it is its turn. */
+    /** A file's content, opened when its upload starts. */
     interface Content {
         InputStream open() throws IOException;
     }
@@ -20,11 +18,11 @@ interface Requests {
 
     void post(String path, ObjectNode body, Consumer<JsonNode> then, Consumer<String> otherwise);
 
-    /** Gives a file to the daemon; {@code then} hears what it is called in a text. */
+    /** Uploads a file to the daemon; {@code then} receives the link to use in a message. */
     void upload(String name, Content content, Consumer<String> then, Consumer<String> otherwise);
 
     /**
-     * Saves the files of a message where this program was started; {@code then} hears how it goes, and where they are.
+     * Saves a message's files in the working directory; {@code then} receives progress messages and the final paths.
      */
     void save(String message, Consumer<String> then, Consumer<String> otherwise);
 }

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What becomes of keys and of what the daemon tells. Of one thread; what it shows is in the talk. */
+/** Handles key presses and daemon events by updating the {@link ScreenState}. Confined to one thread. */
 final class Session {
-    /** Events that came while a page was on its way; with more, everything is read anew. */
+    /** Limit on events queued while a page is loading; beyond it, the conversation is reloaded. */
     static final int MAX_WAITING = 1_000;
 
     private final ScreenState screenState;
@@ -30,7 +30,7 @@ final class Session {
     private int pageLines = 10;
     private String readUpTo = "";
     private boolean ended;
-    /** Whether the reader has this terminal in front; some terminals never tell. */
+    /** Whether the terminal has focus; some terminals never report it. */
     private boolean isInFront;
 
     private boolean rings;
@@ -45,7 +45,7 @@ final class Session {
         return ended;
     }
 
-    /** How far one page goes, which depends on the height of the terminal. */
+    /** Sets the scroll distance of one page, which depends on the terminal's height. */
     void pageLines(int lines) {
         pageLines = Math.max(1, lines);
     }
@@ -68,7 +68,7 @@ final class Session {
 
     void told(String name, JsonNode data) {
         if (loading > 0) {
-            // A page that is on its way may be older than this.
+            // The page being loaded may be older than this event.
             if (waiting.size() >= MAX_WAITING) {
                 waiting.clear();
                 waiting.add(this::reload);
@@ -101,12 +101,12 @@ final class Session {
                 reload();
             }
             default -> {
-                // A newer daemon tells more than this program knows of.
+                // Ignore unknown events from a newer daemon.
             }
         }
     }
 
-    /** Whether the reader is to be called, since this was asked last. */
+    /** Returns and clears the pending request to ring the bell. */
     boolean takeRing() {
         boolean was = rings;
         rings = false;
@@ -116,7 +116,7 @@ final class Session {
     private void refresh() {
         requests.get("/v1/status", Map.of(), json -> screenState.status = Status.read(json), this::failed);
         requests.get("/v1/members", Map.of(), this::members, this::failed);
-        // A daemon of an earlier version has none.
+        // An older daemon has no rooms.
         requests.get("/v1/rooms", Map.of(), this::rooms, why -> {});
     }
 
@@ -128,7 +128,7 @@ final class Session {
         known(member -> !member.isRoom(), Member.readRooms(json.path("rooms")));
     }
 
-    /** Beside those that stay there are these, the rooms first. */
+    /** Keeps the members that match {@code stays} and replaces the rest with {@code others}; rooms sort first. */
     private void known(Predicate<Member> stays, List<Member> others) {
         List<Member> all = Stream.concat(screenState.members.stream().filter(stays), others.stream())
                 .toList();
@@ -200,7 +200,7 @@ final class Session {
 
     // ---- keys ------------------------------------------------------------------------------------
 
-    /** A key, and what was typed with it. */
+    /** Handles a key and the text that came with it. */
     void pressed(Key key, String typed) {
         if (key == Key.FOCUS_CAME || key == Key.FOCUS_WENT) {
             isInFront = key == Key.FOCUS_CAME;
@@ -235,7 +235,7 @@ final class Session {
             case ESCAPE -> screenState.show(null);
             case END_OF_INPUT -> ended = editor.text().isEmpty();
             case REDRAW, IGNORED, FOCUS_CAME, FOCUS_WENT -> {
-                // Nothing beside drawing.
+                // Nothing to do but redraw.
             }
         }
         read(key == Key.ENTER || key == Key.ESCAPE);
@@ -253,12 +253,12 @@ final class Session {
         }
     }
 
-    /** The terminal has nothing more to read. */
+    /** Called when the terminal's input ends. */
     void end() {
         ended = true;
     }
 
-    /** Ctrl-C: takes the line away, and ends when there is none. */
+    /** Ctrl-C: clears the line and closes the overlay, or quits if there is neither. */
     void interrupted() {
         if (screenState.editor.text().isEmpty() && screenState.overlay == null) {
             ended = true;
@@ -267,7 +267,7 @@ final class Session {
         screenState.show(null);
     }
 
-    /** The end of the line; and of the conversation when the cursor is there already. */
+    /** Moves to the end of the line or, if the cursor is already there, to the end of the conversation. */
     private void toEnd() {
         if (screenState.editor.cursor() == screenState.editor.text().length()) {
             screenState.toNewest();
@@ -308,8 +308,8 @@ final class Session {
     }
 
     /**
-     * Somebody pressed a key: what was on the screen counts as read, up to the first that was not. That a message was
-     * given up stands in the banner, and is taken as read when a whole line, or the page before it, was done with.
+     * After a key press, marks the displayed items as read, up to the first one that was never on screen. Expired
+     * messages appear in the banner, and count as read only once the user presses Enter or Escape.
      */
     private void read(boolean isDone) {
         if (screenState.overlay != null || !screenState.connected) {

@@ -31,14 +31,13 @@ import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.InfoCmp.Capability;
 
 /**
- * The chat on a whole terminal. One thread owns what is shown; keys, the daemon's events and its answers are tasks in
- * its queue.
+ * The full-screen terminal chat. One thread owns the display; keys, daemon events and responses are tasks in its queue.
  */
 public final class TerminalInterface {
     private static final int MAX_TASKS = 1_024;
     private static final int MAX_REQUESTS = 32;
     private static final String DRAW_WITH_CHARACTERS = "org.jline.utils.disableAlternateCharset";
-    /** Pastes are marked, and the terminal tells whether its window is in front. */
+    /** Enables bracketed paste and focus reporting. */
     private static final String TELLS_ON = "\u001b[?2004h\u001b[?1004h";
 
     private static final String TELLS_OFF = "\u001b[?1004l\u001b[?2004l";
@@ -64,16 +63,16 @@ public final class TerminalInterface {
         this.title = new WindowTitle(terminal.getType());
         this.size = terminal.getSize();
         screenState.problem = "connecting";
-        screenState.connected = true; // no alarm before the first try
+        screenState.connected = true; // no warning before the first attempt
     }
 
     /**
-     * Shows the chat until its reader ends it.
+     * Shows the chat until the user quits.
      *
-     * @throws IOException when this is no terminal that can be drawn on; the message says what to do
+     * @throws IOException if the terminal does not support full-screen drawing; the message says what to do
      */
     public static void run(DaemonAddress address) throws IOException {
-        // Many terminals do not switch character sets any more once they speak UTF-8.
+        // Many terminals do not switch character sets in UTF-8 mode.
         System.setProperty(DRAW_WITH_CHARACTERS, "true");
         try (Terminal terminal =
                 TerminalBuilder.builder().system(true).dumb(true).build()) {
@@ -115,14 +114,14 @@ public final class TerminalInterface {
         }
     }
 
-    /** Waits for one task, and does all that are there. */
+    /** Waits for a task, then runs all queued tasks. */
     private void next() throws InterruptedException {
         for (Runnable task = tasks.take(); task != null; task = tasks.poll()) {
             task.run();
         }
     }
 
-    /** What the terminal made of the old screen is not known: all of it is drawn again. */
+    /** Forces a full redraw, since the screen's content is unknown after a resize. */
     private void resized() {
         size = terminal.getSize();
         painter.forget();
@@ -154,7 +153,7 @@ public final class TerminalInterface {
                 tasks.put(() -> pressed(key, typed));
             }
         } catch (IOError e) {
-            // The terminal is gone, as when a window is closed or a connection of ssh breaks.
+            // The terminal is gone: for example, the window was closed or the ssh connection broke.
             var unused = tasks.offer(session::end);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -174,7 +173,7 @@ public final class TerminalInterface {
         return thread;
     }
 
-    /** What the daemon tells becomes tasks; a full queue makes the stream wait, not grow. */
+    /** Turns daemon events into tasks; a full queue blocks the stream instead of growing. */
     private final class Told implements EventFollower.Listener {
         @Override
         public void opened(boolean resumed) throws InterruptedException {
@@ -221,7 +220,7 @@ public final class TerminalInterface {
             slowly(() -> "saved: " + saver.save(message, Path.of("").toAbsolutePath()), then, otherwise);
         }
 
-        /** What takes its time has a thread of its own. */
+        /** Runs a slow task on its own thread. */
         private void slowly(Callable<String> task, Consumer<String> then, Consumer<String> otherwise) {
             daemonThread(() -> tasks.offer(outcome(task, then, otherwise)), "file")
                     .start();

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 
-/** Times with their day. */
+/** Formats a time together with its date. */
 final class Times {
     private static final DateTimeFormatter FORMAT =
             DateTimeFormatter.ofPattern("dd.MM. HH:mm:ss").withZone(ZoneId.systemDefault());

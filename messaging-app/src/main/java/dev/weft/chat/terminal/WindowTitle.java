@@ -3,9 +3,9 @@ package dev.weft.chat.terminal;
 import dev.weft.chat.terminal.model.Status;
 import java.util.regex.Pattern;
 
-/** The title of the terminal's window: it says from afar how much is unread. */
+/** The terminal window's title, which shows the unread count. */
 final class WindowTitle {
-    /** Others may print what they do not know. */
+    /** Terminals known to support titles; others might print the escape sequence. */
     private static final Pattern KNOWN =
             Pattern.compile("(xterm|screen|tmux|rxvt|alacritty|foot|kitty|konsole|gnome|vte|wezterm|putty).*");
 
@@ -28,7 +28,7 @@ final class WindowTitle {
         return isKnown ? BRING_BACK : "";
     }
 
-    /** What to write when the title is no longer right; else nothing. */
+    /** The escape sequence that updates the title; empty if the title is unchanged or unsupported. */
     String change(Status status) {
         String title = text(status);
         if (!isKnown || title.equals(shown)) {
@@ -38,7 +38,7 @@ final class WindowTitle {
         return "\u001b]2;" + title + DONE;
     }
 
-    /** Names in a status are safe for a terminal already. */
+    /** The title's text. Names in a status are already sanitized for the terminal. */
     static String text(Status status) {
         String mention = status.mentions() > 0 ? "@" : "";
         String unread = status.unread() > 0 ? "(" + mention + status.unread() + ") " : "";

@@ -4,27 +4,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An answer that changes how the message is shown that it answers: an emoji alone, or its author's new words for it.
- * Programs that know nothing of these show the answer that it is.
+ * A reply that changes how the original message is shown: an emoji reaction, or an edit or deletion by its author.
+ * Programs without support for additions show it as an ordinary reply.
  *
- * @param value the emoji, or the new text; empty when the message is taken back
- * @param reference which message it is for, as in {@link Reply}
+ * @param value the emoji or the new text; empty for a deletion
+ * @param reference the original message, as in {@link Reply}
  */
 public record Addition(Kind kind, String value, String reference) {
-    /** Any other emoji is an answer like others. */
+    /** The supported reactions; any other emoji is an ordinary reply. */
     public static final List<String> EMOJI = List.of("👍", "❤️", "😂", "🎉", "👀", "✅");
 
-    /** What an answer that is a new text begins with. */
+    /** The prefix of a reply that edits the message. */
     public static final String EDITED = "✎ ";
 
-    /** An answer that takes the message back. */
+    /** The text of a reply that deletes the message. */
     public static final String TAKEN_BACK = "✕ taken back";
 
     private static final String QUOTE = "> ";
-    /** Asks for a coloured sign; keyboards leave it out or put it in. */
+    /** The variation selector for colour emoji, which only some keyboards insert. */
     private static final String COLOURED = "\ufe0f";
 
-    /** The last two only its author can give to a message. */
+    /** Only a message's author can edit or delete it. */
     public enum Kind {
         REACTION,
         EDIT,
@@ -49,7 +49,7 @@ public record Addition(Kind kind, String value, String reference) {
                 .map(emoji -> new Addition(Kind.REACTION, emoji, reply.reference()));
     }
 
-    /** How the answers of all additions begin. */
+    /** The prefixes that an addition's reply text can start with. */
     public static List<String> beginnings() {
         return java.util.stream.Stream.concat(EMOJI.stream().map(Addition::bare), List.of(EDITED, TAKEN_BACK).stream())
                 .toList();

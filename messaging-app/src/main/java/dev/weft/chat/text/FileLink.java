@@ -7,15 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file that a text offers, written as a link: {@code [backup.log](weft-file:HASH/SIZE)}. Programs that know nothing
- * of files show its name.
+ * A file offered in a text, written as a link: {@code [backup.log](weft-file:HASH/SIZE)}. Programs without file support
+ * show its name.
  *
- * @param name what its sender calls it: no path, and no brackets
+ * @param name the sender's name for the file, without a path or brackets
  * @param hash SHA-256 of its content, in 64 hexadecimal digits
  * @param size in bytes
  */
 public record FileLink(String name, String hash, long size) {
-    /** What every text has that offers a file. */
+    /** A substring of every text that offers a file. */
     public static final String SIGN = "](weft-file:";
 
     public static final int MAX_IN_A_TEXT = 10;
@@ -37,7 +37,7 @@ public record FileLink(String name, String hash, long size) {
         return links;
     }
 
-    /** The text with names in the place of its links. */
+    /** The text with each link replaced by the file's name and size. */
     public static String readable(String text) {
         return text.contains(SIGN)
                 ? FORM.matcher(text)
@@ -46,7 +46,7 @@ public record FileLink(String name, String hash, long size) {
                 : text;
     }
 
-    /** A name as a file may have it on any machine, of whatever somebody called it. */
+    /** Sanitizes an arbitrary name into a file name that any machine can use. */
     public static String nameOf(String typed) {
         String last = typed.substring(Math.max(typed.lastIndexOf('/'), typed.lastIndexOf('\\')) + 1);
         String name = SafeText.line(last).replaceAll("[\\[\\]/\\\\]", "_").strip();
@@ -54,7 +54,7 @@ public record FileLink(String name, String hash, long size) {
         return fitting.isEmpty() || fitting.matches("\\.+") ? "file" : fitting;
     }
 
-    /** A size as people say it. */
+    /** Formats a size in human-readable units. */
     public static String size(long bytes) {
         double amount = bytes;
         int unit = 0;

@@ -6,24 +6,24 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Who is called in a text: {@code @name}, or everybody with {@code @all}. */
+/** Finds the mentions in a text: {@code @name}, or {@code @all} for everyone. */
 public final class Mentions {
-    /** What every mention has; texts without it need no closer look. */
+    /** Starts every mention; texts without it need no parsing. */
     public static final String SIGN = "@";
 
     private static final Set<String> EVERYBODY = Set.of("all", "everyone");
 
-    /** Not within a word, an address of mail, or a path. */
+    /** Does not match inside a word, an email address or a path. */
     private static final Pattern MENTION =
             Pattern.compile("(?<![\\p{L}\\p{N}_@./:-])@([\\p{L}\\p{N}](?:[\\p{L}\\p{N}-]*[\\p{L}\\p{N}])?)");
 
-    /** What somebody else said, and what is code, calls nobody. */
+    /** Quotes and code, in which mentions are ignored. */
     private static final Pattern NOT_SAID =
             Pattern.compile("(?ms)^ {0,3}```.*?(?:^ {0,3}```\\s*?$|\\z)|^ {0,3}>.*?$|`[^`\\n]+`");
 
     private Mentions() {}
 
-    /** The names behind the signs, in lower case; somebody may have one of them, or nobody. */
+    /** The mentioned names in lower case, whether or not they belong to anyone. */
     public static Set<String> in(String text) {
         Set<String> names = new LinkedHashSet<>();
         if (text.contains(SIGN)) {
@@ -40,10 +40,10 @@ public final class Mentions {
     }
 
     /**
-     * Who may be called.
+     * A user who can be mentioned.
      *
      * @param names in lower case
-     * @param shortIds how references to their messages begin
+     * @param shortIds the prefixes of references to the user's messages
      */
     public record Callee(Set<String> names, Set<String> shortIds) {
         public Callee {
@@ -51,7 +51,7 @@ public final class Mentions {
             shortIds = Set.copyOf(shortIds);
         }
 
-        /** Whether a text calls or answers them. */
+        /** Whether a text mentions or replies to this user. */
         public boolean isCalled(String text) {
             boolean isAnswered = Reply.in(text)
                     .filter(reply -> shortIds.contains(reply.reference().replaceFirst("/.*", "")))

@@ -4,18 +4,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Why something happened to a member, for people who talk: the agent's words without its bookkeeping. Who wants to know
- * more opens the event, and finds there where to look.
+ * Simplifies the agent's reason for a membership change by removing ledger details. Chat users who want more can open
+ * the event, which says where to look.
  */
 public final class PlainReason {
     private static final List<Pattern> BOOKKEEPING = List.of(
-            // "its entries count up to number 7", "contradicts entry 3": in parentheses, or behind a comma or
-            // semicolon.
+            // "its entries count up to number 7", "contradicts entry 3": in parentheses, or after a comma or semicolon.
             Pattern.compile(" ?\\([^()]*\\b(entry|entries|incarnation|feed)\\b[^()]*\\)"),
             Pattern.compile("(alive again|announced itself) as incarnation \\d+"),
             Pattern.compile(", (based|resting) on .*"),
             Pattern.compile("[,;] [^,;]*\\b(entry|entries|incarnation|feed)\\b[^,;]*"),
-            // What the event itself says already.
+            // Text that only repeats the event.
             Pattern.compile("^it (joined, |is back: |answered: )"));
 
     private PlainReason() {}

@@ -5,12 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a message answers. It stands in the first line of the text, which also programs show well that know nothing of
- * replies: {@code > beta (picoxvrf/41): lunch?}.
+ * A reply to another message. The reference is the first line of the text, so it also reads well in programs without
+ * reply support: {@code > beta (picoxvrf/41): lunch?}.
  *
- * @param author what its author was called
- * @param reference which message it is: the beginning of its author's id and its number, or the id of a direct one
- * @param excerpt how it began
+ * @param author the name of the original's author
+ * @param reference identifies the original: a prefix of its author's id plus its number, or a direct message's id
+ * @param excerpt the start of the original
  * @param answer the rest of the text
  */
 public record Reply(String author, String reference, String excerpt, String answer) {
@@ -20,7 +20,7 @@ public record Reply(String author, String reference, String excerpt, String answ
             "> ([^\\n(]{1,80}) \\(([a-z2-7]{8}/[1-9][0-9]{0,12}|[0-9a-f]{32})\\): ([^\\n]{0,1000})\\n(.*)",
             Pattern.DOTALL);
 
-    /** Whether a text answers something, and what. */
+    /** Parses a text as a reply; empty if it is not one. */
     public static Optional<Reply> in(String text) {
         if (!text.startsWith("> ")) {
             return Optional.empty();
@@ -31,12 +31,12 @@ public record Reply(String author, String reference, String excerpt, String answ
                 : Optional.empty();
     }
 
-    /** A text that answers another one. */
+    /** Builds the text of a reply. */
     public static String to(String author, String reference, String answered, String answer) {
         return "> " + author + " (" + reference + "): " + excerpt(answered) + "\n" + answer;
     }
 
-    /** How somebody's own words began: not what they answered, and not what they quoted. */
+    /** The start of the author's own words, skipping any reply header and quotes. */
     public static String excerpt(String text) {
         String words = in(text).map(Reply::answer).orElse(text);
         String line = words.lines()

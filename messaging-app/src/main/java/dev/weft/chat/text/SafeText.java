@@ -1,23 +1,23 @@
 package dev.weft.chat.text;
 
 /**
- * Text of other machines, made harmless for a terminal: no control character gets through, so nothing that somebody
- * writes can move the cursor, change colours, or answer in the reader's name; nothing reverses the text around it.
+ * Sanitizes text from other machines for a terminal. No control character gets through, so a message cannot move the
+ * cursor, change colours, inject input in the user's name, or reverse the surrounding text.
  */
 public final class SafeText {
-    /** Stands where something was taken out. */
+    /** Replaces a removed character. */
     static final char REPLACEMENT = '\ufffd';
 
     private static final int NEXT_LINE = 0x85;
 
     private SafeText() {}
 
-    /** On one line: every line break becomes a space. */
+    /** Sanitizes a text, turning every line break into a space. */
     public static String line(String text) {
         return lines(text).replace('\n', ' ');
     }
 
-    /** Line breaks stay, as the line feed alone. */
+    /** Sanitizes a text, normalizing line breaks to line feeds. */
     public static String lines(String text) {
         StringBuilder safe = new StringBuilder(text.length());
         text.replace("\r\n", "\n").codePoints().forEach(point -> append(point, safe));
@@ -41,7 +41,10 @@ public final class SafeText {
         }
     }
 
-    /** Newer than this Java, such as an emoji of this year; but what Unicode keeps for invisible signs stays out. */
+    /**
+     * Keeps characters newer than this Java version, such as recent emoji, but not noncharacters or code points
+     * reserved for invisible characters.
+     */
     private static void appendUnknown(int point, StringBuilder safe) {
         boolean isNothing = (point & 0xfffe) == 0xfffe || (point >= 0xfdd0 && point <= 0xfdef);
         boolean isInvisible =
@@ -54,7 +57,8 @@ public final class SafeText {
     }
 
     /**
-     * Joiners are part of words and of emoji; what changes the direction of other text is shown; the rest is nothing.
+     * Keeps joiners, which words and emoji need; visibly replaces text direction controls; drops other format
+     * characters.
      */
     private static void appendFormat(int point, StringBuilder safe) {
         boolean joins = point == '\u200c' || point == '\u200d';

@@ -1,4 +1,4 @@
-/** What the text of a message means beside its words, and how it is made harmless for a terminal. */
+/** Parses the markup in message texts, and sanitizes them for terminals. */
 @NullMarked
 package dev.weft.chat.text;
 

@@ -11,13 +11,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for the owner thread, and makes problems of what it refuses. */
+/** Waits for results from the owner thread, and turns its refusals into HTTP problems. */
 final class Answers {
     private static final long ANSWER_SECONDS = 15;
 
     private Answers() {}
 
-    /** Sends it when it is there; nobody may keep it. */
+    /** Waits for the result and sends it as an uncacheable response. */
     static void give(Context context, int status, CompletableFuture<ObjectNode> answer) {
         byte[] body = Json.bytes(await(answer));
         context.status(status)

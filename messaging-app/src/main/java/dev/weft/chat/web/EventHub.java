@@ -22,11 +22,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes events of what happens, and keeps the newest for listeners that come back. All but counting happens on the
- * owner thread, so that nothing is lost between what a listener reads and what it hears.
+ * Turns notices into events, and keeps the newest for listeners that reconnect. Everything but counting runs on the
+ * owner thread, so that no change is lost between a listener's reads and its events.
  */
 final class EventHub implements ChatListener {
-    /** Own messages that are told again because somebody says to have them. */
+    /** Limit on this chat's messages that are resent as events when a peer reports storing them. */
     static final int MAX_MARKED = 100;
 
     private final String version;
@@ -47,7 +47,7 @@ final class EventHub implements ChatListener {
         this.version = version;
     }
 
-    /** A listener hears from now on; first what it has missed. */
+    /** Subscribes a listener, first replaying the events it missed. */
     void join(EventQueue listener, @Nullable String lastEventId, ChatAccess chat) {
         if (isAsleep()) {
             gaps.clear();
@@ -81,7 +81,7 @@ final class EventHub implements ChatListener {
         return !listeners.isEmpty();
     }
 
-    /** Nobody has listened for so long that nobody will come back for what was missed. */
+    /** Whether there has been no listener for so long that none can resume from the history. */
     private boolean isAsleep() {
         return listeners.isEmpty() && unheard >= EventHistory.CAPACITY;
     }
@@ -158,7 +158,7 @@ final class EventHub implements ChatListener {
         gaps.putAll(now);
     }
 
-    /** What members signed about their rooms since this was looked at. */
+    /** Emits the room events that are new since the last call. */
     private void rooms(ChatAccess chat) {
         for (Room room : chat.view().rooms()) {
             Room before = rooms.put(room.id(), room);
@@ -171,7 +171,7 @@ final class EventHub implements ChatListener {
         }
     }
 
-    /** Who is called otherwise than before stands all over the conversation. */
+    /** Makes listeners reload when people change, since their names appear throughout the conversation. */
     private void people(ChatAccess chat) {
         List<Person> now = chat.view().people();
         if (!now.equals(people)) {
@@ -184,7 +184,7 @@ final class EventHub implements ChatListener {
         return dirty;
     }
 
-    /** Tells members and status when they have changed; called now and then, as they may change a lot. */
+    /** Emits members, rooms and status if they changed. Called only periodically, since they can change often. */
     void settle(ChatAccess chat) {
         dirty = false;
         if (isAsleep()) {

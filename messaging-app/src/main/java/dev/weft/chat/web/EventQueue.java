@@ -6,15 +6,15 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Events that wait for one listener. */
+/** The events queued for one listener. */
 final class EventQueue {
-    /** What was missed, and as much again. */
+    /** Room for a full replay of missed events, plus as many new ones. */
     static final int MAX_WAITING = 2 * EventHistory.CAPACITY;
 
     private final BlockingQueue<byte[]> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
     private volatile boolean cutOff;
 
-    /** False when the listener does not read; it is then cut off, and may come back to resume. */
+    /** Returns false if the listener is not reading; it is then cut off, and may reconnect to resume. */
     boolean offer(byte[] event) {
         boolean accepted = !cutOff && waiting.offer(event);
         if (!accepted) {
@@ -27,12 +27,12 @@ final class EventQueue {
         return cutOff;
     }
 
-    /** Ends it once all is told. */
+    /** Ends the stream once the queued events are sent. */
     void end() {
         cutOff = true;
     }
 
-    /** The next event; null when none came in time. */
+    /** The next event; null on timeout. */
     byte @Nullable [] take(long millis) throws InterruptedException {
         return waiting.poll(millis, TimeUnit.MILLISECONDS);
     }

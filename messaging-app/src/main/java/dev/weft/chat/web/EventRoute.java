@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The stream of events. Each listener has a thread of the server as long as it listens, so there are few. */
+/** Serves the event stream. Each listener occupies a server thread while connected, so only a few are allowed. */
 final class EventRoute {
     static final int MAX_LISTENERS = 16;
     static final String TYPE = "text/event-stream; charset=utf-8";
 
     private static final long HEARTBEAT_MILLIS = 10_000;
-    /** How soon a listener that is cut off, or a daemon that ends, is noticed. */
+    /** How often to check for a cut-off listener or a daemon shutdown. */
     private static final long LOOK_MILLIS = 500;
 
     private static final byte[] HEARTBEAT = ": still here\n\n".getBytes(StandardCharsets.UTF_8);
@@ -41,7 +41,7 @@ final class EventRoute {
         queues.add(queue);
         try {
             String lastEventId = context.header("Last-Event-ID");
-            // Before the headers go out, so that nothing happens in between unheard.
+            // Subscribe before sending the headers, so that no event is missed in between.
             boolean unused = Answers.await(daemon.ask(chat -> {
                 hub.join(queue, lastEventId, chat);
                 return true;

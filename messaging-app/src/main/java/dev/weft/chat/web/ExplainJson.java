@@ -78,7 +78,7 @@ final class ExplainJson {
             long from = lines.get(0).atMillis();
             long last = lines.get(lines.size() - 1).atMillis();
             long to = isOver(item) ? last : Math.max(last, chat.now().wallMillis());
-            // Before whatever happened in the same moment: it may be why.
+            // On equal timestamps, membership changes go first, since they may be the cause.
             int own = lines.size();
             chat.store().memberships(from, to, MAX_MEMBERSHIPS).forEach(this::membership);
             Collections.rotate(lines, lines.size() - own);
@@ -86,7 +86,7 @@ final class ExplainJson {
         }
     }
 
-    /** Whether nothing more is awaited; else what happens to members until now belongs to it. */
+    /** Whether delivery is finished; if not, membership changes up to now are relevant. */
     private boolean isOver(ConversationItem item) {
         if (item instanceof ConversationItem.Direct direct) {
             return !direct.message().isOutgoing() || !direct.message().state().isOpen();
@@ -97,12 +97,12 @@ final class ExplainJson {
                         >= names.others().size();
     }
 
-    /** What the item says itself. */
+    /** Adds the arrival details stored in the item itself. */
     private void came(ConversationItem.Group group) {
         boolean isOwn = group.origin() == Origin.WRITTEN;
         boolean isTold = lines.stream().anyMatch(line -> line.what.equals(Evidence.What.WRITTEN.word()));
         if (!(isOwn && isTold)) {
-            // Before whatever happened in the same moment: it follows from this.
+            // On equal timestamps, this goes first, since the other events follow from it.
             lines.add(
                     0,
                     new Line(

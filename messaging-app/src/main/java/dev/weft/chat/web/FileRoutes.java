@@ -19,7 +19,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Files that are to be sent, and those that have come. They pass through; none is ever whole in memory. */
+/** Routes for uploading and downloading files. Files are streamed, never held in memory whole. */
 final class FileRoutes {
     private static final int DISK_FULL = 507;
 
@@ -36,8 +36,7 @@ final class FileRoutes {
         routes.post("/v1/files/{hash}", this::want);
         routes.post("/v1/files/{hash}/remove", this::remove);
         routes.get("/v1/files/{hash}", context -> give(context, id(context)));
-        // A browser sends no token for pictures and downloads: the address itself has to be known, which takes the
-        // token.
+        // Browsers send no token for images and downloads, so the URL contains a key derived from the token.
         routes.get("/files/{key}/{hash}/{name}", context -> {
             FileId file = id(context);
             byte[] wanted = key(file).getBytes(StandardCharsets.US_ASCII);

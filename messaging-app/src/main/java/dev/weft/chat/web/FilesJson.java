@@ -10,11 +10,11 @@ import dev.weft.chat.core.files.FileState;
 import dev.weft.chat.text.FileLink;
 import java.util.List;
 
-/** The files that a message offers: how far each has come, and who says to have it. */
+/** The files that a message offers, as JSON: each one's download progress, and the peers that report having it. */
 final class FilesJson {
     private FilesJson() {}
 
-    /** @param of how many others may have them */
+    /** @param of the number of peers allowed to have the files */
     static void add(ObjectNode json, String text, MessageId message, ChatAccess chat, Names names, int of) {
         List<FileLink> links = FileLink.in(text);
         if (links.isEmpty()) {

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What is shown in the conversation, as JSON. */
+/** Conversation items as JSON. */
 final class ItemJson {
     private static final String TAKEN_BACK = "(taken back)";
 
@@ -79,7 +79,7 @@ final class ItemJson {
         if (!changes.isEmpty()) {
             boolean isTakenBack = changes.get(changes.size() - 1).text().isEmpty();
             json.put(isTakenBack ? "takenBack" : "edited", true);
-            // What it said before, with the time until which it did.
+            // Earlier versions of the text, each with the time it was replaced.
             ArrayNode before = json.putArray("before");
             String text = textOf(item);
             for (Additions.Change change : changes) {
@@ -97,7 +97,7 @@ final class ItemJson {
         }
     }
 
-    /** The text as its author wants it now; what it answers stays. */
+    /** The text after its author's latest edit or deletion; an edit keeps the reply header. */
     private String now(ConversationItem item) {
         String text = textOf(item);
         List<Additions.Change> changes = additions.changesOf(item);
@@ -130,7 +130,7 @@ final class ItemJson {
                 json, group.text(), group.id(), chat, names, names.others().size());
         ArrayNode parents = json.putArray("parents");
         group.parents().forEach(parent -> parents.add(parent.toString()));
-        // Nothing is stored before its signature was verified.
+        // Messages are stored only after their signature is verified.
         json.put("verified", true);
         json.put("origin", group.origin().word());
         if (author.equals(self)) {
@@ -148,7 +148,7 @@ final class ItemJson {
         json.put("unread", group.isUnread());
     }
 
-    /** What it answers; whom it calls, as it is written there but in lower case, and whether that is this machine. */
+    /** Adds the message replied to, the mentioned names in lower case, and whether this machine is mentioned. */
     private void mentions(ObjectNode json, String text) {
         Replies.json(text, view, store, names).ifPresent(reply -> json.set("replyTo", reply));
         List<String> called =

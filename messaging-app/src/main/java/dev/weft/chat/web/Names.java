@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who is called what, and whom a name means. */
+/** Maps machines and people to display names, and resolves typed names. */
 final class Names {
     private final ChatView view;
     private final Labels labels;
@@ -43,12 +43,12 @@ final class Names {
         }
     }
 
-    /** These names, unless members or persons have changed. */
+    /** Returns this instance, or a new one if members or people have changed. */
     Names updatedTo(ChatView now) {
         return now.members().equals(view.members()) && now.people().equals(view.people()) ? this : new Names(now);
     }
 
-    /** What to call it so that nobody else is meant. */
+    /** An unambiguous label for the chat. */
     String of(NodeId chatId) {
         return labels.ofChat(chatId);
     }
@@ -57,24 +57,24 @@ final class Names {
         return labels.of(member);
     }
 
-    /** @param name what it was called at that time */
+    /** @param name the member's name at the time */
     String ofMember(NodeId member, String name) {
         return labels.ofMember(member, name);
     }
 
-    /** Who wrote something: the person, where it is known, else the machine. */
+    /** The name to show for an author: the person if known, otherwise the machine. */
     String who(NodeId chatId) {
         return people.at(chatId).map(people::of).orElseGet(() -> of(chatId));
     }
 
-    /** A machine where it matters which one of its user's it is. */
+    /** Names both user and machine, for when it matters which of the user's machines is meant. */
     String where(NodeId chatId) {
         String person = who(chatId);
         String machine = of(chatId);
         return person.equals(machine) ? machine : person + " (" + machine + ")";
     }
 
-    /** Somebody else who is called so. */
+    /** The person with this name, excluding the local user. */
     Optional<Person> otherPerson(String typed) {
         return people.called(typed).filter(person -> !person.machines().contains(view.self()));
     }
@@ -83,7 +83,7 @@ final class Names {
         return people;
     }
 
-    /** Whether a mention of that name, in lower case, calls anybody. */
+    /** Whether a mention of this lower-case name refers to anyone. */
     boolean isSomebody(String name) {
         return Mentions.isEverybody(name)
                 || people.called(name).isPresent()
@@ -91,7 +91,7 @@ final class Names {
                 || view.members().stream().anyMatch(member -> isCalled(member, name));
     }
 
-    /** Whether a text calls the user of this machine, or answers them. */
+    /** Whether a text mentions or replies to this machine's user. */
     boolean isYou(String text) {
         return self.isCalled(text);
     }
@@ -101,8 +101,8 @@ final class Names {
     }
 
     /**
-     * {@code name} is what its owner calls it, {@code label} is that or, where others are called the same, more;
-     * {@code person} is who uses it, and {@code yours} says that this is also who uses this machine.
+     * A machine as JSON. {@code name} is chosen by its owner, {@code label} extends the name if it is ambiguous,
+     * {@code person} is its user, and {@code yours} marks the local user's machines.
      */
     ObjectNode json(NodeId chatId) {
         MemberView member = byChatId.get(chatId);
@@ -113,7 +113,7 @@ final class Names {
         return json;
     }
 
-    /** Says who uses a machine, if that is known. */
+    /** Adds the machine's user, if known. */
     void person(MemberView member, ObjectNode json) {
         NodeId chatId = member.chatId();
         if (chatId != null) {
@@ -130,7 +130,7 @@ final class Names {
         });
     }
 
-    /** The others that messages go to: present or not, but not gone for good. */
+    /** The other recipients of messages, including absent members but not those permanently gone. */
     List<MemberView> others() {
         return others;
     }
@@ -140,10 +140,10 @@ final class Names {
     }
 
     /**
-     * Whom a person means: by a chat id, a member's id, a label, or a name that one alone has. It may be one to whom
-     * nothing can be delivered any more: the core knows the reason.
+     * Resolves a chat id, member id, label or unique name. The result may be permanently unreachable; the core reports
+     * why.
      *
-     * @throws Problem when nobody, or more than one, is called so
+     * @throws Problem if there is no match, or more than one
      */
     NodeId receiver(String text) {
         List<MemberView> named = Stream.<Predicate<MemberView>>of(

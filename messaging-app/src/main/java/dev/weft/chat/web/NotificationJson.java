@@ -11,7 +11,7 @@ import dev.weft.chat.text.SafeText;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.json.Json;
 
-/** What a browser, a terminal or a program shows when new messages wait. Its texts have no control characters. */
+/** A new-message notification for a browser, terminal or program. Its texts contain no control characters. */
 final class NotificationJson {
     static final int MAX_TEXT_CHARACTERS = 300;
 

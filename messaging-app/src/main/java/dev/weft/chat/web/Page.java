@@ -5,8 +5,8 @@ import io.javalin.config.RoutesConfig;
 import java.util.List;
 
 /**
- * The web page. It holds nothing secret, so it is served to whoever asks on loopback; what it shows comes from routes
- * that want the token.
+ * The web page. It contains no secrets, so any loopback client may fetch it; its data comes from routes that require
+ * the token.
  */
 final class Page {
     static final List<String> ASSETS = List.of(

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /** Members and the state of the chat, as JSON. */
 final class PeopleJson {
-    /** Of several that were called the same, the one that is there comes first. */
+    /** Among members with the same name, the present one comes first. */
     private static final Comparator<MemberView> BY_NAME = Comparator.comparing(MemberView::name)
             .thenComparing(MemberView::isReplaced)
             .thenComparing(member -> !member.status().isPresent());
@@ -74,7 +74,7 @@ final class PeopleJson {
         return answer;
     }
 
-    /** What only one of two machines says of their user. */
+    /** Adds a pending link, which only one of the two machines has claimed. */
     private static void links(People people, NodeId machine, ObjectNode json) {
         String name = people.asking().get(machine);
         if (name != null) {
@@ -143,7 +143,7 @@ final class PeopleJson {
         return json;
     }
 
-    /** In plain words what it means for a message that is sent now. */
+    /** Explains in plain words how current problems affect a message sent now. */
     private static String banner(
             ChatAccess chat,
             Names names,

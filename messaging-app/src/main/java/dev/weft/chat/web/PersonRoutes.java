@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.Locale;
 
-/** Who uses which machines, and what this machine says of it. */
+/** Routes that list people and their machines, and change this machine's claim. */
 final class PersonRoutes {
     private final ChatDaemon daemon;
 
@@ -59,7 +59,7 @@ final class PersonRoutes {
         change(context, (people, chat) -> people.link(machine(chat, machine), name, chat.now()));
     }
 
-    /** Without a machine: all that this one says. */
+    /** If no machine is given, withdraws this machine's entire claim. */
     private void unlink(Context context) throws IOException {
         JsonNode body = Routes.body(context);
         String machine = body.path("machine").asText();

@@ -14,10 +14,10 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** What the user wants to be told of: the same in all pages and terminals. */
+/** Routes for notification preferences, which all pages and terminals share. */
 final class PreferencesRoutes {
     private static final String EVERYONE = "everyone";
-    /** Ten years, nearly. */
+    /** Almost ten years. */
     private static final int MAX_MINUTES = 5_000_000;
 
     private final ChatDaemon daemon;
@@ -44,7 +44,7 @@ final class PreferencesRoutes {
                 : Scope.with(receiver(chat, with));
     }
 
-    /** Also of somebody who is gone: a conversation with it is still there. */
+    /** Also resolves members that are gone, since their conversations remain. */
     private static NodeId receiver(ChatAccess chat, String with) {
         return chat.view().members().stream()
                 .map(member -> member.chatId())

@@ -14,11 +14,11 @@ import dev.weft.program.http.Problem;
 import dev.weft.program.json.Json;
 import java.util.Optional;
 
-/** Finds what a message answers, and says it in the text of an answer. */
+/** Builds reply texts, and finds the message that a reply refers to. */
 final class Replies {
     private Replies() {}
 
-    /** The text with what it answers, when {@code replyTo} names a message. */
+    /** Prepends a reply header to the text if {@code replyTo} names a message. */
     static String text(ChatAccess chat, JsonNode body, String text, Scope with) {
         String typed = body.path("replyTo").asText();
         if (typed.isEmpty()) {
@@ -45,7 +45,7 @@ final class Replies {
         }
     }
 
-    /** What a text answers: as it was written, if it is here; else as the answer says. */
+    /** The message that a text replies to: the stored original if available, otherwise the reply's own quote. */
     static Optional<ObjectNode> json(String text, ChatView view, ChatStore store, Names names) {
         return Reply.in(text).map(reply -> {
             ConversationItem item = find(reply.reference(), view, store).orElse(null);

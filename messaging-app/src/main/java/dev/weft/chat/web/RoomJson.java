@@ -30,7 +30,7 @@ final class RoomJson {
         this.talks = new Talks(self, chat.view().rooms(), chat.view().people());
     }
 
-    /** All that this chat is, or was, in; those that it left come last. */
+    /** All rooms that this chat is or was in; those it has left come last. */
     static ObjectNode all(ChatAccess chat) {
         RoomJson json = new RoomJson(chat);
         ChatStore.Unread unread = chat.store().unread();
@@ -44,7 +44,7 @@ final class RoomJson {
         return answer;
     }
 
-    /** {@code with} says with whom one talks there, when it is a conversation of two persons. */
+    /** The room's id and names; in a two-person conversation, {@code with} names the other person. */
     ObjectNode named(Room room) {
         ObjectNode json = Json.object()
                 .put("id", room.id().toString())
@@ -71,7 +71,7 @@ final class RoomJson {
         return names.json(chatId).put("self", chatId.equals(self));
     }
 
-    /** Something that a member signed, where it belongs in the conversation. */
+    /** A signed room change, as a conversation item. */
     ObjectNode event(Room room, Room.Event event) {
         ObjectNode json = Json.object()
                 .put("id", "room-" + room.id() + "-" + event.position().text())
@@ -108,7 +108,7 @@ final class RoomJson {
         };
     }
 
-    /** What a room was called at some time. */
+    /** Formats a room's current or former name. */
     private String called(Room room, String name) {
         return RoomLabels.SIGN + (name.equals(room.name()) ? labels.of(room) : name);
     }

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What rooms are called, and which one a name means. */
+/** Labels rooms, and resolves typed room names. */
 final class RoomLabels {
-    /** Stands before the name of a room where a machine could be meant. */
+    /** The prefix that distinguishes room names from machine names. */
     static final String SIGN = "#";
 
     private final NodeId self;
@@ -29,19 +29,19 @@ final class RoomLabels {
         return rooms.stream().filter(room -> room.id().equals(id)).findFirst();
     }
 
-    /** Its name; with the beginning of its id where another one has the same. */
+    /** The room's name, followed by its short id if another room has the same name. */
     String of(Room room) {
         boolean isAlone = rooms.stream()
                 .filter(other -> !other.id().equals(room.id()) && RoomNames.isSame(other.name(), room.name()))
-                // Whoever left a room does not mean it any more.
+                // A room that the user has left does not make a current room's name ambiguous.
                 .noneMatch(other -> other.isMember(self) || !room.isMember(self));
         return isAlone ? room.name() : room.name() + "-" + room.id().shortText();
     }
 
     /**
-     * The room that somebody means: by its id, its label or its name, with or without the sign.
+     * Resolves a room by id, label or name, with or without {@link #SIGN}.
      *
-     * @throws Problem when there is none, or more than one
+     * @throws Problem if there is no match, or more than one
      */
     Room named(String typed) {
         String name = typed.strip().replaceFirst("^" + SIGN, "");
@@ -71,7 +71,8 @@ final class RoomLabels {
     }
 
     /**
-     * The conversation that somebody means: a room when its sign or its id says so, else one with a person or machine.
+     * Resolves a conversation: a room if the text starts with {@link #SIGN} or is a room id, otherwise a person or
+     * machine.
      */
     static NodeId receiver(ChatView view, String typed) {
         boolean isRoom = typed.startsWith(SIGN)

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes rooms, and changes who is in them. */
+/** Routes that create rooms and change their members. */
 final class RoomRoutes {
     private final ChatDaemon daemon;
 

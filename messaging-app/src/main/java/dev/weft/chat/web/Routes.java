@@ -30,11 +30,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What can be asked of the daemon. */
+/** The daemon's main HTTP routes. */
 final class Routes {
     static final int MAX_BODY_BYTES = 256 * 1024;
     static final int MAX_LIMIT = 500;
-    /** Messages of one request. */
+    /** Maximum number of texts per request. */
     static final int MAX_TEXTS = 100;
 
     static final int USUAL_LIMIT = 50;
@@ -45,7 +45,7 @@ final class Routes {
     private final String version;
     private final EventRoute events;
 
-    /** Requests that are answered together share them. For the owner thread. */
+    /** Cached so that requests handled together share one instance. Owner thread only. */
     private @Nullable Names names;
 
     Routes(ChatDaemon daemon, String version, EventRoute events) {
@@ -87,7 +87,7 @@ final class Routes {
         });
     }
 
-    /** What was said with a person at all machines; nothing before the first message. */
+    /** The conversation with a person across all machines; it is empty before the first message. */
     private static Scope talk(ChatAccess chat, String typed) {
         ChatView view = chat.view();
         return new Names(view)
@@ -131,7 +131,7 @@ final class Routes {
         });
     }
 
-    /** What is to be said: a text, or several messages, which cost little more than one. */
+    /** The texts to send: one, or a batch, which costs little more than one. */
     private static List<String> texts(JsonNode body) {
         JsonNode several = body.path("texts");
         if (several.isMissingNode()) {
@@ -150,7 +150,7 @@ final class Routes {
         return texts;
     }
 
-    /** As messages, all of which are written or none. */
+    /** Splits the texts into messages, which are written all or not at all. */
     private static List<String> parts(ChatAccess chat, JsonNode body, List<String> texts, Scope with) {
         List<String> parts = new ArrayList<>();
         for (String text : texts) {
@@ -166,7 +166,7 @@ final class Routes {
         return text;
     }
 
-    /** A text that is too long for one message goes as several. */
+    /** Splits a text that is too long for one message. */
     private static List<String> parts(String text) {
         List<String> parts = TextParts.of(text);
         if (parts.size() > TextParts.MAX_PARTS) {
@@ -185,7 +185,7 @@ final class Routes {
                 || Character.getType(point) == Character.CONTROL;
     }
 
-    /** The first of them, with the ids of all when there are more. */
+    /** The first item as JSON, with the ids of all items if there are several. */
     private ObjectNode written(ChatAccess chat, List<? extends ConversationItem> items) {
         names = names == null ? new Names(chat.view()) : names.updatedTo(chat.view());
         ObjectNode first = new ItemJson(chat, names).of(items.get(0));
@@ -207,11 +207,11 @@ final class Routes {
         });
     }
 
-    /** A person is reached at all machines: the room for that is made when it is written to. */
+    /** Resolves the recipient. A person's machines are reached through a room, which the first message creates. */
     private static NodeId receiver(ChatAccess chat, String to) throws ChatRefusedException {
         ChatView before = chat.core().view();
         Talks talks = new Talks(before.self(), before.rooms(), before.people());
-        // Also where the room is named: a machine may have been linked since.
+        // Look up the person even when given the room's id: a machine may have been linked since.
         Optional<Person> person = new Names(before)
                 .otherPerson(to)
                 .or(() -> before.people().stream()
@@ -224,7 +224,7 @@ final class Routes {
                 : RoomLabels.receiver(chat.view(), to);
     }
 
-    /** To a room, or to one. */
+    /** Sends to a room or to a single chat. */
     private static List<ConversationItem.Direct> sent(ChatAccess chat, NodeId receiver, List<String> parts)
             throws ChatRefusedException {
         return new RoomLabels(chat.view()).get(receiver).isPresent()
@@ -232,7 +232,7 @@ final class Routes {
                 : chat.core().sendDirect(receiver, parts, chat.now());
     }
 
-    /** An author says anew what a message of its own says, where that was written. */
+    /** Edits or deletes one of this chat's messages, by replying in the same conversation. */
     private void amend(Context context, String words) {
         MessageId id = parsed(context.pathParam("id"), "id", MessageId::parse);
         if (id == null) {

@@ -5,28 +5,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Cuts a text that is too long for one message into several that read as one: put together again they are the text,
- * character by character. It is cut after a line where there is one, else after a word, and never within what a reader
- * sees as one sign.
+ * Splits a text that is too long for one message into parts that concatenate to exactly the original. Splits after a
+ * line if possible, otherwise after a word, and avoids splitting a user-perceived character.
  */
 final class TextParts {
-    /** So many messages at most become of one text. */
+    /** Maximum number of messages per text. */
     static final int MAX_PARTS = 16;
 
     /**
-     * Earlier programs write longer texts in a form that is not the deterministic one, expect them in that form, and
-     * take the message for a forgery when it has the right one: so no message has them.
+     * Earlier versions write and expect a non-canonical encoding for longer texts, and reject the canonical one as a
+     * forgery, so no message is longer than this.
      */
     static final int MAX_CHARACTERS = 3_996;
 
-    /** A line or a word this near to the end of what fits is worth a shorter part. */
+    /** A part may shrink to {@code 1 / MIN_SHARE} of its full length to end at a line or word boundary. */
     private static final int MIN_SHARE = 2;
 
     private static final int ZERO_WIDTH_JOINER = 0x200d;
 
     private TextParts() {}
 
-    /** At least one; more than {@link #MAX_PARTS} when the text is longer than may be sent at once. */
+    /** Returns at least one part; more than {@link #MAX_PARTS} if the text is too long to send at once. */
     static List<String> of(String text) {
         List<String> parts = new ArrayList<>();
         int start = 0;
@@ -41,7 +40,7 @@ final class TextParts {
         return parts.isEmpty() ? List.of(text) : List.copyOf(parts);
     }
 
-    /** Where as much ends as one message takes. */
+    /** The end of the longest substring from {@code start} that fits in one message. */
     private static int fitting(String text, int start) {
         int bytes = 0;
         int end = start;
@@ -76,7 +75,10 @@ final class TextParts {
         return end;
     }
 
-    /** Whether what begins there is one sign with what stands before it, such as an accent or the rest of an emoji. */
+    /**
+     * Whether the code point at {@code place} continues the previous character, such as an accent or the rest of an
+     * emoji.
+     */
     private static boolean belongsToBefore(String text, int place) {
         int point = text.codePointAt(place);
         return switch (Character.getType(point)) {

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The daemon's HTTP interface, on loopback alone. */
+/** The daemon's HTTP interface, on loopback only. */
 public final class WebServer implements AutoCloseable {
     public static final int DEFAULT_PORT = 51823;
 
@@ -51,7 +51,7 @@ public final class WebServer implements AutoCloseable {
         answerHead(javalin.unsafe.internalRouter);
     }
 
-    /** As GET would, without the body; of the events, which have no end, only that they may be read. */
+    /** Serves HEAD like GET without the body. For the endless event stream, it only confirms access. */
     private static void answerHead(InternalRouter router) {
         for (ParsedEndpoint parsed : List.copyOf(router.allHttpHandlers())) {
             Endpoint reading = parsed.endpoint;
@@ -63,11 +63,11 @@ public final class WebServer implements AutoCloseable {
     }
 
     /**
-     * Listens from now on.
+     * Starts the server.
      *
-     * @param token whoever asks has to know it
-     * @param run tells the events of this run from those of others
-     * @param port 0 for any that is free
+     * @param token the token that clients must present
+     * @param run distinguishes this run's events from those of other runs
+     * @param port 0 for any free port
      */
     public static WebServer start(ChatDaemon daemon, String token, String run, String version, int port) {
         WebServer server = new WebServer(daemon, token, run, version, port);
@@ -112,7 +112,7 @@ public final class WebServer implements AutoCloseable {
         });
     }
 
-    /** Notifications go there too, as JSON: on the owner thread, so it must return at once. */
+    /** Also passes notifications to {@code taker}, as JSON. It runs on the owner thread, so it must not block. */
     public void onNotification(Consumer<String> taker) {
         hub.onNotification(taker);
     }
@@ -137,7 +137,7 @@ public final class WebServer implements AutoCloseable {
         try {
             javalin.stop();
         } catch (JavalinException e) {
-            // Somebody was still being answered: that is broken off, and nothing depends on it.
+            // A response was still in progress. It is aborted, and nothing depends on it.
             LOG.atWarn().setMessage("http.broken-off").addKeyValue("reason", e).log();
         }
     }

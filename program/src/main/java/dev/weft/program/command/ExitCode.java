@@ -1,6 +1,6 @@
 package dev.weft.program.command;
 
-/** How a command ends, as scripts see it. */
+/** The exit codes of commands. */
 public final class ExitCode {
     public static final int DONE = 0;
     public static final int FAILED = 1;

@@ -13,10 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/**
- * What fish needs to complete a program's commands, made from their definitions; picocli writes it for bash and zsh
- * only.
- */
+/** Generates fish completions from a program's command definitions; picocli supports only bash and zsh. */
 final class FishCompletion {
     private final String program;
     private final List<String> commands = new ArrayList<>();
@@ -50,7 +47,7 @@ final class FishCompletion {
                 """.formatted(program, variable, known, test()) + rules;
     }
 
-    /** The function that says whether the command line is at a command. */
+    /** The name of the fish function that tests which command is being completed. */
     private String test() {
         return "__fish_" + program.replace('-', '_') + "_at";
     }
@@ -97,7 +94,7 @@ final class FishCompletion {
         return names.toString();
     }
 
-    /** One of some words, a file, or anything. */
+    /** The flags that complete a value: from a list of words, as a file, or as free text. */
     private static String value(ArgSpec argument) {
         @Nullable Iterable<String> candidates = argument.completionCandidates();
         String words = candidates == null

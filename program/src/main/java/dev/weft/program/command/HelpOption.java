@@ -2,7 +2,7 @@ package dev.weft.program.command;
 
 import picocli.CommandLine.Option;
 
-/** The option of every command; picocli acts on it. */
+/** The help option of every command; picocli handles it. */
 public final class HelpOption {
     @Option(
             names = {"-h", "--help"},

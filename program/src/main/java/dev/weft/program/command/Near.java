@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the word that was probably meant: one that is a slip or two of the fingers away. */
+/** Suggests the word that was probably meant, within a typo or two. */
 public final class Near {
-    /** In longer words more may be wrong. */
+    /** Longer words may contain more typos. */
     private static final int LETTERS_PER_SLIP = 3;
 
     private Near() {}
@@ -22,7 +22,7 @@ public final class Near {
                 .filter(word -> slips(plain, word) <= allowed);
     }
 
-    /** Letters that are wrong, missing, too many, or the wrong way round. */
+    /** The edit distance, counting wrong, missing, extra and transposed letters. */
     private static int slips(String typed, String word) {
         int[][] slips = new int[typed.length() + 1][word.length() + 1];
         for (int i = 0; i <= typed.length(); i++) {

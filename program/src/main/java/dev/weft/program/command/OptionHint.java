@@ -1,7 +1,7 @@
 package dev.weft.program.command;
 
-/** A command's own way of reading arguments, which knows why people give an option that is none. */
+/** Lets a command's argument preprocessor explain the likely cause of an unknown option. */
 public interface OptionHint {
-    /** Is added to the message, with a blank before it. */
+    /** Text to append to the error message, including its leading space. */
     String ofUnknownOption();
 }

@@ -3,7 +3,7 @@ package dev.weft.program.command;
 import java.io.InputStream;
 import java.util.Map;
 
-/** What a program is given besides its arguments; tests give it their own. */
+/** A program's inputs other than its arguments; tests supply their own. */
 public abstract class ProgramContext {
     protected final InputStream input;
     protected final Map<String, String> environment;

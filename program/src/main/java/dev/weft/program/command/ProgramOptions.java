@@ -2,7 +2,7 @@ package dev.weft.program.command;
 
 import picocli.CommandLine.Option;
 
-/** The options of a program as a whole, before any command; picocli acts on them. */
+/** A program's top-level options, given before any command; picocli handles them. */
 public final class ProgramOptions {
     @Option(
             names = {"-h", "--help"},

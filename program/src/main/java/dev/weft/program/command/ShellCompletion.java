@@ -5,13 +5,13 @@ import java.util.Locale;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 
-/** The shells that can be taught a program's commands. */
+/** The shells for which completion scripts can be generated. */
 public enum ShellCompletion {
     BASH,
     ZSH,
     FISH;
 
-    /** Their names, as people write them. */
+    /** The shell names as users type them. */
     public static final class Names extends ArrayList<String> {
         private static final long serialVersionUID = 1L;
 
@@ -22,7 +22,7 @@ public enum ShellCompletion {
         }
     }
 
-    /** What this shell has to read, made from the definitions of the commands. */
+    /** Generates this shell's completion script from the command definitions. */
     public String script(CommandLine root) {
         String program = root.getCommandName();
         return switch (this) {
@@ -33,8 +33,8 @@ public enum ShellCompletion {
     }
 
     /**
-     * Bash's script knows zsh, but replaces bash's {@code compopt} by an alias, which a file of zsh's own does not see.
-     * Such a file is read when it is needed first, and has to complete then, too.
+     * The bash script supports zsh, but replaces {@code compopt} with an alias, which a zsh completion file does not
+     * see. Such a file is loaded on first use, and must also perform that first completion.
      */
     private static String zsh(String program, String bash) {
         return "#compdef " + program + "\nfunction compopt { : }\n" + bash + "\n[[ ${funcstack[1]-} != _" + program

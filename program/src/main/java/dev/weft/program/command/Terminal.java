@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Whether a person sits at the other end. Java's console cannot tell the three streams apart, the kernel can. */
+/**
+ * Detects whether a standard stream is a terminal. Asks the kernel, because Java's console cannot tell the three
+ * streams apart.
+ */
 public final class Terminal {
     public static final int INPUT = 0;
     public static final int OUTPUT = 1;
@@ -17,7 +20,7 @@ public final class Terminal {
         return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
     }
 
-    /** Whether another program reads it, which may stop when it has enough. */
+    /** Whether the stream is a pipe, whose reader may stop early. */
     public static boolean isPipe(int descriptor) {
         return target(descriptor).startsWith("pipe:");
     }
@@ -31,7 +34,7 @@ public final class Terminal {
         }
     }
 
-    /** Colour only on a terminal that can show it, and not when the user said no (see no-color.org). */
+    /** Allows colour only on a terminal that supports it, unless the user has opted out (see no-color.org). */
     public static boolean wantsColour(boolean refused, Map<String, String> environment) {
         return !refused
                 && environment.getOrDefault("NO_COLOR", "").isEmpty()

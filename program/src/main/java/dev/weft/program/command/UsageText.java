@@ -5,7 +5,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** What is wrong with a command line, for people. */
+/** Describes command-line errors to the user. */
 public final class UsageText {
     private UsageText() {}
 
@@ -31,7 +31,7 @@ public final class UsageText {
                         + meant(first, e.getCommandLine().getSubcommands().keySet());
     }
 
-    /** Ready to be added; empty when nothing is near. */
+    /** A "did you mean" suffix for a message; empty if no word is close. */
     public static String meant(String typed, Collection<String> words) {
         return Near.of(typed, words)
                 .map(word -> "; did you mean '" + word + "'?")

@@ -1,4 +1,4 @@
-/** What the commands of both programs share: their errors, what was meant by a typing error, completions for shells. */
+/** Command-line support shared by both programs: errors, typo suggestions and shell completions. */
 @NullMarked
 package dev.weft.program.command;
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest events as they go over the wire, numbered within one run of the program. An id is {@code RUN-NUMBER}; the
- * run tells the numbers of a former life apart. For one thread.
+ * The newest events in wire format, numbered within one run of the program. An id is {@code RUN-NUMBER}, so ids from
+ * earlier runs can be recognized. Not thread-safe.
  */
 public final class EventHistory {
     public static final int CAPACITY = 512;
@@ -33,18 +33,21 @@ public final class EventHistory {
         return event;
     }
 
-    /** An event that stands for all before it: whoever has it resumes after the newest. It is not kept. */
+    /**
+     * Formats an event that supersedes all earlier ones, without storing it. A client that receives it resumes after
+     * the newest event.
+     */
     public byte[] outside(String name, String json) {
         return wire(name, json);
     }
 
-    /** Something happened that nobody was told: nothing before it can be resumed. */
+    /** Records that an event was not emitted, so that clients cannot resume from before it. */
     public void skip() {
         events.clear();
         last++;
     }
 
-    /** What followed the event with this id; empty when that is not known any more. */
+    /** The events after the one with this id; empty if they are no longer available. */
     public Optional<List<byte[]>> after(@Nullable String id) {
         long number = number(id);
         if (number < last - events.size() || number > last) {
@@ -66,7 +69,7 @@ public final class EventHistory {
 
     private byte[] wire(String name, String json) {
         String head = "id: " + run + "-" + last + "\nevent: " + name + "\ndata: ";
-        // JSON has no line breaks of its own, so the data is one line.
+        // Compact JSON contains no line breaks, so the data is one line.
         return (head + json + "\n\n").getBytes(StandardCharsets.UTF_8);
     }
 }

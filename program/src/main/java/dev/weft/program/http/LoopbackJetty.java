@@ -11,11 +11,10 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
- * The web server under an interface for browsers on this machine: on loopback alone, with a bound on threads,
- * connections and headers.
+ * Configures a web server for local browsers: loopback only, with limits on threads, connections and header size.
  *
- * @param name what its threads are called
- * @param port 0 for any that is free
+ * @param name the name of its threads
+ * @param port 0 for any free port
  */
 public record LoopbackJetty(String name, int port, int maxThreads, int maxConnections) {
     public static final String ADDRESS = "127.0.0.1";
@@ -25,7 +24,7 @@ public record LoopbackJetty(String name, int port, int maxThreads, int maxConnec
     private static final int IDLE_MILLIS = 30_000;
     private static final int MAX_HEADER_BYTES = 8 * 1024;
     private static final int STOP_MILLIS = 2_000;
-    /** How long a connection on which nothing is asked holds up the end: every open page has one. */
+    /** How long an idle connection may delay shutdown; every open page has one. */
     private static final int STOP_IDLE_MILLIS = 100;
 
     public void configure(JavalinConfig config) {
@@ -64,7 +63,7 @@ public record LoopbackJetty(String name, int port, int maxThreads, int maxConnec
         return connector;
     }
 
-    /** Where a server that was configured this way listens. */
+    /** The URL of a running server configured by this class. */
     public static URI url(Javalin running) {
         ServerConnector connector =
                 (ServerConnector) running.jettyServer().server().getConnectors()[0];

@@ -12,13 +12,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a web page: {@code index.html} and a folder {@code assets} beside a class of the program. Files are read when
- * somebody asks for them, and none is kept.
+ * Serves a web page from resources: {@code index.html} and an {@code assets} folder. Files are read on each request and
+ * never cached.
  *
- * @param home the class that they stand beside, or below
- * @param folder from there, with a slash at its end; empty when they stand beside it
+ * @param home the class that resource paths are relative to
+ * @param folder the page's folder, with a trailing slash; empty if the files are next to {@code home}
  * @param assets the names of all files in {@code assets}
- * @param model another page, whose assets this one uses, too; null when it stands alone
+ * @param model another page whose assets this one also uses; null if there is none
  */
 public record PageFiles(
         Class<?> home,
@@ -26,8 +26,8 @@ public record PageFiles(
         List<String> assets,
         @Nullable PageFiles model) {
     /**
-     * The page runs its own files and nothing else, talks to the program alone that served it, cannot be framed, and
-     * the browser refuses to parse markup out of text.
+     * The page may run only its own files, may connect only to the program that served it, and cannot be framed. The
+     * browser also refuses to parse strings as markup.
      */
     public static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self';"
             + " img-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
@@ -40,24 +40,24 @@ public record PageFiles(
             "svg", "image/svg+xml");
     private static final int ETAG_BYTES = 12;
 
-    /** What the pages of all programs use; it stands beside this class. */
+    /** Assets shared by all programs' pages, stored next to this class. */
     public static final List<String> SHARED_ASSETS = List.of("base.css", "dom.js", "session.js");
 
     public PageFiles {
         assets = List.copyOf(assets);
     }
 
-    /** A page that stands alone. */
+    /** A page that uses no other page's assets. */
     public PageFiles(Class<?> home, String folder, List<String> assets) {
         this(home, folder, assets, null);
     }
 
-    /** Answers with the page itself. */
+    /** Serves {@code index.html}. */
     public void index(Context context) throws IOException {
         answer(context, "index.html", read(home, folder + "index.html"));
     }
 
-    /** Answers with the file that the path names as {@code name}. */
+    /** Serves the asset given by the path parameter {@code name}. */
     public void asset(Context context) throws IOException {
         String name = context.pathParam("name");
         if (SHARED_ASSETS.contains(name)) {
@@ -78,7 +78,7 @@ public record PageFiles(
                 .header("Referrer-Policy", "no-referrer")
                 .header("Cross-Origin-Opener-Policy", "same-origin")
                 .header("Cross-Origin-Resource-Policy", "same-origin")
-                // Asked for anew each time, so that page and program are of one version.
+                // Revalidate every time, so that the page's version matches the program's.
                 .header("Cache-Control", "no-cache")
                 .header("ETag", etag);
         if (etag.equals(context.header("If-None-Match"))) {

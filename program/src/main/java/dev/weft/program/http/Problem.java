@@ -2,7 +2,7 @@ package dev.weft.program.http;
 
 import org.jspecify.annotations.Nullable;
 
-/** A request that cannot be answered as asked; becomes a {@link ProblemJson}. */
+/** Signals that a request cannot be fulfilled; sent as a {@link ProblemJson}. */
 public final class Problem extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

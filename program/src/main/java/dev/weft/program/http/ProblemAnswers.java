@@ -7,18 +7,18 @@ import io.javalin.http.HttpResponseException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Answers requests that cannot be answered as asked. */
+/** Sends the error responses for failed requests. */
 public final class ProblemAnswers {
     private ProblemAnswers() {}
 
-    /** For what routes refuse, and for what no route takes. */
+    /** Registers handlers for requests that a route rejects or that match no route. */
     public static void register(RoutesConfig routes) {
         routes.exception(Problem.class, (problem, context) -> answer(context, problem.json()));
         routes.exception(HttpResponseException.class, ProblemAnswers::refused);
     }
 
     public static void answer(Context context, ProblemJson problem) {
-        // What the handler had begun is void.
+        // Replaces any response that the handler had started.
         context.status(problem.status()).contentType(ProblemJson.MEDIA_TYPE).result(Json.bytes(problem));
     }
 

@@ -9,7 +9,7 @@ import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
-/** Answers what never reaches a route, such as a request that is no HTTP, in the same form as every other error. */
+/** Reports errors that occur before routing, such as malformed HTTP, in the same format as all other errors. */
 public final class ProblemErrorHandler extends ErrorHandler {
     @Override
     protected void generateResponse(

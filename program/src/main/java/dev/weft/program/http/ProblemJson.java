@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An error as RFC 9457 has it ({@code application/problem+json}).
+ * An error in RFC 9457 format ({@code application/problem+json}).
  *
  * @param type always {@code about:blank}: the status says what kind of problem it is
  * @param title the status in words
  * @param status the HTTP status
- * @param detail cause and way out, for people
- * @param field which part of the request is wrong; left out when it is not one part
+ * @param detail the cause and remedy, for the user
+ * @param field the invalid part of the request; omitted if no single part is at fault
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ProblemJson(

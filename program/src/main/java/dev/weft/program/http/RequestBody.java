@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the body of a request; what is wrong with it becomes a problem that names the place. */
+/** Reads a request body, and reports errors as problems that name the invalid field. */
 public final class RequestBody {
-    /** What Jackson adds for programmers. */
+    /** Matches the parts of Jackson's messages that are meant for programmers. */
     private static final Pattern FOR_PROGRAMMERS = Pattern.compile(" *\\(start marker at .*|, from `[^`]*`");
 
     private static final Pattern TWICE = Pattern.compile("Duplicate field '([^']*)'");
@@ -64,7 +64,7 @@ public final class RequestBody {
         }
     }
 
-    /** Whoever names no type is believed to send what is expected. */
+    /** A missing content type is treated as JSON. */
     private static void requireJson(@Nullable String contentType) {
         if (contentType == null) {
             return;

@@ -8,10 +8,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns away whoever must not ask an interface on loopback. A page of somebody else in the same browser knows no token
- * and may not read answers (there are no CORS headers); it cannot come under a name of its own, because the host must
- * be a loopback address; and it cannot make a browser send, because that takes a header that no form can set, and an
- * origin that is ours.
+ * Rejects unauthorized requests to a loopback interface. A third-party page in the same browser has no token and cannot
+ * read responses (there are no CORS headers). It cannot use its own host name, because the host must be a loopback
+ * address. Nor can it forge requests, because changes need a header that no form can set, and the origin must be ours.
  */
 public final class TokenAccess {
     private static final String SCHEME = "Bearer ";
@@ -27,9 +26,9 @@ public final class TokenAccess {
     /**
      * Guards everything below {@code /v1/}.
      *
-     * @param header every request that changes something has it
-     * @param whose what the interface belongs to, as in {@code this chat}
-     * @param wayToToken where people find the token, a clause
+     * @param header the header required on every request that changes state
+     * @param whose names the interface's owner in messages, such as {@code this chat}
+     * @param wayToToken a clause that tells users where to find the token
      */
     public TokenAccess(String token, String header, String whose, String wayToToken) {
         this.token = token.getBytes(StandardCharsets.UTF_8);
@@ -40,7 +39,7 @@ public final class TokenAccess {
 
     public void check(Context context) {
         String host = context.header("Host");
-        // Every browser names the host: it speaks HTTP/1.1, which wants one.
+        // Browsers always send Host, because HTTP/1.1 requires it.
         if (host != null && !LOOPBACK.matcher(host).matches()) {
             throw new Problem(403, "ask for 127.0.0.1 or localhost, not for '" + host + "'");
         }
@@ -60,7 +59,7 @@ public final class TokenAccess {
         }
     }
 
-    /** Takes the same time however much of it is right. */
+    /** Compares the token in constant time. */
     private boolean holdsToken(@Nullable String authorization) {
         return authorization != null
                 && authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())

@@ -1,4 +1,4 @@
-/** What the HTTP interfaces of both programs share: problems, request bodies, resumable events, pages. */
+/** HTTP support shared by both programs: problems, request bodies, resumable events and pages. */
 @NullMarked
 package dev.weft.program.http;
 

@@ -16,19 +16,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 
-/** Reads and writes JSON: strictly, and with a bound on depth and length. */
+/** Reads and writes JSON strictly, with limits on depth and length. */
 public final class Json {
     private static final int MAX_DEPTH = 32;
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_DEPTH)
                             .build())
-                    // Of two values, which is meant?
+                    // Duplicate keys are ambiguous.
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            // "5" is no number, 1.5 no whole one, and "" not nothing: who sends that means something else.
+            // "5" is not a number, 1.5 is not an integer, and "" is not null: the sender meant something else.
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .withCoercionConfigDefaults(
@@ -37,7 +37,7 @@ public final class Json {
 
     private Json() {}
 
-    /** On one line. */
+    /** Serializes a value on one line. */
     public static byte[] bytes(Object value) {
         try {
             return MAPPER.writeValueAsBytes(value);
@@ -46,7 +46,7 @@ public final class Json {
         }
     }
 
-    /** On one line. */
+    /** Serializes a value on one line. */
     public static String text(Object value) {
         try {
             return MAPPER.writeValueAsString(value);
@@ -58,13 +58,13 @@ public final class Json {
     /**
      * Reads a value.
      *
-     * @throws IOException when the text is no JSON, has unknown keys or values of another type
+     * @throws IOException if the text is not JSON, or has unknown keys or values of the wrong type
      */
     public static <T> T read(byte[] text, Class<T> type) throws IOException {
         return MAPPER.readValue(text, type);
     }
 
-    /** With line breaks, for people who look at what programs get. */
+    /** Serializes a value with line breaks, for human readers. */
     public static String pretty(Object value) {
         try {
             return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value);
@@ -73,17 +73,17 @@ public final class Json {
         }
     }
 
-    /** Any JSON. */
+    /** Parses any JSON value. */
     public static JsonNode tree(byte[] text) throws IOException {
         return MAPPER.readTree(text);
     }
 
-    /** Any JSON, to its end. */
+    /** Parses any JSON value, reading the stream to its end. */
     public static JsonNode tree(InputStream text) throws IOException {
         return MAPPER.readTree(text);
     }
 
-    /** Any JSON. */
+    /** Parses any JSON value. */
     public static JsonNode tree(String text) throws JsonProcessingException {
         return MAPPER.readTree(text);
     }
@@ -96,7 +96,7 @@ public final class Json {
         return MAPPER.createArrayNode();
     }
 
-    /** A time as RFC 3339 has it, in UTC. */
+    /** Formats a time as RFC 3339, in UTC. */
     public static String time(long wallMillis) {
         return Instant.ofEpochMilli(wallMillis).toString();
     }

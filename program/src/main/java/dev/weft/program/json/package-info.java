@@ -1,4 +1,4 @@
-/** JSON as both programs write and read it. */
+/** JSON reading and writing for both programs. */
 @NullMarked
 package dev.weft.program.json;
 

@@ -9,14 +9,14 @@ import java.util.Locale;
 import java.util.Map;
 import org.slf4j.event.KeyValuePair;
 
-/** The fields of a log line in their order; both formats show the same ones. */
+/** The fields of a log line, in order; both formats show the same ones. */
 final class LogFields {
     static final int MAX_VALUE_LENGTH = 4096;
     private static final String ROOT_PACKAGE = "dev.weft.";
 
     private LogFields() {}
 
-    /** Numbers and truths stay what they are, for programs; everything else is text. */
+    /** Numbers and booleans keep their types, for log processors; everything else becomes a string. */
     static Map<String, Object> of(ILoggingEvent event) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("ts", event.getInstant().toString());
@@ -42,7 +42,7 @@ final class LogFields {
         return fields;
     }
 
-    /** {@code reconcile.Reconciler} for our own classes, the full name for those of others. */
+    /** {@code reconcile.Reconciler} for our own classes, the full name for third-party ones. */
     private static String logger(String name) {
         return name.startsWith(ROOT_PACKAGE) ? name.substring(ROOT_PACKAGE.length()) : name;
     }

@@ -1,9 +1,9 @@
 package dev.weft.program.log;
 
-/** How a log line looks. */
+/** The format of log lines. */
 public enum LogFormat {
     /** {@code ts=… level=info event="…" key=value}, for people. */
     LOGFMT,
-    /** One JSON object a line, for programs. */
+    /** One JSON object per line, for programs. */
     JSON
 }

@@ -1,6 +1,6 @@
 package dev.weft.program.log;
 
-/** What is logged: this level and everything graver. */
+/** The lowest severity that is logged. */
 public enum LogLevel {
     ERROR,
     WARN,

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One event, one line, whatever the event holds: line ends inside of values are escaped. */
+/** Encodes each event as exactly one line, escaping line breaks in values. */
 final class LogLineEncoder extends EncoderBase<ILoggingEvent> {
     private static final Pattern PLAIN = Pattern.compile("[^\\s\"=\\\\\\p{Cntrl}]+");
 
     private final LogFormat format;
 
-    /** Made when the first line is written as JSON: that takes long, and most logs have the other form. */
+    /** Initialized on the first JSON line, because the mapper is slow to create and most logs use logfmt. */
     private static final class Json {
         static final ObjectMapper MAPPER = new ObjectMapper();
     }

@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what is written as {@code key=value key="quoted value"}. */
+/** Parses logfmt: {@code key=value key="quoted value"}. */
 public final class LogfmtPairs {
     private static final Pattern PAIR =
             Pattern.compile("([A-Za-z][A-Za-z0-9_.-]*)=(?:\"((?:[^\"\\\\]|\\\\.)*+)\"|([^\\s\"]*))(?:\\s+|$)");
 
     private LogfmtPairs() {}
 
-    /** The pairs of a message that begins with its event; empty when it has any other form. */
+    /** The pairs of a message that starts with {@code event=}; empty for any other format. */
     static Optional<Map<String, String>> read(String message) {
         return message.startsWith("event=") ? of(message) : Optional.empty();
     }
 
-    /** The pairs of a whole line in their order; empty when it has any other form. */
+    /** The pairs of a whole line, in order; empty if the line is not logfmt. */
     public static Optional<Map<String, String>> of(String line) {
         Map<String, String> pairs = new LinkedHashMap<>();
         Matcher matcher = PAIR.matcher(line);

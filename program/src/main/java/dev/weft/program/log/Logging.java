@@ -8,13 +8,15 @@ import ch.qos.logback.core.OutputStreamAppender;
 import java.io.OutputStream;
 import org.slf4j.LoggerFactory;
 
-/** Switches the log on. Before, and in every command but the daemon, there is none: see {@link NoLogByDefault}. */
+/**
+ * Turns logging on. Until then, and in every command except the daemon, nothing is logged: see {@link NoLogByDefault}.
+ */
 public final class Logging {
     private static final String OWN_LOGGERS = "dev.weft";
 
     private Logging() {}
 
-    /** Logs to the stream from now on; libraries only from warnings upwards. */
+    /** Starts logging to the stream; libraries log only warnings and errors. */
     public static void start(LogFormat format, LogLevel level, OutputStream stream) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         LogLineEncoder encoder = new LogLineEncoder(format);
@@ -32,7 +34,7 @@ public final class Logging {
         context.getLogger(OWN_LOGGERS).setLevel(Level.valueOf(level.name()));
     }
 
-    /** Back to silence. */
+    /** Turns logging off again. */
     public static void stop() {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.getLogger(OWN_LOGGERS).setLevel(null);

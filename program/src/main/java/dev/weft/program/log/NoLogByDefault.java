@@ -7,8 +7,8 @@ import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.core.spi.ContextAwareBase;
 
 /**
- * What logback finds first when any class asks for a logger. A command's output is for people and pipes, so no library
- * may write into it.
+ * The configurator that logback finds when a class first requests a logger. It disables logging, because libraries must
+ * not write into a command's output, which users and pipes read.
  */
 public final class NoLogByDefault extends ContextAwareBase implements Configurator {
     @Override

@@ -5,8 +5,9 @@ import ch.qos.logback.classic.spi.LogbackServiceProvider;
 import org.slf4j.ILoggerFactory;
 
 /**
- * Logback, silent until {@link Logging#start}. The launchers name this provider: logback's own searches the class path
- * for settings, which takes a tenth of an agent's start. Without a launcher that search finds {@link NoLogByDefault}.
+ * A logback provider that is silent until {@link Logging#start}. The launchers select it because the default provider
+ * searches the class path for settings, which takes a tenth of the agent's startup time. Without a launcher, that
+ * search finds {@link NoLogByDefault}.
  */
 public final class SilentLogback extends LogbackServiceProvider {
     private final LoggerContext context = new LoggerContext();

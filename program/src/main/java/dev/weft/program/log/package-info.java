@@ -1,4 +1,4 @@
-/** A daemon's log: what a line looks like, and that nothing is logged unless a daemon asks for it. */
+/** Logging for the daemons: line formats, and silence until a daemon turns logging on. */
 @NullMarked
 package dev.weft.program.log;
 

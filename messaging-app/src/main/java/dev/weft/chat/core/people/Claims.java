@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What follows from the newest claims of all machines, and from nothing else. */
+/** Derives the list of people solely from each machine's newest claim. */
 final class Claims {
     private static final Comparator<PersonClaim> NEWEST_LAST =
             Comparator.comparingLong(PersonClaim::time).thenComparing(PersonClaim::by);
@@ -22,8 +22,8 @@ final class Claims {
     private Claims() {}
 
     /**
-     * Two machines belong to one person while each names the other. A machine that names others, and is named by none
-     * of them, is nobody's: its name would be that of somebody else.
+     * Two machines belong to one person as long as each names the other. A machine that names others but is named by
+     * none of them belongs to no person, since it would be using someone else's name.
      */
     static List<Person> people(Map<NodeId, PersonClaim> claims) {
         List<Person> people = new ArrayList<>();
@@ -66,7 +66,7 @@ final class Claims {
         return claim == null ? Set.of() : new TreeSet<>(claim.machines());
     }
 
-    /** Machines that name this one. */
+    /** The machines whose claims name {@code machine}. */
     static Set<NodeId> naming(NodeId machine, Map<NodeId, PersonClaim> claims) {
         return claims.values().stream()
                 .filter(claim -> claim.machines().contains(machine))

@@ -26,35 +26,37 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The persons at the machines. Each machine signs for itself which others are its person's; everybody keeps the newest
- * claim of each, and tells it to those who lack it.
+ * Tracks which person uses which machines. Each machine signs a claim that lists its user's other machines; every chat
+ * keeps the newest claim per machine and forwards it to peers that lack it.
  */
 public final class People {
-    /** What more a machine claims in a hurry is dropped; whoever compares later gets the newest. */
+    /** A machine's claims above this rate are dropped; a later comparison fetches the newest. */
     private static final int CLAIMS_PER_SECOND = 1;
 
     private static final int CLAIMS_AT_ONCE = 20;
-    /** Who has been given all, and still has not the same, is given it again after so long at most. */
+    /**
+     * A peer that was sent all claims but whose digest still differs can be sent them again after at most this long.
+     */
     private static final long AGAIN_MILLIS = 10_000;
 
     private final CoreContext context;
     private final Peers peers;
     private final Connections connections;
     private final Map<NodeId, PersonClaim> claims = new TreeMap<>();
-    /** By connection: what both sides had when the other side was given all. */
+    /** By connection: both sides' digests when the peer was last sent all claims. */
     private final Map<Long, Both> given = new HashMap<>();
 
     private final Map<NodeId, TokenBucket> patience = new HashMap<>();
     private final Runnable changed;
     private List<Person> people = List.of();
-    /** Of all claims that are here. */
+    /** Digest of all claims held here. */
     private long digest;
-    /** Whether a claim was not taken, for now. */
+    /** Whether a claim was rejected for a temporary reason. */
     private boolean isMissingSome;
 
     private record Both(long here, long there, long period) {}
 
-    /** @param changed called when machines belong to others than before */
+    /** @param changed called when the assignment of machines to people may have changed */
     public People(CoreContext context, Peers peers, Connections connections, List<byte[]> stored, Runnable changed) {
         this.context = context;
         this.peers = peers;
@@ -82,21 +84,21 @@ public final class People {
         return people;
     }
 
-    /** Who uses this machine, as far as it is known. */
+    /** The person who uses this machine, if known. */
     public Optional<Person> own() {
         return people.stream()
                 .filter(person -> person.machines().contains(context.self))
                 .findFirst();
     }
 
-    /** Machines that this one names, and that do not name it. */
+    /** Machines that this machine names but that do not name it in return. */
     public Set<NodeId> awaited() {
         Set<NodeId> awaited = new TreeSet<>(Claims.named(context.self, claims));
         awaited.removeAll(Claims.naming(context.self, claims));
         return awaited;
     }
 
-    /** Machines that name this one, and that it does not name; with what they call its user. */
+    /** Machines that name this machine but are not named in return, each with the person's name from its claim. */
     public Map<NodeId, String> asking() {
         Map<NodeId, String> asking = new TreeMap<>();
         Set<NodeId> named = Claims.named(context.self, claims);
@@ -113,17 +115,18 @@ public final class People {
         return claim == null ? "" : claim.name();
     }
 
-    // ---- what the user wants ---------------------------------------------------------------------
+    // ---- user commands ---------------------------------------------------------------------------
 
-    /** Says what the user of this machine is called. */
+    /** Sets the name of this machine's user. */
     public void call(String typedName, Moment now) throws ChatRefusedException {
         claim(Person.nameOf(typedName), Claims.named(context.self, claims), now);
     }
 
     /**
-     * Says that another machine is of the same person. It counts as soon as that machine says the same of this one.
+     * Claims that another machine belongs to the same person. The link takes effect once that machine makes the
+     * matching claim.
      *
-     * @param typedName empty for the one that either machine has already
+     * @param typedName empty to use the name that either machine already has
      */
     public void link(NodeId machine, String typedName, Moment now) throws ChatRefusedException {
         if (machine.equals(context.self)) {
@@ -162,7 +165,7 @@ public final class People {
         return name;
     }
 
-    /** Takes back that another machine is of the same person, whatever that one says. */
+    /** Withdraws the link to another machine, regardless of that machine's claim. */
     public void unlink(NodeId machine, Moment now) throws ChatRefusedException {
         Set<NodeId> rest = new TreeSet<>(Claims.named(context.self, claims));
         if (!rest.remove(machine)) {
@@ -175,7 +178,7 @@ public final class People {
         claim(rest.isEmpty() ? "" : nameAt(context.self), rest, now);
     }
 
-    /** This machine is only itself again. */
+    /** Withdraws all links and the user's name. */
     public void unlinkAll(Moment now) throws ChatRefusedException {
         if (nameAt(context.self).isEmpty()) {
             throw new ChatRefusedException(Reason.CONFLICT, "this machine does not say who uses it");
@@ -200,13 +203,13 @@ public final class People {
         context.outbox.viewChanged();
     }
 
-    // ---- what the others say ---------------------------------------------------------------------
+    // ---- claims from peers -----------------------------------------------------------------------
 
     private void tell(Connection to, List<byte[]> wires) {
         context.send(to, new Frame.Claims(digest, wires));
     }
 
-    /** Where nobody says anything of persons, nothing is sent. */
+    /** Sends the digest to a new connection, unless there are no claims. */
     public void connected(Connection connection) {
         if (!claims.isEmpty()) {
             tell(connection, List.of());
@@ -217,7 +220,7 @@ public final class People {
         given.remove(connection.id);
     }
 
-    /** The agent told of all members. */
+    /** Called when the agent has reported the full member list. */
     public void rosterCame() {
         if (isMissingSome) {
             isMissingSome = false;

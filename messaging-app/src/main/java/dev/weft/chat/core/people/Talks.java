@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Conversations between two persons: rooms with machines of both, and of nobody else. Chats that know nothing of
- * persons show them as the rooms that they are.
+ * Conversations between two people: rooms that contain machines of both and no others. Chats without support for people
+ * show them as ordinary rooms.
  */
 public final class Talks {
     private static final int MAX_SECOND = 99;
-    /** Two of them fit into the name of a room. */
+    /** Short enough for two names to fit in a room name. */
     private static final int MAX_NAME_CHARACTERS = 26;
 
     private final NodeId self;
@@ -36,7 +36,7 @@ public final class Talks {
                 .orElse(Set.of(self));
     }
 
-    /** With whom the user of this machine talks in a room; empty in any other room. */
+    /** The other person in a two-person conversation; empty for any other room. */
     public Optional<Person> with(Room room) {
         Set<NodeId> others =
                 room.members().stream().filter(member -> !own.contains(member)).collect(Collectors.toSet());
@@ -47,19 +47,21 @@ public final class Talks {
                 : Optional.empty();
     }
 
-    /** The same at all machines, also when both persons began at once. */
+    /**
+     * The room for talking to {@code person}. All machines pick the same one, even if both people created one at once.
+     */
     public Optional<Room> with(Person person) {
         return rooms.stream()
                 .filter(room -> with(room).equals(Optional.of(person)))
                 .min(Comparator.comparing(Room::id));
     }
 
-    /** Other machines of whoever uses this one. */
+    /** The local user's other machines. */
     public Set<NodeId> ownOthers() {
         return own.stream().filter(machine -> !machine.equals(self)).collect(Collectors.toSet());
     }
 
-    /** A name that no room here has. */
+    /** Returns a room name that is not yet in use here. */
     public String nameFor(Person person, String ownName) {
         String name = Mentions.SIGN + shortened(ownName) + " " + Mentions.SIGN + shortened(person.name());
         for (int second = 2; isTaken(name) && second <= MAX_SECOND; second++) {

@@ -1,4 +1,4 @@
-/** Who uses which machines: what these sign about it, and what follows from that. */
+/** Maps machines to the people who use them, based on claims that the machines sign. */
 @NullMarked
 package dev.weft.chat.core.people;
 

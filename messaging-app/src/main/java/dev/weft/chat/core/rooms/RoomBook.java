@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What members signed about the rooms that this chat is, or was, in. */
+/** The signed changes to all rooms that this chat is or was in. */
 final class RoomBook {
     private final CoreContext context;
     /** By room, then by hash. */
@@ -50,7 +50,10 @@ final class RoomBook {
         return changes.getOrDefault(room, Map.of()).size();
     }
 
-    /** What somebody may know of a room: a member all, a former one what was until then, and anybody else nothing. */
+    /**
+     * The room changes that a chat may see: all for a member, those up to its departure for a former member, otherwise
+     * none.
+     */
     Map<NodeId, RoomChange> toldTo(NodeId chatId, NodeId id) {
         Room room = rooms.get(id);
         long until = room == null ? 0 : room.lastStay(chatId).to();
@@ -59,7 +62,7 @@ final class RoomBook {
         return told;
     }
 
-    /** Takes changes of any rooms; returns the rooms of which something is new. */
+    /** Accepts changes to any rooms; returns the rooms that gained a new change. */
     Set<NodeId> take(List<RoomChange> came) {
         Map<NodeId, Map<NodeId, RoomChange>> fresh = new TreeMap<>();
         for (RoomChange change : came) {
@@ -80,7 +83,7 @@ final class RoomBook {
         return changed;
     }
 
-    /** Whether this chat takes another room that somebody makes. */
+    /** Whether the limits allow another room created by {@code maker}. */
     boolean hasRoomFor(NodeId maker) {
         long madeByIt = rooms.values().stream()
                 .filter(room -> room.maker().equals(maker))

@@ -27,11 +27,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What members of a room tell each other. When they connect, and whenever they learn who else is in, both say how far
- * they have come; each then gives what the other one lacks and may have.
+ * Synchronizes rooms between their members. On connecting, and after each membership change, both sides send their
+ * state; each then sends whatever the other lacks and is allowed to see.
  */
 final class RoomExchange {
-    /** With more ids at a time, all marks of a room are looked up at once. */
+    /** Above this many ids, all of a room's marks are fetched in one query. */
     private static final int FEW = 16;
 
     private final CoreContext context;
@@ -51,7 +51,7 @@ final class RoomExchange {
         this.post = post;
     }
 
-    /** Begins to compare a room with one member, or answers it. */
+    /** Starts comparing a room with one member, or responds to that member's comparison. */
     void compare(Connection with, NodeId id, boolean isAnswer) {
         long messages = book.get(id)
                 .filter(room -> areMembers(room, with.peer))
@@ -114,7 +114,7 @@ final class RoomExchange {
         }
     }
 
-    /** Whoever brings them: each proves itself by its signature. */
+    /** Accepts changes from any peer, since each change is signed. */
     private void changes(List<byte[]> wires) throws MalformedException {
         List<RoomChange> changes = new ArrayList<>();
         for (byte[] wire : wires) {
@@ -123,7 +123,7 @@ final class RoomExchange {
         book.take(changes).forEach(this::changed);
     }
 
-    /** Something is new about who is in a room: all members hear of it, and whoever was just taken out. */
+    /** Compares a changed room with all connected members, and with a member that was just removed. */
     void changed(NodeId id) {
         book.get(id)
                 .ifPresent(room -> connections.all().stream()
@@ -153,7 +153,7 @@ final class RoomExchange {
         mark(from, room.id(), here, now);
     }
 
-    /** A peer says that it has these on its disk: what is noted of the own ones. */
+    /** Records that a peer reports having stored these messages. Only this chat's own messages are marked. */
     private void mark(Connection peer, NodeId room, List<MessageId.Direct> ids, Moment now) {
         Set<MessageId.Direct> marked =
                 ids.size() > FEW ? context.store.rooms().storedBy(room, peer.peer) : new HashSet<>();
@@ -202,7 +202,7 @@ final class RoomExchange {
             context.counters.count("rooms.repeated");
             return;
         }
-        // Who is not known to be in yet: both sides compare again as soon as it is.
+        // If the membership is not known here yet, both sides compare again as soon as it is.
         boolean isFitting = book.get(message.room())
                 .filter(room -> room.isIn(context.self, message.time()) && room.isIn(message.author(), message.time()))
                 .isPresent();

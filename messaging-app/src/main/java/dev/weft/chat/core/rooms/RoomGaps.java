@@ -14,9 +14,9 @@ import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which messages to rooms are missing: a later one of the same author names the one before it. */
+/** Finds missing room messages, using each message's reference to its author's previous one. */
 final class RoomGaps {
-    /** Who has not been connected for so long counts as not reachable. */
+    /** A peer that has been disconnected for this long counts as unreachable. */
     private static final long PATIENCE_MILLIS = 60_000;
 
     private final CoreContext context;
@@ -51,7 +51,10 @@ final class RoomGaps {
         return gaps;
     }
 
-    /** Between two numbers of an author, unless that was written for others, or is too old to be kept. */
+    /**
+     * Adds the gap between two of an author's message numbers, unless it was written while this chat was not in the
+     * room or is too old to keep.
+     */
     private void missing(Room room, NodeId author, long before, long next, List<Gap> gaps, Moment now) {
         RoomLog.Start start = log.start(room.id(), author, next).orElse(null);
         if (start == null
@@ -59,7 +62,7 @@ final class RoomGaps {
                 || HybridTime.wallMillis(start.timeBefore()) < now.wallMillis() - context.config.keptMillis()) {
             return;
         }
-        // Of the first that is here nobody knows how many before it were written for this chat: one at least.
+        // It is unknown how many messages before the first stored one were meant for this chat; at least one was.
         long first = before == 0 ? next - 1 : before + 1;
         Position position = new Position(start.time(), author, first);
         gaps.add(gap(room, author, first, next - 1, position, now));

@@ -19,19 +19,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The messages to rooms that are here, with those of this step, and their authors' numbers. */
+/** The room messages held here, including those added in this step, and each author's message numbers. */
 final class RoomLog {
     private final CoreContext context;
-    /** Of this step: the store does not have them yet. */
+    /** Messages added in this step, which are not in the store yet. */
     private final Map<MessageId.Direct, StoredDirect> fresh = new HashMap<>();
     /** By room, then by author. */
     private final Map<NodeId, Map<NodeId, Author>> authors = new TreeMap<>();
 
-    /** What one author wrote in one room, as far as it is here. */
+    /** The locally held part of one author's messages in one room. */
     static final class Author {
         final Ranges numbers;
         long lastTime;
-        /** Of messages that do not follow one that is here. */
+        /** By number, for messages whose predecessor is not held here. */
         final Map<Long, Optional<Start>> starts = new HashMap<>();
 
         Author(Ranges numbers, long lastTime) {
@@ -40,7 +40,7 @@ final class RoomLog {
         }
     }
 
-    /** When a message was written, and the one before it; hybrid times. */
+    /** The hybrid times of a message and of its predecessor. */
     record Start(long time, long timeBefore) {}
 
     RoomLog(CoreContext context) {
@@ -50,7 +50,7 @@ final class RoomLog {
         }
     }
 
-    /** The step was taken: what was fresh is in the store from now on. */
+    /** Called once the step has been taken; fresh messages are then read from the store. */
     void settle() {
         fresh.clear();
     }
@@ -68,7 +68,7 @@ final class RoomLog {
         return found != null ? Optional.of(found) : context.store.direct(id);
     }
 
-    /** Where a row of messages begins; empty when its first one is kept no more. */
+    /** The start of a run of consecutive messages; empty if its first message is no longer kept. */
     Optional<Start> start(NodeId room, NodeId author, long number) {
         return author(room, author)
                 .starts
@@ -90,7 +90,7 @@ final class RoomLog {
         }
     }
 
-    /** Stores a message that was checked, and shows it. */
+    /** Stores and displays a verified message. */
     ConversationItem.Direct add(RoomMessage message, byte[] wire, Moment now) {
         NodeId from = message.author();
         boolean isOwn = from.equals(context.self);

@@ -22,9 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Seals what goes to a member and opens what comes, and tells the others what is stored here by now. */
+/** Seals outgoing room frames, opens incoming ones, and tells other members which messages are stored here. */
 final class RoomPost {
-    /** The author hears at once that a message is stored here; the others after so long, together. */
+    /** The author is told at once that a message is stored here; other members are told in a batch after this delay. */
     static final long TELL_MILLIS = 500;
 
     private final CoreContext context;
@@ -34,7 +34,7 @@ final class RoomPost {
     /** By the peer's key. */
     private final Map<PublicKey32, Optional<PairSealing>> pairs = new HashMap<>();
 
-    /** Messages of which only their authors were told, by room. */
+    /** By room: messages reported only to their authors so far. */
     private final Map<NodeId, List<RoomMessage>> untold = new TreeMap<>();
 
     private long tellAtMillis = Long.MAX_VALUE;
@@ -60,7 +60,7 @@ final class RoomPost {
         }
     }
 
-    /** Empty when it was not sealed by that peer for this chat, or is of a later version. */
+    /** Empty if that peer did not seal the frame for this chat, or if the frame is from a newer version. */
     Optional<RoomFrame> open(Connection from, byte[] sealed) throws MalformedException {
         Optional<byte[]> plain = pair(from.peer).flatMap(pair -> pair.open(sealed));
         if (plain.isEmpty()) {
@@ -70,7 +70,7 @@ final class RoomPost {
         return RoomFrameCodec.decode(plain.get());
     }
 
-    /** A message will be on the disk when what is sent now goes out. */
+    /** Reports a message as stored. It reaches the disk before this step's frames are sent. */
     void stored(RoomMessage message, Moment now) {
         connections
                 .to(message.author())

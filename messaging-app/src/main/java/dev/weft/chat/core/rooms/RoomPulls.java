@@ -18,20 +18,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** Messages to rooms that others have and that are missing here: each is asked of one after the other. */
+/** Fetches missing room messages, trying the peers that hold each one in turn. */
 final class RoomPulls {
     static final int MAX_WANTED = 20_000;
-    /** Messages that one connection may be asked for at a time. */
+    /** Maximum number of messages requested from one connection at a time. */
     private static final int MAX_UNDER_WAY = 4 * RoomFrameCodec.MAX_WIRES;
 
-    /** Its author may be sending it just now. */
+    /** Delay before requesting a message, since its author may be sending it right now. */
     private static final long GRACE_MILLIS = 500;
 
     private final CoreContext context;
     private final Connections connections;
     private final BiConsumer<Connection, RoomFrame> sender;
     private final Map<MessageId.Direct, Wanted> wanted = new LinkedHashMap<>();
-    /** When a connection gave something last. */
+    /** When each connection last delivered a message. */
     private final Map<Long, Long> gaveAtMillis = new HashMap<>();
 
     private static final class Wanted {
@@ -66,7 +66,7 @@ final class RoomPulls {
         long underWay =
                 wanted.values().stream().filter(each -> each.askedOf == from.id).count();
         if (wasAsked && underWay == MAX_UNDER_WAY / 2) {
-            // There is room for the next ones.
+            // There is capacity for more requests.
             wanted.values().stream()
                     .filter(each -> each.askedOf == 0 && each.holders.contains(from.id))
                     .limit(MAX_UNDER_WAY / 2)
@@ -90,7 +90,7 @@ final class RoomPulls {
         return wanted.values().stream().anyMatch(each -> each.room.equals(room));
     }
 
-    /** Asks for what is due; returns the rooms of which nobody gave what was said to be there. */
+    /** Sends the requests that are due; returns the rooms with an advertised message that no peer delivered. */
     Set<NodeId> ask(Moment now) {
         Set<NodeId> failed = new LinkedHashSet<>();
         if (nextWakeMillis() > now.millis()) {
@@ -138,7 +138,7 @@ final class RoomPulls {
         return failed;
     }
 
-    /** Over a slow way what was asked for first comes first. */
+    /** Extends the timeout while the peer keeps delivering: on a slow path, earlier requests are served first. */
     private boolean isStillGiving(Wanted each, Moment now) {
         long gaveAt = gaveAtMillis.getOrDefault(each.askedOf, Long.MIN_VALUE / 2);
         boolean isGiving = each.askedOf != 0 && gaveAt + context.config.pullTimeoutMillis() > now.millis();

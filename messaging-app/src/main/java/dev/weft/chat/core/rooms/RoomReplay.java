@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What follows from a set of changes, and from nothing else: they count in the order of their hybrid times, and only
- * when their signer was in the room by then.
+ * Derives a room solely from a set of changes. They apply in hybrid time order, and only if their signer was in the
+ * room at the time.
  */
 final class RoomReplay {
     private static final Comparator<RoomChange> ORDER = Comparator.comparingLong(RoomChange::time)
@@ -32,7 +32,7 @@ final class RoomReplay {
 
     private RoomReplay() {}
 
-    /** Empty when nobody has made the room. */
+    /** Empty if none of the changes creates the room. */
     static Optional<Room> of(NodeId id, Collection<RoomChange> changes) {
         RoomReplay replay = new RoomReplay();
         changes.stream().sorted(ORDER).forEach(replay::take);

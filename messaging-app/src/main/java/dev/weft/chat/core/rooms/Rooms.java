@@ -29,9 +29,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The rooms of one chat: makes and changes them, and writes to them. */
+/** Creates, changes and writes to the rooms of one chat. */
 public final class Rooms {
-    /** Rooms in which something happened are compared again after so long, in case something was lost on the way. */
+    /** Rooms with recent activity are compared again after this long, in case frames were lost. */
     private static final long COMPARE_PERIOD_MILLIS = 60_000;
 
     private final CoreContext context;
@@ -69,16 +69,16 @@ public final class Rooms {
         return gaps.all(maximum, now);
     }
 
-    /** Whether a room's member could read there what was written at that time. */
+    /** Whether {@code member} is in the room and may read messages written at {@code time}. */
     public boolean mayRead(NodeId room, NodeId member, long time) {
         return book.get(room)
                 .filter(known -> known.isMember(member) && known.isIn(member, time))
                 .isPresent();
     }
 
-    // ---- what the user wants ---------------------------------------------------------------------
+    // ---- user commands ---------------------------------------------------------------------------
 
-    /** Makes a room; who makes it is in it. */
+    /** Creates a room, with this chat as a member. */
     public Room make(String typedName, Collection<NodeId> members, Moment now) throws ChatRefusedException {
         String name = freeName(typedName);
         if (!book.hasRoomFor(context.self)) {
@@ -106,7 +106,7 @@ public final class Rooms {
         return change(Room.Kind.ADDED, room.id(), freeName(typedName), List.of(), now);
     }
 
-    /** Takes somebody out: nothing that is written later goes there. What was written before stays there. */
+    /** Removes a member. It keeps the earlier messages but receives no later ones. */
     public Room remove(NodeId id, NodeId member, Moment now) throws ChatRefusedException {
         Room room = own(id);
         if (member.equals(context.self)) {
@@ -147,8 +147,8 @@ public final class Rooms {
     }
 
     /**
-     * Where to write so that it reaches a person at all machines, and the own ones too: a room that is made for it, or
-     * the one machine that there is.
+     * The recipient that reaches all of a person's machines and the user's own: a dedicated room, created if needed, or
+     * the machine itself if there is only one.
      */
     public NodeId talkWith(Person person, List<Person> people, Moment now) throws ChatRefusedException {
         Talks talks = new Talks(context.self, book.all(), people);
@@ -240,7 +240,7 @@ public final class Rooms {
         return book.get(change.room()).orElseThrow();
     }
 
-    /** Writes a message to all who are in a room now. */
+    /** Writes a message to all current members of a room. */
     public ConversationItem.Direct write(NodeId id, String text, Moment now) throws ChatRefusedException {
         Room room = own(id);
         RoomLog.Author written = log.author(id, context.self);
@@ -269,9 +269,9 @@ public final class Rooms {
         return item;
     }
 
-    // ---- what happens ----------------------------------------------------------------------------
+    // ---- events ----------------------------------------------------------------------------------
 
-    /** A frame came that is for this chat alone. */
+    /** Handles a frame sealed for this chat. */
     public void take(Connection from, byte[] sealed, Moment now) throws MalformedException {
         Optional<RoomFrame> frame = post.open(from, sealed);
         if (frame.isPresent()) {
@@ -289,7 +289,7 @@ public final class Rooms {
         compareAtMillis = Math.min(compareAtMillis, now.millis() + COMPARE_PERIOD_MILLIS);
     }
 
-    /** Does what is due. */
+    /** Runs any work that is due. */
     public void look(Moment now) {
         for (Connection connection : connections.all()) {
             if (!greeted.contains(connection.id) && peers.knowsRooms(connection.peer)) {
@@ -308,7 +308,7 @@ public final class Rooms {
         }
     }
 
-    /** The step was taken. */
+    /** Called once the step has been taken. */
     public void settle() {
         log.settle();
     }

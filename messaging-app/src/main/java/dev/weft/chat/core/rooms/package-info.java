@@ -1,4 +1,4 @@
-/** Rooms: who is in them, how their messages get to all members, and what is missing. */
+/** Rooms: membership, message delivery and detection of missing messages. */
 @NullMarked
 package dev.weft.chat.core.rooms;
 

@@ -3,17 +3,17 @@ package dev.weft.chat.core.step;
 import dev.weft.controlplane.identity.NetworkId;
 
 /**
- * How the chat behaves.
+ * Settings of the chat.
  *
  * @param network the mesh
- * @param keptPerAuthor of each author's group messages so many are kept, the newest
- * @param keptMillis and each message for so long after it came
- * @param directExpiryMillis how long a direct message is tried before it expires
- * @param syncPeriodMillis how often all that is held is compared with each peer
- * @param settleMillis how long to wait at a start for peers that know more of the own feed
- * @param pullTimeoutMillis how long to wait for what was asked for
- * @param retryMillis after what time without receipt a direct message is sent again over the same connection, at first
- * @param files how much room they may take
+ * @param keptPerAuthor how many of each author's newest group messages are kept
+ * @param keptMillis how long a message is kept after it arrives
+ * @param directExpiryMillis how long a direct message is retried before it expires
+ * @param syncPeriodMillis interval between full comparisons with each peer
+ * @param settleMillis how long to wait at startup for peers that hold more of this chat's own feed
+ * @param pullTimeoutMillis how long to wait for requested data
+ * @param retryMillis initial time to wait for a receipt before resending a direct message over the same connection
+ * @param files disk space limits for files
  */
 public record ChatConfig(
         NetworkId network,
@@ -33,7 +33,7 @@ public record ChatConfig(
         }
     }
 
-    /** 10,000 messages of each author for 30 days; direct messages are tried for 7 days. */
+    /** Keeps 10,000 messages per author for 30 days; retries direct messages for 7 days. */
     public static ChatConfig usual(NetworkId network) {
         return new ChatConfig(
                 network, 10_000, 30 * DAY_MILLIS, 7 * DAY_MILLIS, 10_000, 2_000, 5_000, 5_000, FileLimits.USUAL);

@@ -7,30 +7,30 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the core wants done, in this order: the writes in one transaction that is on the disk when it returns, unless it
- * {@link #canWait}, then the sends and the closes, then the notices. When the writes fail nothing of it may be done,
- * and the core is to be made anew from the store: it has already gone on.
+ * The effects that the core requests, in order: the writes, in one transaction that is durable on return unless the
+ * step {@link #canWait}; then the sends and closes; then the notices. If the writes fail, nothing else may be done and
+ * the core must be rebuilt from the store, because its state has already advanced.
  */
 public record ChatStep(
         List<StoreWrite> writes, List<Outgoing> sends, List<Closing> closes, List<Notice> notices, List<LogLine> logs) {
-    /** One frame, without its length, to one connection. */
+    /** One frame for one connection, without the length prefix. */
     public record Outgoing(long connection, byte[] frame) {}
 
-    /** A connection that is to be closed once what was sent before is written. */
+    /** A connection to close once its earlier frames have been written. */
     public record Closing(long connection, String reason) {}
 
     /**
      * One line of the log.
      *
-     * @param isWarning whether a person should look
+     * @param isWarning whether it needs a person's attention
      * @param name the event's name
-     * @param fields what is to be known about it, in order
+     * @param fields the event's details, in order
      */
     public record LogLine(boolean isWarning, String name, Map<String, Object> fields) {}
 
     /**
-     * Whether a machine that loses its power may lose the writes: others have all of it, and nobody was told that it is
-     * here. They have to be on the disk before anything else is written or sent.
+     * Whether the writes may be lost in a power failure: peers have all the data, and none was told that it is stored
+     * here. The writes must reach the disk before anything else is written or sent.
      */
     public boolean canWait() {
         return sends.isEmpty() && writes.stream().allMatch(ChatStep::isElsewhere);

@@ -15,16 +15,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** One connection, and what its other side said over it. */
+/** One connection, and the state that its peer has reported. */
 public final class Connection {
-    /** More frames than that are dropped: what was in them comes again, by recovery or by a retry. */
+    /** Frames above this rate are dropped; recovery or a retry delivers their content again. */
     private static final int FRAMES_PER_SECOND = 5_000;
 
     private static final int FRAMES_AT_ONCE = 20_000;
     private static final int PULLS_PER_SECOND = 200;
     private static final int PULLS_AT_ONCE = 400;
 
-    /** So many claims to have what it has not are forgiven an author. */
+    /** After this many false claims to hold an author's messages, the peer is no longer believed about that author. */
     private static final int MAX_FALSE_CLAIMS = 3;
 
     public final long id;
@@ -33,23 +33,26 @@ public final class Connection {
     public final TokenBucket frames = new TokenBucket(FRAMES_PER_SECOND, FRAMES_AT_ONCE);
     public final TokenBucket pulls = new TokenBucket(PULLS_PER_SECOND, PULLS_AT_ONCE);
 
-    /** Whether it understands what is said of files; chats of version 0.1 do not. */
+    /** Whether the peer supports file frames; version 0.1 does not. */
     public boolean knowsFiles;
 
-    /** Files that it says to have, of those that were offered here. */
+    /** The files offered here that the peer reports having. */
     public final Set<FileId> files = new HashSet<>();
 
-    /** Pieces of files that are being read for it. */
+    /** Number of file pieces currently being read for the peer. */
     public int filesRead;
 
-    /** Whether it has said all that it has. */
+    /** Whether the peer has finished reporting the messages it holds. */
     public boolean hasSaidAll;
-    /** What it has, by author. */
+    /** The messages that the peer holds, by author. */
     public final NavigableMap<NodeId, Frame.Held> has = new TreeMap<>();
 
     private final Map<NodeId, Integer> falseClaims = new HashMap<>();
 
-    /** Authors of whom it has not been told yet what is here now, and when it will be. */
+    /**
+     * Authors whose current local state has not been reported to the peer yet; the report is due at
+     * {@code tellAtMillis}.
+     */
     public final NavigableSet<NodeId> untold = new TreeSet<>();
 
     public long tellAtMillis = Long.MAX_VALUE;
@@ -61,7 +64,7 @@ public final class Connection {
         this.start = start;
     }
 
-    /** What it has of an author, as far as it is believed. */
+    /** The author's messages that the peer holds; empty after too many false claims. */
     public Ranges heldOf(NodeId author) {
         Frame.Held held = has.get(author);
         return held == null || falseClaims.getOrDefault(author, 0) >= MAX_FALSE_CLAIMS ? new Ranges() : held.held();
@@ -81,7 +84,7 @@ public final class Connection {
         }
     }
 
-    /** It said that it had them, and has not. */
+    /** Records that the peer lacks messages that it had advertised. */
     public void hasNot(NodeId author, long first, long last, boolean isFalseClaim) {
         Frame.Held held = has.get(author);
         if (held != null) {

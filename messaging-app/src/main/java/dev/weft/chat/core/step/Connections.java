@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The connections that stand, one for each peer. */
+/** The open connections, one per peer. */
 public final class Connections {
     private final NavigableMap<Long, Connection> byId = new TreeMap<>();
     private final NavigableMap<NodeId, Connection> byPeer = new TreeMap<>();

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What all parts of one core share: who this is, what it was given, the hybrid clock and the numbers that count up. */
+/** State shared by all parts of a core: its identity, dependencies, hybrid clock and counters. */
 public final class CoreContext {
     private static final int MAX_TOO_LATE = 256;
 
@@ -31,10 +31,10 @@ public final class CoreContext {
     public final Outbox outbox = new Outbox();
     public final Counters counters = new Counters();
 
-    /** Times that were seen and are too far beyond the others to be followed yet. */
+    /** Observed times that are still too far ahead for the clock to follow. */
     private final NavigableSet<Long> tooLate = new TreeSet<>();
 
-    /** Machines of whoever uses this one, with it. */
+    /** The local user's machines, including this one. */
     private Set<NodeId> own = Set.of();
 
     private long start;
@@ -60,7 +60,7 @@ public final class CoreContext {
         raiseStart(state.startNumber());
     }
 
-    /** Whether what is written there is written by the user of this machine. */
+    /** Whether the chat belongs to this machine's user. */
     public boolean isOwn(NodeId chatId) {
         return chatId.equals(self) || own.contains(chatId);
     }
@@ -73,7 +73,7 @@ public final class CoreContext {
         return start;
     }
 
-    /** The start number becomes higher than that, on the disk before anything is sent with it. */
+    /** Raises the start number past {@code above}. It is stored before any frame that carries it is sent. */
     public void raiseStart(long above) {
         start = above + 1;
         outbox.write(new StoreWrite.StartNumber(start));
@@ -89,15 +89,15 @@ public final class CoreContext {
                 new StoreWrite.EvidenceAdded(new Evidence(message, what, now.wallMillis(), peer, connection, detail)));
     }
 
-    /** The time of something that is written now: later than everything that was seen. */
+    /** The timestamp for a new write, later than every time observed so far. */
     public long nextTime(Moment now) {
         lastTime = HybridTime.next(lastTime, Math.max(0, now.wallMillis()));
         return lastTime;
     }
 
     /**
-     * Something with that time was seen. What follows is later, however wrong the clock was that gave it. Only beyond
-     * {@link ChatLimits#LATE_TIME} it takes others, whose times lead there step by step.
+     * Advances the clock to an observed time, however wrong its source clock was. A time beyond
+     * {@link ChatLimits#LATE_TIME} is followed only once other observed times lead up to it in small steps.
      */
     public void witness(long time) {
         if (isNear(time)) {
@@ -114,7 +114,7 @@ public final class CoreContext {
         return time <= Math.max(ChatLimits.LATE_TIME, lastTime) + ChatLimits.LATE_STEP;
     }
 
-    /** What is written next is later than that. */
+    /** Ensures that the next timestamp is later than {@code time}. */
     public void follow(long time) {
         lastTime = Math.max(lastTime, time);
         while (!tooLate.isEmpty() && isNear(tooLate.first())) {
@@ -122,7 +122,7 @@ public final class CoreContext {
         }
     }
 
-    /** Whether what is written next is later than that. */
+    /** Whether the next timestamp will be later than {@code time}. */
     public boolean isFollowed(long time) {
         return time <= lastTime;
     }

@@ -3,7 +3,7 @@ package dev.weft.chat.core.step;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts what happened, by names that the code alone gives. */
+/** Counts events by name. Names come only from the code, never from input. */
 public final class Counters {
     private final Map<String, Long> counts = new TreeMap<>();
 

@@ -1,10 +1,10 @@
 package dev.weft.chat.core.step;
 
 /**
- * What files of others may take of this machine's disk.
+ * Limits the disk space that files from peers may use.
  *
- * @param each a larger one comes only when the user asks for it
- * @param total of all files that are here or coming
+ * @param each larger files are downloaded only on the user's request
+ * @param total limit for all files, stored or being downloaded
  */
 public record FileLimits(long each, long total) {
     public static final FileLimits USUAL = new FileLimits(20_000_000, 5_000_000_000L);

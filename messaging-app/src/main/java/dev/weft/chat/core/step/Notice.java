@@ -7,39 +7,39 @@ import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.controlplane.identity.NodeId;
 
-/** Something that a face may want to show at once. */
+/** An event that a user interface may want to show immediately. */
 public sealed interface Notice {
-    /** A new item is stored. */
+    /** A new item was stored. */
     record ItemAdded(ConversationItem item) implements Notice {}
 
-    /** A direct message has another state; the store has all of it. */
+    /** A direct message changed state; the details are in the store. */
     record DirectMoved(MessageId.Direct id, DirectState state, String reason) implements Notice {}
 
-    /** A peer says that it has these of the own group messages on its disk. */
+    /** A peer reports having stored this range of this chat's group messages. */
     record HeldElsewhere(NodeId peer, long first, long last) implements Notice {}
 
     /**
-     * Somebody is to be told of new messages.
+     * The user should be notified of new messages.
      *
-     * @param with the conversation that they are in
+     * @param with their conversation
      * @param count how many there are
      * @param isMention whether one of them mentions this machine
-     * @param item the newest of those that matter most
+     * @param item the newest of the most important ones
      */
     record Notified(Scope with, int count, boolean isMention, ConversationItem item) implements Notice {}
 
-    /** Something about a file that this message offers is other than before. */
+    /** The state of a file offered by this message changed. */
     record FileMoved(MessageId message) implements Notice {}
 
-    /** Somebody read. */
+    /** A conversation was marked as read up to a position. */
     record MarkedRead(Scope scope, Position upTo) implements Notice {}
 
-    /** What is older was dropped: items of this author with lower numbers are gone. */
+    /** The author's items numbered below {@code base} were pruned. */
     record Dropped(NodeId author, long base) implements Notice {}
 
-    /** {@code ChatCore#view} says something new: members, gaps or readiness. */
+    /** {@code ChatCore#view} changed: members, gaps or readiness. */
     record ViewChanged() implements Notice {}
 
-    /** Somebody has reacted to a message, or says to have an own one to a room on its disk. */
+    /** A message received a reaction, or a peer reported storing one of this chat's room messages. */
     record MessageMarked(MessageId message) implements Notice {}
 }

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Gathers what one step wants done. */
+/** Collects the effects of one step. */
 public final class Outbox {
     private List<StoreWrite> writes = new ArrayList<>();
     private List<ChatStep.Outgoing> sends = new ArrayList<>();
@@ -27,7 +27,7 @@ public final class Outbox {
         sends.add(new ChatStep.Outgoing(connection, FrameCodec.encode(start, frame)));
     }
 
-    /** The same frame to several; it is encoded once. */
+    /** Sends one frame to several connections, encoding it only once. */
     public void sendToAll(Collection<Connection> connections, long start, Frame frame) {
         byte[] bytes = FrameCodec.encode(start, frame);
         connections.forEach(connection -> sends.add(new ChatStep.Outgoing(connection.id, bytes)));
@@ -41,7 +41,7 @@ public final class Outbox {
         notices.add(notice);
     }
 
-    /** What is in this step so far. */
+    /** The notices collected in this step so far. */
     public List<Notice> notices() {
         return Collections.unmodifiableList(notices);
     }
@@ -54,7 +54,7 @@ public final class Outbox {
         viewChanged = true;
     }
 
-    /** @param fields names and values by turns */
+    /** @param fields alternating names and values */
     public void log(boolean isWarning, String name, Object... fields) {
         Map<String, Object> named = new LinkedHashMap<>();
         for (int i = 0; i < fields.length; i += 2) {

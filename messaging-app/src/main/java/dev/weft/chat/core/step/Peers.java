@@ -14,18 +14,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Who is who: chat ids, the members that vouch for them, and what the agent said of these last. */
+/** The known chat ids, the members that vouch for them, and the agent's latest report on those members. */
 public final class Peers {
     private final CoreContext context;
     private final NavigableMap<NodeId, StoreWrite.PeerKnown> byChatId = new TreeMap<>();
     private final NavigableMap<NodeId, StoreWrite.MemberKnown> members = new TreeMap<>();
 
-    /** When each was last seen connected, or first seen at all, by the growing clock. */
+    /** When each chat was last seen connected, or else first seen, on the monotonic clock. */
     private final Map<NodeId, Long> apartSince = new HashMap<>();
 
     private final Map<NodeId, Long> heardAt = new HashMap<>();
 
-    /** What each chat announces to know of rooms. */
+    /** The level of room support that each chat announces. */
     private final Map<NodeId, Integer> rooms = new HashMap<>();
 
     public Peers(CoreContext context, StoredState state) {
@@ -38,7 +38,7 @@ public final class Peers {
         return Optional.ofNullable(byChatId.get(chatId));
     }
 
-    /** Whether messages of this author are taken: it is, or once was, a member's chat. */
+    /** Whether this author's messages are accepted, because it is or once was a member's chat. */
     public boolean isAuthor(NodeId chatId) {
         return chatId.equals(context.self) || byChatId.containsKey(chatId);
     }
@@ -65,7 +65,7 @@ public final class Peers {
         context.outbox.write(peer);
     }
 
-    /** What the agent says of the member that this chat id belongs to; empty when it belongs to none any more. */
+    /** The status that the agent reports for this chat's member; empty if the chat no longer belongs to a member. */
     Optional<MemberStatus> status(NodeId chatId) {
         return get(chatId)
                 .filter(peer -> !peer.isReplaced())
@@ -74,14 +74,14 @@ public final class Peers {
                 .map(StoreWrite.MemberKnown::status);
     }
 
-    /** Whether it may be talked to. */
+    /** Whether communication with this chat is allowed. */
     public boolean isWelcome(NodeId chatId) {
         return status(chatId)
                 .filter(status -> status != MemberStatus.LEFT && status != MemberStatus.REVOKED)
                 .isPresent();
     }
 
-    /** Why nothing will ever be delivered to it; empty while something may. */
+    /** Why the chat is permanently unreachable; empty while delivery is still possible. */
     public String goneBecause(NodeId chatId) {
         if (get(chatId).filter(StoreWrite.PeerKnown::isReplaced).isPresent()) {
             return "replaced: its machine was reinstalled and has another key";
@@ -95,7 +95,7 @@ public final class Peers {
                 .orElse("");
     }
 
-    /** Why nothing that is written here will ever reach anybody; empty while it may. */
+    /** Why messages written here can never be delivered; empty while they can. */
     public String outBecause() {
         return status(context.self)
                 .map(status -> switch (status) {
@@ -106,7 +106,7 @@ public final class Peers {
                 .orElse("");
     }
 
-    /** Whether another machine is there that has the name of its dead one: most likely the same, installed anew. */
+    /** Whether the chat's machine is dead and a present member has the same name, most likely after a reinstall. */
     public boolean hasNamesake(NodeId chatId) {
         StoreWrite.MemberKnown member =
                 get(chatId).map(peer -> members.get(peer.member())).orElse(null);
@@ -118,19 +118,19 @@ public final class Peers {
                                 && other.status().isPresent());
     }
 
-    /** A chat was announced, with what it knows of rooms; those of earlier versions know nothing. */
+    /** Records a chat's announced level of room support; earlier versions have none. */
     public void announced(NodeId chatId, int knownRooms) {
         if (!Objects.equals(rooms.put(chatId, knownRooms), knownRooms)) {
             context.outbox.viewChanged();
         }
     }
 
-    /** Nobody is taken for too old before its announcement was seen. */
+    /** Whether the chat supports rooms; assumed true until its announcement is seen. */
     public boolean knowsRooms(NodeId chatId) {
         return rooms.getOrDefault(chatId, 1) > 0;
     }
 
-    /** Whether it knows that members can be removed; if not, it would go on writing to them. */
+    /** Whether the chat supports removing members; if not, it would keep writing to them. */
     public boolean knowsRemoval(NodeId chatId) {
         return rooms.getOrDefault(chatId, 2) > 1;
     }
@@ -155,12 +155,12 @@ public final class Peers {
         return heardAt.getOrDefault(chatId, 0L);
     }
 
-    /** It is connected, or just was. */
+    /** Records that the chat is, or just was, connected. */
     public void seen(NodeId chatId, Moment now) {
         apartSince.put(chatId, now.millis());
     }
 
-    /** For how long it has not been connected. */
+    /** How long the chat has been disconnected. */
     public long apartMillis(NodeId chatId, Moment now) {
         return now.millis() - apartSince.computeIfAbsent(chatId, key -> now.millis());
     }

@@ -1,4 +1,4 @@
-/** What every part of a chat's protocol shares: settings, peers, connections, and what a step wants done. */
+/** State shared by all parts of the chat protocol: settings, peers, connections and the effects of a step. */
 @NullMarked
 package dev.weft.chat.core.step;
 

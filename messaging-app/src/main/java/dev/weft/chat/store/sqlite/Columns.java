@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** How values stand in columns. */
+/** Converts values to and from their column formats. */
 final class Columns {
     private Columns() {}
 
@@ -33,7 +33,7 @@ final class Columns {
         return id == null ? null : id.toBytes();
     }
 
-    /** A store holds it: no constant that was ever stored can be renamed. */
+    /** The result is persisted, so a constant that was ever stored must not be renamed. */
     static String word(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }

@@ -19,13 +19,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Direct messages, those to rooms, and what is left of old ones. */
+/** Direct messages, room messages, and the tombstones of pruned ones. */
 final class DirectTable {
     private static final String KEPT =
             "id, from_chat, to_chat, outgoing, time, written_at, stored_at, expires_at, text,"
                     + " wire, state, reason, receipt, number";
     static final String COLUMNS = "SELECT arrival, unread, " + KEPT + " FROM direct ";
-    /** Of a message that goes: its text and its sealed form are emptied. */
+    /** The columns of a pruned message, with its text and sealed form emptied. */
     private static final String EMPTIED = KEPT.replace("text, wire", "'', x''");
 
     private static final String OLD = "stored_at < ? AND state NOT IN ('queued', 'sent', 'unknown')";
@@ -69,7 +69,7 @@ final class DirectTable {
     }
 
     void move(StoreWrite.DirectMoved moved) throws SQLException {
-        // Of what goes as it should its author needs no news; that it was given up has to be read.
+        // An outgoing message becomes unread only on expiry; normal progress needs no attention from its author.
         int unused = sql.update(
                 "UPDATE direct SET state = ?, reason = ?, receipt = COALESCE(?, receipt),"
                         + " unread = CASE outgoing WHEN 1 THEN ? ELSE unread END WHERE id = ?",
@@ -81,7 +81,8 @@ final class DirectTable {
     }
 
     /**
-     * Of those that came before a time and are not open, only what tells them again is kept, and until another time.
+     * Replaces messages that arrived before {@code itemsBeforeMillis} and are no longer pending with tombstones for
+     * duplicate detection. Deletes tombstones from before {@code idsBeforeMillis}.
      */
     void dropOld(long itemsBeforeMillis, long idsBeforeMillis) throws SQLException {
         sql.update(
@@ -128,14 +129,14 @@ final class DirectTable {
                 row.getLong("number"));
     }
 
-    /** Outgoing ones that are still tried, in the order in which they were written. */
+    /** Outgoing messages that are still being retried, in the order they were written. */
     List<StoredDirect> open() throws SQLException {
         return sql.query(
                 COLUMNS + "WHERE outgoing = 1 AND state IN ('queued', 'sent', 'unknown') ORDER BY arrival",
                 DirectTable::message);
     }
 
-    /** The newest outgoing ones that have expired, oldest first. */
+    /** The newest expired outgoing messages, sorted oldest first. */
     List<StoredDirect> askable() throws SQLException {
         List<StoredDirect> newest = new ArrayList<>(sql.query(
                 COLUMNS + "WHERE outgoing = 1 AND state = 'expired' ORDER BY arrival DESC LIMIT ?",
@@ -149,7 +150,7 @@ final class DirectTable {
         return sql.first(COLUMNS + "WHERE id = ?", DirectTable::read, (Object) id.toBytes());
     }
 
-    /** Also when only a part of it is left. */
+    /** Also finds the tombstones of pruned messages. */
     Optional<StoredDirect> findAny(MessageId.Direct id) throws SQLException {
         Optional<StoredDirect> whole = find(id).map(Direct::message);
         return whole.isPresent()
@@ -213,7 +214,7 @@ final class DirectTable {
                 : sql.first(first + " AND peer = ? ORDER BY position LIMIT 1", read, (Object) peer.toBytes());
     }
 
-    /** Only of those that were given up, or of all. */
+    /** Unread counts by peer; with {@code givenUp}, counts only expired outgoing messages. */
     Map<NodeId, Long> unread(boolean givenUp) throws SQLException {
         Map<NodeId, Long> unread = new TreeMap<>();
         sql.query(

@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to messages, and which of the own ones peers say to have. */
+/** The history of each message, and which of this chat's messages peers report holding. */
 final class EvidenceTable {
     private static final String COLUMNS = "SELECT what, at, peer, connection, detail FROM evidence ";
 
-    /** Each number of lines is a statement of its own, which is kept. */
+    /** Limits the batch size, since each size needs its own cached statement. */
     private static final int MAX_AT_ONCE = 16;
 
     /** The ranges of a peer do not overlap, so one row of each peer is read, however many messages there are. */
@@ -31,7 +31,7 @@ final class EvidenceTable {
 
     private final Sql sql;
 
-    /** No peer has said that it holds a later message; the answer to a message just written needs no query. */
+    /** The highest sequence number that any peer reports holding. Saves a query for a newly written message. */
     private long highestHeld;
 
     EvidenceTable(Sql sql) throws SQLException {
@@ -39,7 +39,7 @@ final class EvidenceTable {
         this.highestHeld = sql.number("SELECT MAX(last) FROM held");
     }
 
-    /** Lines go in together, as far as one statement takes them: each message to all has one for each connection. */
+    /** Inserts lines in batches, since each group message has one line per connection. */
     void add(List<Evidence> lines) throws SQLException {
         for (int first = 0; first < lines.size(); first += MAX_AT_ONCE) {
             List<Evidence> some = lines.subList(first, Math.min(lines.size(), first + MAX_AT_ONCE));
@@ -99,7 +99,7 @@ final class EvidenceTable {
                 held.connection());
     }
 
-    /** Of the own feed lower numbers are gone. */
+    /** Deletes ranges below {@code base} after this chat's own feed was pruned. */
     void dropHeld(long base) throws SQLException {
         sql.update("DELETE FROM held WHERE last < ?", base);
     }

@@ -6,7 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-/** What happened to members, as it stands in the conversation. */
+/** Membership changes, as shown in the conversation. */
 final class MembershipTable {
     private static final String COLUMNS =
             "SELECT arrival, position, at, member, name, change, reason, entry FROM membership ";

@@ -19,7 +19,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Messages to all, and what of each author's feed was dropped or contradicted. */
+/** Group messages, and the pruning and fork state of each author's feed. */
 final class MessageTable {
     private static final String COLUMNS =
             "SELECT arrival, wire, text, written_at, stored_at, origin, from_peer, connection, unread FROM message ";
@@ -70,7 +70,7 @@ final class MessageTable {
         }
     }
 
-    /** Drops what is older; the words have to go first. */
+    /** Prunes the author's messages below {@code base}. Their search index rows must be deleted first. */
     void drop(NodeId author, long base) throws SQLException {
         byte[] id = author.toBytes();
         sql.update(
@@ -107,10 +107,10 @@ final class MessageTable {
         sql.update("UPDATE message SET unread = 0 WHERE unread = 1 AND position <= ?", Columns.position(upTo));
     }
 
-    /** What is held of each author of whom anything is or was held. */
+    /** The feed state of every author whose entries are or were stored. */
     List<FeedState> feeds() throws SQLException {
         Map<NodeId, Ranges> held = new TreeMap<>();
-        // Numbers without a hole have one difference to their place in the row.
+        // Consecutive sequence numbers all have the same offset from their row number.
         sql.query(
                 "SELECT author, MIN(sequence) AS first, MAX(sequence) AS last FROM (SELECT author, sequence,"
                         + " sequence - ROW_NUMBER() OVER (PARTITION BY author ORDER BY sequence) AS island"

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.Base64;
 import java.util.List;
 
-/** Chat nodes and members that are known, and who uses their machines. */
+/** Known chat nodes and members, and the claims about who uses their machines. */
 final class PeopleTables {
     private static final String CLAIM = "person.";
 
@@ -67,7 +67,7 @@ final class PeopleTables {
                         Columns.idOrNull(row, "chat_id")));
     }
 
-    /** Among the settings, so that earlier versions can still open the file. */
+    /** Stores the claim in the {@code meta} table, so that earlier versions can still open the file. */
     void put(PersonClaimed claim) throws SQLException {
         int unused = sql.update(
                 "INSERT OR REPLACE INTO meta VALUES (?, ?)",

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Who is in which room, and the messages there: these stand among the direct ones, with the room as their receiver. */
+/** Room changes and room messages. The messages are stored as direct messages with the room as receiver. */
 final class RoomTable implements RoomStore {
     private final Path file;
     private final Sql sql;
@@ -49,7 +49,10 @@ final class RoomTable implements RoomStore {
         return all;
     }
 
-    /** Takes the row into the last one of a list when it is of the same author there: that one is taken out. */
+    /**
+     * Converts a row. If the list's last element has the same room and author, removes it and merges it into the
+     * result.
+     */
     private static Written next(List<Written> all, ResultSet row) throws SQLException {
         NodeId room = Columns.id(row, "to_chat");
         NodeId author = Columns.id(row, "from_chat");

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The tables, and whether a file has them. */
+/** Creates, checks and migrates the tables. */
 final class Schema {
     /** Marks a file as ours (SQLite's application_id): "wcht". */
     static final int APPLICATION_ID = 0x77636874;
@@ -32,8 +32,7 @@ final class Schema {
                 + " name TEXT NOT NULL, replaced INTEGER NOT NULL, highest_start INTEGER NOT NULL) WITHOUT ROWID",
         "CREATE TABLE member (id BLOB PRIMARY KEY, name TEXT NOT NULL, status TEXT NOT NULL, reason TEXT NOT NULL,"
                 + " entry TEXT NOT NULL, chat_id BLOB) WITHOUT ROWID",
-        // The three kinds of items share their arrival numbers; a position is 32 bytes that sort as the conversation
-        // does.
+        // The three item kinds share one arrival sequence; a position is 32 bytes that sort in conversation order.
         "CREATE TABLE message (arrival INTEGER PRIMARY KEY, position BLOB NOT NULL UNIQUE, author BLOB NOT NULL,"
                 + " sequence INTEGER NOT NULL, wire BLOB NOT NULL, text TEXT NOT NULL, written_at INTEGER NOT NULL,"
                 + " stored_at INTEGER NOT NULL, origin TEXT NOT NULL, from_peer BLOB NOT NULL,"
@@ -48,7 +47,7 @@ final class Schema {
         "CREATE INDEX direct_peer ON direct (peer, position)",
         "CREATE INDEX direct_state ON direct (state) WHERE outgoing = 1",
         "CREATE INDEX direct_unread ON direct (peer) WHERE unread = 1",
-        // What is left of a direct message whose text was dropped.
+        // Tombstones of direct messages whose text was pruned.
         "CREATE TABLE direct_gone (id BLOB PRIMARY KEY, from_chat BLOB NOT NULL, to_chat BLOB NOT NULL,"
                 + " outgoing INTEGER NOT NULL, time INTEGER NOT NULL, written_at INTEGER NOT NULL,"
                 + " stored_at INTEGER NOT NULL, expires_at INTEGER NOT NULL, text TEXT NOT NULL, wire BLOB NOT NULL,"
@@ -70,11 +69,11 @@ final class Schema {
                 + " detail TEXT NOT NULL)",
         "CREATE INDEX evidence_message ON evidence (author, sequence) WHERE author IS NOT NULL",
         "CREATE INDEX evidence_direct ON evidence (direct) WHERE direct IS NOT NULL",
-        // Words of messages and direct messages, by arrival; the texts themselves are not kept twice.
+        // Search index of group and direct messages, by arrival; it holds no second copy of the texts.
         "CREATE VIRTUAL TABLE words USING " + WORDS,
     };
 
-    /** Version 1 did not keep over which connection a message came, and over which one it was said to be held. */
+    /** Version 1 did not record the connection on which a message arrived or was reported as held. */
     private static final String[] FROM_VERSION_1 = {
         "ALTER TABLE message ADD COLUMN connection INTEGER NOT NULL DEFAULT 0",
         "ALTER TABLE held ADD COLUMN connection INTEGER NOT NULL DEFAULT 0",
@@ -90,7 +89,7 @@ final class Schema {
 
     private Schema() {}
 
-    /** Also true when a process was killed while it was making the tables. */
+    /** Also true if a process was killed while creating the tables. */
     static boolean isEmpty(Sql sql) throws SQLException {
         return sql.number("SELECT COUNT(*) FROM sqlite_master") == 0 && sql.number("PRAGMA application_id") == 0;
     }
@@ -145,7 +144,7 @@ final class Schema {
         });
     }
 
-    /** Changes nothing, and makes a transaction one that SQLite syncs. A row that stays as it is would not. */
+    /** A no-op write that makes SQLite sync the transaction. Rewriting a row unchanged would not. */
     static void touch(Sql sql) throws SQLException {
         sql.execute("PRAGMA user_version = " + VERSION);
     }

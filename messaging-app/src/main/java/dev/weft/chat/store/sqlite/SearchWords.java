@@ -5,22 +5,22 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
- * What stands in the index of words, and how it is asked. SQLite takes for a word whatever stands between blanks and
- * signs. Scripts that are written without blanks would be one long word, so each of their signs becomes one, and what
- * somebody looks for a row of them. An emoji becomes a word too. Both sides pass through {@link #words}, so they fit.
+ * Prepares texts and queries for the search index. SQLite splits words at spaces and punctuation. Text in a script
+ * without spaces would be one long word, so each of its characters becomes a word, and a search term becomes a phrase.
+ * Each emoji becomes a word too. Texts and queries both pass through {@link #words}, so they match.
  */
 final class SearchWords {
     static final int MAX_WORDS = 16;
 
-    /** Changes when {@link #words} does: an index of another form is made anew. */
+    /** Must change whenever {@link #words} does; an index in a different form is rebuilt. */
     static final int FORM = 2;
 
-    /** Begins the word that stands for an emoji; nobody types it. */
+    /** Prefix of the word that represents an emoji; a character that users do not type. */
     private static final char EMOJI = '\ue000';
 
     private SearchWords() {}
 
-    /** Empty when there is nothing to look for; else all of the words, each of them or its beginning. */
+    /** A query that requires every typed word as a prefix; empty if there is nothing to search for. */
     static String match(String typed) {
         return Arrays.stream(typed.replaceAll("\\p{Cntrl}", " ").strip().split("\\s+", -1))
                 .map(SearchWords::words)
@@ -34,13 +34,13 @@ final class SearchWords {
         return Character.isLetterOrDigit(point) || point == EMOJI;
     }
 
-    /** Whether the index has such a text in another form than the text itself. */
+    /** Whether the text must be transformed before it is indexed. */
     static boolean isSpecial(String text) {
         boolean isAscii = text.getBytes(StandardCharsets.UTF_8).length == text.length();
         return !isAscii && text.codePoints().anyMatch(point -> isAlone(point) || isEmoji(point));
     }
 
-    /** A text as SQLite is to take it apart. */
+    /** Transforms a text for SQLite's tokenizer. */
     static String words(String text) {
         if (!isSpecial(text)) {
             return text;
@@ -63,10 +63,10 @@ final class SearchWords {
         return words.toString().strip();
     }
 
-    /** Signs of scripts that have no blanks between words, or words within words. */
+    /** Whether the character belongs to a script that omits spaces between words or joins words together. */
     private static boolean isAlone(int point) {
         if (point >= 0x20000 && point <= 0x3ffff) {
-            return true; // ideographs, also those that this Java does not know yet
+            return true; // ideographs, including those unknown to this Java version
         }
         if (point < 0x0e00 || !Character.isLetter(point)) {
             return false;
@@ -77,13 +77,13 @@ final class SearchWords {
         };
     }
 
-    /** Also those that are newer than this Java. */
+    /** Includes emoji newer than this Java version. */
     private static boolean isEmoji(int point) {
         boolean isInTheirRange = point >= 0x1f000 && point <= 0x1faff;
         return !isIgnored(point) && (isInTheirRange || Character.getType(point) == Character.OTHER_SYMBOL);
     }
 
-    /** Joiners, and what only gives an emoji another look. */
+    /** Joiners, variation selectors and skin tone modifiers. */
     private static boolean isIgnored(int point) {
         return point == 0x200d || (point >= 0xfe00 && point <= 0xfe0f) || (point >= 0x1f3fb && point <= 0x1f3ff);
     }

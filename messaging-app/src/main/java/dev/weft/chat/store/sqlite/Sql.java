@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
-/** One connection, with its statements kept prepared: they are few, all constant texts of this package. */
+/** One connection with a cache of prepared statements. There are few of them, all constant strings in this package. */
 final class Sql implements AutoCloseable {
     private final Connection connection;
     private final Map<String, PreparedStatement> prepared = new HashMap<>();
@@ -23,17 +23,17 @@ final class Sql implements AutoCloseable {
 
     Sql(Connection connection) throws SQLException {
         this.connection = connection;
-        // Transactions begin and end here. The driver would else try one of its own after every statement.
+        // This class manages transactions. Otherwise the driver would try one of its own after every statement.
         connection.unwrap(SQLiteConnection.class).getConnectionConfig().setAutoCommit(false);
     }
 
-    /** Makes something of the row that the cursor is at. */
+    /** Converts the cursor's current row to a value. */
     @FunctionalInterface
     interface Row<T> {
         T read(ResultSet row) throws SQLException;
     }
 
-    /** Several changes. */
+    /** A block of statements to run. */
     @FunctionalInterface
     interface Changes {
         void run() throws SQLException;
@@ -45,7 +45,7 @@ final class Sql implements AutoCloseable {
         }
     }
 
-    /** How many rows it changed. */
+    /** Returns the number of rows changed. */
     int update(String sql, @Nullable Object... arguments) throws SQLException {
         try {
             return bind(sql, arguments).executeUpdate();
@@ -69,7 +69,7 @@ final class Sql implements AutoCloseable {
         return found;
     }
 
-    /** A condition with a place for each part; one look at all texts costs less than one for each part. */
+    /** A condition with one placeholder per part; a single scan of all texts is cheaper than one per part. */
     static String whereTextHas(int parts) {
         return "WHERE (" + String.join(" OR ", Collections.nCopies(parts, "instr(text, ?) > 0")) + ") ";
     }
@@ -87,7 +87,7 @@ final class Sql implements AutoCloseable {
         return isBehind;
     }
 
-    /** SQLite syncs its whole log, so one transaction that is synced brings all before it to the disk. */
+    /** SQLite syncs its whole log, so a synced transaction also makes all earlier ones durable. */
     void transaction(boolean isSynced, Changes changes) throws SQLException {
         if (isSynced != isSyncing) {
             execute("PRAGMA synchronous = " + (isSynced ? "FULL" : "NORMAL"));
@@ -98,7 +98,7 @@ final class Sql implements AutoCloseable {
         isBehind = !isSynced;
     }
 
-    /** All or nothing. */
+    /** Runs the changes atomically. */
     void transaction(Changes changes) throws SQLException {
         update("BEGIN");
         try {
@@ -110,7 +110,10 @@ final class Sql implements AutoCloseable {
         }
     }
 
-    /** A full disk has ended the transaction already: that there is none must not hide why. */
+    /**
+     * Runs cleanup without masking the original error. After a full disk, for example, there is no transaction left to
+     * roll back.
+     */
     private static void afterFailure(Changes step, Exception reason) {
         try {
             step.run();

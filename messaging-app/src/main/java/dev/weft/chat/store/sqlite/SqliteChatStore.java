@@ -30,8 +30,8 @@ import org.sqlite.SQLiteConfig.JournalMode;
 import org.sqlite.SQLiteConfig.SynchronousMode;
 
 /**
- * Keeps the chat in one SQLite file that nobody else may read (write-ahead log, every transaction synced). What cannot
- * be read back is refused, never repaired or reset. For one thread.
+ * Stores the chat in one SQLite file that only its owner may read (write-ahead log; every transaction is synced, except
+ * by {@link #writeSoon}). An unreadable store is rejected, never repaired or reset. Not thread-safe.
  */
 public final class SqliteChatStore implements ChatStore {
     private static final byte[] LAST_POSITION = new byte[32];
@@ -70,9 +70,9 @@ public final class SqliteChatStore implements ChatStore {
     }
 
     /**
-     * Opens the store of one chat node, or makes it when there is no such file.
+     * Opens the store of one chat node, creating the file if needed.
      *
-     * @throws StoreException when the file is damaged, readable by others, of another program or version, or of another
+     * @throws StoreException if the file is damaged, is readable by others, or belongs to another program, version,
      *     network or node
      */
     public static SqliteChatStore open(Path file, NetworkId network, NodeId self) {
@@ -157,7 +157,7 @@ public final class SqliteChatStore implements ChatStore {
         }
     }
 
-    /** @param lines evidence that waits for more of it, and for the first write of another kind */
+    /** @param lines buffered evidence, flushed before the next write of another kind */
     private void write(StoreWrite write, List<Evidence> lines) throws SQLException {
         if (write.kind() != StoreWrite.Kind.EVIDENCE_ADDED) {
             evidence.add(lines);
@@ -366,7 +366,7 @@ public final class SqliteChatStore implements ChatStore {
         }
     }
 
-    /** As if the disk had no more room than that: for tests. */
+    /** Simulates a disk of limited size, for tests. */
     public void limitPages(long pages) throws SQLException {
         sql.execute("PRAGMA max_page_count = " + pages);
     }

@@ -8,13 +8,13 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** The file itself: nobody but its owner may read it. */
+/** Ensures that only its owner can read the store's file. */
 final class StoreFile {
     private static final Set<PosixFilePermission> MODE = PosixFilePermissions.fromString("rw-------");
 
     private StoreFile() {}
 
-    /** Makes it when it is missing, and refuses one that others may have read. */
+    /** Creates the file if it is missing, and rejects one that others may have read. */
     static void prepare(Path file) {
         try {
             if (Files.notExists(file)) {

@@ -8,20 +8,20 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * Why a store could not be read, in words for people. Only what SQLite itself calls damaged, or a value that no program
- * of ours wrote, is told as damage: whoever reads that moves the store away.
+ * Explains to the user why a store could not be read. Reports damage only if SQLite does, or for a value that Weft
+ * cannot have written, because the user will respond by moving the store away.
  */
 final class Unreadable {
     private static final int PRIMARY_CODE = 0xff;
 
     private Unreadable() {}
 
-    /** While it was opened: that tables or columns are missing is damage, for they were there. */
+    /** For errors while opening. Missing tables or columns count as damage, since they once existed. */
     static StoreException toOpen(Path file, Exception e) {
         return isWrongQuestion(e) || isDamage(e) ? damaged(file, String.valueOf(e.getMessage()), e) : unable(file, e);
     }
 
-    /** Later, when somebody asked something: that SQLite does not understand the question says nothing of the store. */
+    /** For errors in later queries. A query that SQLite does not understand is no sign of damage. */
     static RuntimeException toAnswer(Path file, Exception e) {
         if (isWrongQuestion(e)) {
             return new IllegalStateException("the store does not understand a question: " + e.getMessage(), e);
@@ -34,14 +34,14 @@ final class Unreadable {
                 .contains(code(e));
     }
 
-    /** Also values that make no sense: of its own errors SQLite tells a code. */
+    /** Includes invalid values, which unlike SQLite's own errors carry no result code. */
     private static boolean isDamage(Exception e) {
         return !(e instanceof SQLiteException)
                 || Set.of(SQLiteErrorCode.SQLITE_CORRUPT, SQLiteErrorCode.SQLITE_NOTADB)
                         .contains(code(e));
     }
 
-    /** Without what makes one of several kinds of it. */
+    /** The primary result code, without the extended bits. */
     private static SQLiteErrorCode code(Exception e) {
         return e instanceof SQLiteException refused
                 ? SQLiteErrorCode.getErrorCode(refused.getResultCode().code & PRIMARY_CODE)

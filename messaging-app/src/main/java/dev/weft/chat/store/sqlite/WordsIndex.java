@@ -3,7 +3,7 @@ package dev.weft.chat.store.sqlite;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Brings the index of words into the form that {@link SearchWords} asks for, after an earlier program wrote it. */
+/** Migrates a search index written by an earlier version to the form that {@link SearchWords} expects. */
 final class WordsIndex {
     private static final String FORM = "words_form";
     private static final int AT_ONCE = 1_000;
@@ -12,7 +12,7 @@ final class WordsIndex {
 
     private WordsIndex() {}
 
-    /** An earlier program reads it all the same, so the store's version stays as it is. */
+    /** Earlier versions can still read the result, so the store's version does not change. */
     static void renew(Sql sql) throws SQLException {
         if (Schema.metaNumber(sql, FORM) == SearchWords.FORM) {
             return;

@@ -5,24 +5,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The index of words. Many texts cost it little more than one, so the newest ones wait until they are many. Whoever
- * looks for words finds these too; after a crash they are read from the messages again.
+ * The search index. A batch costs little more to index than one text, so new texts are buffered. Searches cover the
+ * buffered texts too; after a crash they are reloaded from the messages.
  */
 final class WordsTable {
-    /** So many texts go into the index together. */
+    /** Number of texts indexed in one batch. */
     static final int MAX_WAITING = 256;
 
-    /** Messages that have certain words; takes what to look for twice. */
+    /** Selects messages that match a search; the query must be bound twice. */
     static final String MATCHING = "WHERE arrival IN (SELECT rowid FROM words WHERE words MATCH ?"
             + " UNION ALL SELECT rowid FROM temp.newest_words WHERE newest_words MATCH ?) ";
 
-    /** The arrival number up to which messages are in the index: SQLite keeps a row there for each text. */
+    /** The highest indexed arrival number; SQLite keeps one {@code words_docsize} row per text. */
     static final String LAST_INDEXED = "(SELECT COALESCE(MAX(id), 0) FROM words_docsize)";
 
     private final Sql sql;
     private List<Text> waiting = new ArrayList<>();
 
-    /** What somebody said. */
+    /** The text of one message. */
     record Text(long arrival, String text) {}
 
     WordsTable(Sql sql) throws SQLException {
@@ -35,7 +35,7 @@ final class WordsTable {
         }
     }
 
-    /** What waits now; for {@link #restore} when the transaction fails. */
+    /** A copy of the buffered texts, for {@link #restore} if the transaction fails. */
     List<Text> waiting() {
         return List.copyOf(waiting);
     }
@@ -51,13 +51,13 @@ final class WordsTable {
         }
     }
 
-    /** Brings the index up to date; before messages are dropped, it has to be. */
+    /** Brings the index up to date. Must be called before pruning messages. */
     void index() throws SQLException {
         insert("words");
         waiting.clear();
     }
 
-    /** Has to come before a question with {@link #MATCHING}. It writes nothing to the disk, which may be full. */
+    /** Must be called before a query that uses {@link #MATCHING}. Writes nothing to the disk, which may be full. */
     void prepareSearch() throws SQLException {
         int unused = sql.update("DELETE FROM temp.newest_words");
         insert("temp.newest_words");

@@ -6,12 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What happened to several members one after the other, in one line: as it stands at the end. */
+/** Summarizes consecutive membership changes in one line, by each member's final state. */
 public final class Changes {
     private static final int MAX_NAMES = 3;
     private static final String AWAY = "away";
 
-    /** For one, and for several. */
+    /** The singular and plural wording of each event. */
     private static final Map<String, List<String>> WORDS = words();
 
     private final Map<String, String> last = new LinkedHashMap<>();
@@ -29,13 +29,13 @@ public final class Changes {
         return words;
     }
 
-    /** @param event as the daemon names it */
+    /** @param event the daemon's name for the event */
     public void add(String name, String event) {
         size++;
         last.merge(name, event, (before, now) -> now.equals("back") ? AWAY : now);
     }
 
-    /** How many events it stands for. */
+    /** The number of events summarized. */
     public int size() {
         return size;
     }

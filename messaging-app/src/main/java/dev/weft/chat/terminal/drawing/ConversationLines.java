@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jline.utils.AttributedString;
 
-/** The whole conversation that is loaded, line by line. */
+/** The loaded conversation, rendered as lines. */
 final class ConversationLines {
     private final List<AttributedString> lines = new ArrayList<>();
-    /** For each line the place of the item that ends there; else nothing. */
+    /** For each line, the position of the item that ends there, or an empty string. */
     private final List<String> ends = new ArrayList<>();
 
     private int afterAnchor;
@@ -48,7 +48,7 @@ final class ConversationLines {
         }
     }
 
-    /** What happened to several members in a row is one line. */
+    /** Folds consecutive membership changes into one line. */
     private static List<Item> folded(List<Item> items, ZoneId zone) {
         List<Item> folded = new ArrayList<>();
         Changes changes = new Changes();
@@ -82,7 +82,7 @@ final class ConversationLines {
         return newLine;
     }
 
-    /** Which items end in these lines: the first and the last; empty when none does. */
+    /** The positions of the first and last items that end within these lines; empty if none does. */
     List<String> endingIn(int from, int to) {
         List<String> orders = ends.subList(Math.min(from, ends.size()), Math.min(to, ends.size())).stream()
                 .filter(order -> !order.isEmpty())
@@ -90,7 +90,7 @@ final class ConversationLines {
         return orders.isEmpty() ? List.of() : List.of(orders.get(0), orders.get(orders.size() - 1));
     }
 
-    /** Lines of what came after the reader began to scroll. */
+    /** The number of lines that arrived after the user began scrolling. */
     int afterAnchor() {
         return afterAnchor;
     }

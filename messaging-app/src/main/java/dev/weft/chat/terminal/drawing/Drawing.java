@@ -13,8 +13,8 @@ import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
 /**
- * Makes a screen of what is known. From top to bottom: a bar, a banner when something stands in the way, the
- * conversation with the members beside it when there is room, whom the input goes to, the input.
+ * Renders the screen. From top to bottom: a status bar, a banner if there is a problem, the conversation (with the
+ * member list beside it if there is room), the current recipient, and the input line.
  */
 public final class Drawing {
     /** With fewer columns the members are not shown beside the conversation; {@code /members} shows them. */
@@ -42,7 +42,9 @@ public final class Drawing {
         this.glyphs = glyphs;
     }
 
-    /** The screen. It keeps {@code scrolled} of the talk within what there is, and tells it what was seen. */
+    /**
+     * Renders the screen. Also clamps {@code screenState.scrolled} to the content and records which items were shown.
+     */
     public static Frame draw(ScreenState screenState, int columns, int rows, ZoneId zone, Glyphs glyphs) {
         if (columns < MIN_COLUMNS || rows < MIN_ROWS) {
             List<AttributedString> lines = new ArrayList<>();
@@ -144,7 +146,7 @@ public final class Drawing {
         return window(new ConversationLines(screenState, width, zone, glyphs), height);
     }
 
-    /** The part of the conversation that is in sight. */
+    /** The visible part of the conversation. */
     private List<AttributedString> window(ConversationLines conversation, int height) {
         List<AttributedString> all = conversation.lines();
         int newLine = conversation.newLine();
@@ -173,7 +175,7 @@ public final class Drawing {
         return shown;
     }
 
-    /** What the reader was told last, as far as there is room. */
+    /** The latest notice to the user, truncated to fit. */
     private List<AttributedString> notice() {
         if (screenState.notice.isEmpty()) {
             return List.of();
@@ -189,7 +191,7 @@ public final class Drawing {
         return lines;
     }
 
-    /** Whom the input goes to. */
+    /** The line that shows the current recipient. */
     private AttributedString aim() {
         Member to = screenState.aim;
         String words =
@@ -204,7 +206,7 @@ public final class Drawing {
         return Paint.text(line + glyphs.rule().repeat(Math.max(0, columns - Words.width(line))), Paint.FAINT);
     }
 
-    /** The line that is being written, moved so that the cursor is in it. */
+    /** Adds the input line, scrolled to keep the cursor visible. */
     private Frame input(List<AttributedString> lines) {
         String head = glyphs.prompt() + " ";
         int room = columns - Words.width(head) - 1;

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The signs that are drawn; plain ones where the terminal knows no others. */
+/** The symbols to draw, with ASCII fallbacks for terminals without Unicode. */
 public record Glyphs(
         String stored,
         String partly,
@@ -29,7 +29,7 @@ public record Glyphs(
     static final Glyphs ASCII =
             new Glyphs("+", "~", "w", "^", "?", "x", "...", "*", "?", "x", "-", "-", "|", "->", ".", "$", ">");
 
-    /** By the locale, which says what the terminal understands, also over ssh. */
+    /** Chooses by locale, which indicates what the terminal supports, even over ssh. */
     public static Glyphs of(Map<String, String> environment) {
         String locale = Stream.of("LC_ALL", "LC_CTYPE", "LANG")
                 .map(name -> environment.getOrDefault(name, ""))

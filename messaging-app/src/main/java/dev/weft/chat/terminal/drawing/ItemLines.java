@@ -13,9 +13,9 @@ import org.jline.utils.AttributedStyle;
 /** The lines that show one item. */
 final class ItemLines {
     static final int TIME_COLUMNS = 5;
-    /** Names longer than this are cut. */
+    /** Longer names are truncated. */
     static final int MAX_NAME_COLUMNS = 14;
-    /** Narrower than this, names stand inside of the text instead of in a column. */
+    /** Below this width, names appear above the text instead of in a column. */
     static final int WIDE_COLUMNS = 50;
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
@@ -46,7 +46,7 @@ final class ItemLines {
         return DAY.format(item.at().atZone(zone));
     }
 
-    /** A line with words in the middle. */
+    /** A horizontal rule with a centred label. */
     AttributedString rule(String words, AttributedStyle style) {
         String middle = " " + Words.cut(words, Math.max(0, columns - 6), glyphs.cut()) + " ";
         int rest = Math.max(0, columns - Words.width(middle));

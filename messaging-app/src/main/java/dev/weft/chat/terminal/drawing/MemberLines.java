@@ -20,7 +20,7 @@ public final class MemberLines {
         this.glyphs = glyphs;
     }
 
-    /** Exactly so many lines. */
+    /** Renders the side panel in exactly {@code rows} lines. */
     List<AttributedString> beside(int columns, int rows) {
         List<AttributedString> lines = new ArrayList<>();
         for (Member member : screenState.members) {
@@ -54,7 +54,7 @@ public final class MemberLines {
                 .toAttributedString();
     }
 
-    /** The page that says it in words. */
+    /** An overlay that describes each member's state in words. */
     public static Overlay leaf(List<Member> members, Glyphs glyphs) {
         List<Overlay.Line> lines = new ArrayList<>();
         int longest = members.stream()

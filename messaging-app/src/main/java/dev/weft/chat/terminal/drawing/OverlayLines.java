@@ -7,7 +7,7 @@ import java.util.List;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 
-/** The lines of a page that lies over the conversation. */
+/** Renders an overlay as lines. */
 final class OverlayLines {
     /** A head wider than a third of the screen gets a line of its own. */
     private static final int HEAD_SHARE = 3;

@@ -6,7 +6,7 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
-/** The few styles in use. Each state is said in words and signs too: colour only helps. */
+/** The few styles in use. Colour is only an aid: words and symbols also show every state. */
 final class Paint {
     static final AttributedStyle PLAIN = AttributedStyle.DEFAULT;
     static final AttributedStyle BOLD = PLAIN.bold();
@@ -38,7 +38,7 @@ final class Paint {
         return new AttributedStringBuilder().styled(style, text).toAttributedString();
     }
 
-    /** One colour for one author, as far as there are enough of them. */
+    /** Gives each author a stable colour; authors may share one, since there are few. */
     static AttributedStyle author(Item item) {
         return item.own()
                 ? BOLD

@@ -7,8 +7,8 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.InfoCmp.Capability;
 
 /**
- * Puts frames on the terminal. Only lines that changed are written, each as a whole: little goes over a slow
- * connection, and what a terminal shows never depends on what it made of an earlier frame.
+ * Writes frames to the terminal. Only changed lines are written, each in full. This saves bandwidth on slow
+ * connections, and the display never depends on how the terminal rendered an earlier frame.
  */
 public final class Painter {
     private final Terminal terminal;
@@ -18,7 +18,7 @@ public final class Painter {
         this.terminal = terminal;
     }
 
-    /** What the terminal shows now is not known. */
+    /** Clears the screen when its content is unknown, so that the next frame is drawn in full. */
     public void forget() {
         shown = List.of();
         terminal.puts(Capability.clear_screen);
@@ -32,7 +32,7 @@ public final class Painter {
             if (row >= shown.size() || !line.equals(shown.get(row))) {
                 terminal.puts(Capability.cursor_address, row, 0);
                 terminal.writer().write(line.toAnsi(terminal));
-                // Behind a full line the cursor still stands on its last character, which would go too.
+                // After a full line the cursor is still on its last character, which would be erased too.
                 if (line.columnLength() < size.getColumns()) {
                     terminal.puts(Capability.clr_eol);
                 }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
-/** Makes what matters in a text stand out: mentions, code, links, what is bold or quoted. No character is changed. */
+/** Highlights mentions, code, links, bold text and quotes, without changing any character. */
 final class TextStyles {
     private static final Pattern MARKED = Pattern.compile("(?<code>`[^`]+`)|(?<link>https?://[^\\s<>\"]+)"
             + "|(?<strong>(?<![\\p{L}\\p{N}*])\\*\\*[^\\s*](?:[^*]*[^\\s*])?\\*\\*(?![\\p{L}\\p{N}*]))"

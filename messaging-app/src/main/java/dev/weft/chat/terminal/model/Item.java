@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One item of the conversation as the daemon tells it. Every text is already safe for a terminal.
+ * A conversation item as reported by the daemon. All texts are already sanitized for the terminal.
  *
- * @param order its place: items sort by it
- * @param mentions whom its text calls, in lower case as behind the sign
- * @param mentionsYou whether that is this machine, too
- * @param note what there is to say about it beside its text: a delivery mark, a reason, an odd clock
+ * @param order its position, used as the sort key
+ * @param mentions the names mentioned in its text, in lower case and without the at sign
+ * @param mentionsYou whether it mentions this machine
+ * @param note an annotation beside the text: a delivery mark, a reason or a clock warning
  */
 public record Item(
         String id,
@@ -67,12 +67,12 @@ public record Item(
                 json.path("unread").asBoolean());
     }
 
-    /** Whether it only changes how another message is shown: that one is told anew. */
+    /** Whether the item only changes how another message is shown; the daemon then resends that message. */
     public static boolean isAddition(JsonNode json) {
         return json.path("addition").asBoolean();
     }
 
-    /** A room with its sign; whoever is written to where two persons talk. */
+    /** The room's name with its {@code #}, or the recipient in a two-person conversation. */
     private static String room(JsonNode json) {
         JsonNode with = json.at("/room/with");
         boolean isYours =
@@ -116,7 +116,7 @@ public record Item(
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException e) {
-            return Instant.EPOCH; // a daemon of another version: the item still has its place
+            return Instant.EPOCH; // a different daemon version: the item can still be sorted
         }
     }
 
@@ -167,7 +167,7 @@ public record Item(
         return String.join("; ", parts);
     }
 
-    /** What there is to say of files that are not here, or that others got. */
+    /** Adds the status of files not yet downloaded or, for the user's own files, how many peers have them. */
     private static void addFiles(boolean own, JsonNode files, List<String> parts) {
         for (JsonNode file : files) {
             String state = file.path("state").asText();
@@ -213,7 +213,7 @@ public record Item(
         return plain ? words : words + ": " + reason;
     }
 
-    /** Whether it belongs to a conversation: {@code group}, the chat id of one other, or empty for any. */
+    /** Whether the item belongs to a conversation: {@code group}, a chat or room id, or empty for any. */
     boolean isIn(String with) {
         if (kind == Kind.ROOM) {
             return with.isEmpty() || receiverId.equals(with);
@@ -224,17 +224,17 @@ public record Item(
         return with.isEmpty() || authorId.equals(with) || receiverId.equals(with);
     }
 
-    /** A note in its place. */
+    /** A note with this text that replaces the item. */
     public Item saying(String words) {
         return with(Kind.NOTE, words, Set.of(), false, "", "", unread);
     }
 
-    /** The same, and read. */
+    /** A copy marked as read. */
     Item read() {
         return with(kind, text, mentions, mentionsYou, state, note, false);
     }
 
-    /** In the same place, of the same author. */
+    /** A copy with the same position and author. */
     private Item with(
             Kind newKind,
             String newText,
@@ -261,7 +261,7 @@ public record Item(
                 nowUnread);
     }
 
-    /** Whether somebody said this. */
+    /** Whether the item is a message written by a user. */
     public boolean isTalk() {
         return kind == Kind.MESSAGE || kind == Kind.DIRECT || kind == Kind.ROOM;
     }

@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One line of input with its history. Positions count characters as a person does: a pair of surrogates is one. */
+/** One line of input with its history. A surrogate pair is edited as one character. */
 public final class LineEditor {
     static final int MAX_HISTORY = 200;
-    /** More than may be sent at once; the daemon judges the rest. */
+    /** More than can be sent at once; the daemon enforces the exact limit. */
     static final int MAX_CHARACTERS = 100_000;
 
     private final List<String> history = new ArrayList<>();
     private StringBuilder text = new StringBuilder();
     private int cursor;
-    /** Which line of the history is shown; its size when it is the one being written. */
+    /** Index of the history line shown; equals the history's size for the line being written. */
     private int place;
 
     private String unfinished = "";
@@ -22,12 +22,12 @@ public final class LineEditor {
         return text.toString();
     }
 
-    /** In UTF-16 units, never within a pair. */
+    /** The cursor position in UTF-16 units, never inside a surrogate pair. */
     public int cursor() {
         return cursor;
     }
 
-    /** All of it, or nothing when that would be too much: false then. */
+    /** Inserts the whole text, or returns false and inserts nothing if the line would be too long. */
     public boolean insert(String typed) {
         if (text.length() + typed.length() > MAX_CHARACTERS) {
             return false;
@@ -108,9 +108,9 @@ public final class LineEditor {
         replace(place == history.size() ? unfinished : history.get(place));
     }
 
-    /** Ends the line: it goes into the history, and the next one is empty. Empty when there is nothing but blanks. */
+    /** Returns the line, adds it to the history and clears the editor. Empty if the line is blank. */
     public Optional<String> enter() {
-        // Blanks at the beginning belong to what somebody says.
+        // Leading spaces are part of the message.
         String line = text().stripTrailing();
         replace("");
         unfinished = "";

@@ -10,10 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Somebody, or a room, to whom one can write, as the daemon tells it; every text is safe for a terminal.
+ * A machine, person or room that the user can write to, as reported by the daemon. All texts are sanitized for the
+ * terminal.
  *
- * @param name what to call it so that nobody else is meant
- * @param ownName what it calls itself; others may do the same
+ * @param name an unambiguous name
+ * @param ownName its self-chosen name, which may not be unique
  */
 public record Member(
         String chatId,
@@ -27,7 +28,7 @@ public record Member(
         int givenUp,
         boolean isMuted) {
 
-    /** What a reader wants to know at a glance; best first. */
+    /** A summary status, best first. */
     public enum Standing {
         ROOM,
         PERSON,
@@ -43,7 +44,7 @@ public record Member(
     private static final Comparator<Member> BEST_FIRST =
             Comparator.comparing(Member::standing).thenComparing(Member::name);
 
-    /** All of a list, the reachable ones first. */
+    /** Parses a member list, sorting reachable members first. */
     public static List<Member> readAll(JsonNode list) {
         List<Member> members = new ArrayList<>();
         list.forEach(json -> members.add(read(json)));
@@ -52,7 +53,7 @@ public record Member(
         return List.copyOf(members);
     }
 
-    /** Others who use machines, to be written to at all of these. */
+    /** One recipient for each other person, covering all of that person's machines. */
     private static List<Member> people(JsonNode list) {
         Map<String, List<String>> machines = new TreeMap<>();
         list.forEach(json -> {
@@ -75,17 +76,17 @@ public record Member(
         return people;
     }
 
-    /** Whether one writes there to a person, at whatever machines. */
+    /** Whether this recipient is a person, regardless of machine. */
     boolean isPerson() {
         return standing == Standing.PERSON || (isRoom() && !name.startsWith("#"));
     }
 
-    /** Whether both lead to the same conversation with a person: the room of it stands for the person. */
+    /** Whether this room is the conversation with {@code person}, and so represents that person. */
     public boolean isRoomOf(Member person) {
         return isRoom() && person.standing == Standing.PERSON && name.equals(person.name);
     }
 
-    /** The rooms that this machine has not left; a sign in front tells them from machines. */
+    /** The rooms that this machine has not left; a leading {@code #} distinguishes them from machines. */
     public static List<Member> readRooms(JsonNode list) {
         List<Member> rooms = new ArrayList<>();
         list.forEach(json -> {
@@ -132,17 +133,17 @@ public record Member(
                 json.path("muted").asBoolean());
     }
 
-    /** What the daemon calls a machine so that nobody else is meant; one of an earlier version tells its name alone. */
+    /** The daemon's unambiguous label for a machine, or its plain name with an older daemon. */
     public static String nameOf(JsonNode json) {
         return SafeText.line(json.path("label").asText(json.path("name").asText()));
     }
 
-    /** Who uses a machine, where it is known; else the machine. */
+    /** The name of the machine's user if known, otherwise the machine's name. */
     public static String who(JsonNode json) {
         return SafeText.line(json.path("person").asText(nameOf(json)));
     }
 
-    /** A machine where it matters which one of its user's it is. */
+    /** Names both user and machine, for when it matters which of the user's machines is meant. */
     static String where(JsonNode json) {
         String who = who(json);
         return who.equals(nameOf(json)) ? who : who + " (" + nameOf(json) + ")";

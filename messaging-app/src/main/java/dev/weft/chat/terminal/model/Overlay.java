@@ -2,13 +2,13 @@ package dev.weft.chat.terminal.model;
 
 import java.util.List;
 
-/** A page laid over the conversation until the reader goes on. */
+/** A page shown over the conversation until the user dismisses it. */
 public record Overlay(String title, List<Line> lines) {
 
     /**
-     * One line before it is broken.
+     * One line before wrapping.
      *
-     * @param head stands in front, and what follows is indented behind it
+     * @param head the leading label; the text is indented past it
      */
     public record Line(String head, String text) {}
 }

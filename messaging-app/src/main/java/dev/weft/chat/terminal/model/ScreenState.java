@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All that the terminal shows. Of one thread; knows neither terminal nor network. */
+/** The state that the terminal displays. Confined to one thread; independent of terminal and network. */
 public final class ScreenState {
     static final int MAX_ITEMS = 2_000;
-    /** So many items are asked for at once. */
+    /** Number of items per request. */
     public static final int PAGE_ITEMS = 100;
 
     private final TreeMap<String, Item> byOrder = new TreeMap<>();
@@ -22,24 +22,24 @@ public final class ScreenState {
     public final LineEditor editor = new LineEditor();
 
     public Status status = Status.NONE;
-    /** To whom one can write: the rooms, and then the machines. */
+    /** The possible recipients: rooms first, then machines. */
     public List<Member> members = List.of();
 
     public boolean connected;
     /** Why there is no connection. */
     public String problem = "";
-    /** One line that answers what the reader just did. */
+    /** One line of feedback on the user's last action. */
     public String notice = "";
 
     @Nullable
     public Overlay overlay;
-    /** Whom the input goes to; null for everybody. */
+    /** The current recipient; null for everyone. */
     @Nullable
     public Member aim;
-    /** Lines between the end of what is shown and the newest, or the anchor where there is one. */
+    /** Lines between the bottom of the view and the anchor, or the newest item if there is no anchor. */
     public int scrolled;
 
-    /** What was the newest when the reader began to scroll: what comes later does not move the screen. */
+    /** The newest item when the user began scrolling, so that later arrivals do not move the view. */
     @Nullable
     public String anchor;
 
@@ -47,7 +47,7 @@ public final class ScreenState {
     public boolean beginsAtNew;
 
     public boolean moreOlder;
-    /** The first item that came after the reader looked last; null when there is none. */
+    /** The first item that arrived since the user last looked; null if there is none. */
     @Nullable
     public String newFrom;
 
@@ -71,7 +71,9 @@ public final class ScreenState {
         }
     }
 
-    /** Something that came by itself: what lies before all that is loaded waits until it is asked for. */
+    /**
+     * Adds an item pushed by the daemon. An item older than the loaded range is ignored until its page is requested.
+     */
     public void told(Item item) {
         boolean known = orders.containsKey(item.id());
         if (known || !moreOlder || byOrder.isEmpty() || item.order().compareTo(byOrder.firstKey()) > 0) {
@@ -79,7 +81,7 @@ public final class ScreenState {
         }
     }
 
-    /** An own message as it was when it was taken: what came of it since may have been told already. */
+    /** Adds a message that was just sent, unless an event, which may be more recent, has already added it. */
     public void sent(Item item) {
         if (!orders.containsKey(item.id())) {
             put(item);
@@ -93,7 +95,7 @@ public final class ScreenState {
         }
     }
 
-    /** Forgets what is loaded, because the daemon will tell it anew. */
+    /** Discards the loaded items for a reload. */
     public void clear() {
         byOrder.clear();
         orders.clear();
@@ -108,7 +110,7 @@ public final class ScreenState {
         anchor = null;
     }
 
-    /** Scrolls so many lines up, or down when it is negative. */
+    /** Scrolls up by {@code lines}, or down if it is negative. */
     public void scroll(int lines) {
         if (overlay == null && anchor == null && !byOrder.isEmpty()) {
             anchor = byOrder.lastKey();
@@ -135,7 +137,7 @@ public final class ScreenState {
                 : Optional.of(byOrder.lastEntry().getValue());
     }
 
-    /** The newest that is not read yet. */
+    /** The newest unread item. */
     public Optional<Item> newestUnread() {
         return byOrder.descendingMap().values().stream().filter(Item::unread).findFirst();
     }
@@ -145,9 +147,9 @@ public final class ScreenState {
     }
 
     /**
-     * The daemon has taken everything up to here as read.
+     * Records that the daemon has marked everything up to {@code order} as read.
      *
-     * @param with {@code group}, the chat id of one other, or empty for all
+     * @param with {@code group}, a chat or room id, or empty for all
      */
     public void readUpTo(String order, String with) {
         if (with.isEmpty()) {
@@ -156,7 +158,7 @@ public final class ScreenState {
         byOrder.headMap(order, true).replaceAll((place, item) -> item.unread() && item.isIn(with) ? item.read() : item);
     }
 
-    /** The message so many messages ago; 1 is the newest. */
+    /** The message {@code ago} messages back; 1 is the newest. */
     public Optional<Item> talk(int ago) {
         return byOrder.descendingMap().values().stream()
                 .filter(Item::isTalk)
@@ -164,7 +166,7 @@ public final class ScreenState {
                 .findFirst();
     }
 
-    /** Names that can be written to, as somebody types them. */
+    /** The recipients' names, as the user would type them. */
     public List<String> names() {
         List<String> names = new ArrayList<>();
         members.stream()
@@ -181,7 +183,7 @@ public final class ScreenState {
                 .findFirst();
     }
 
-    /** Whom somebody may mean who types this: more than one when several are called so. */
+    /** The recipients that match a typed name; several if the name is ambiguous. */
     public List<Member> called(String typed) {
         List<Member> others = members.stream().filter(member -> !member.self()).toList();
         List<Member> found = Stream.<Predicate<Member>>of(

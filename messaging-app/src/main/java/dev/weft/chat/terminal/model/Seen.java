@@ -5,17 +5,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the reader has come. The daemon counts as read whatever lies before one place: so all of that was on the
- * screen.
+ * Tracks how far the user has read. The daemon marks everything up to a position as read, so all of it must have been
+ * on screen.
  */
 public final class Seen {
     private final NavigableMap<String, Item> items;
-    /** Of all unread items up to here each was on the screen. */
+    /** Every unread item up to this position has been on screen. */
     private String upTo = "";
-    /** The first unread item when the conversation was loaded; it may lie before all that is loaded. */
+    /** The first unread item when the conversation was loaded; it may precede the loaded range. */
     private @Nullable String firstUnread;
 
-    /** Of these items, by their places. */
+    /** Tracks the given items, which are keyed by position. */
     Seen(NavigableMap<String, Item> items) {
         this.items = items;
     }
@@ -25,26 +25,26 @@ public final class Seen {
         firstUnread = first;
     }
 
-    /** An item came, maybe between those that were seen. */
+    /** Handles a new item, which may fall between items already seen. */
     void came(Item item) {
         if (item.unread() && item.order().compareTo(upTo) <= 0) {
             upTo = Optional.ofNullable(items.lowerKey(item.order())).orElse("");
         }
     }
 
-    /** The daemon has taken all up to here as read. */
+    /** Records that the daemon has marked everything up to {@code order} as read. */
     void read(String order) {
         if (firstUnread != null && firstUnread.compareTo(order) <= 0) {
             firstUnread = null;
         }
     }
 
-    /** Whether there are unread items before the first that is loaded. */
+    /** Whether there are unread items before the loaded range. */
     public boolean isUnreadBefore() {
         return firstUnread != null && !items.isEmpty() && firstUnread.compareTo(items.firstKey()) < 0;
     }
 
-    /** The items from one place to another one are on the screen. */
+    /** Records that the items between two positions are on screen. */
     public void shown(String from, String to) {
         boolean goesOn = !isUnreadBefore()
                 && items.tailMap(upTo, false).values().stream()
@@ -58,13 +58,13 @@ public final class Seen {
         }
     }
 
-    /** The reader wants to see the newest, and nothing of what lies before. */
+    /** Jumps to the newest item, treating all earlier ones as seen. */
     public void skip() {
         firstUnread = null;
         upTo = items.isEmpty() ? "" : items.lastKey();
     }
 
-    /** The last unread item that was seen, and all before it too. */
+    /** The newest unread item that has been seen along with all earlier ones. */
     public Optional<Item> newestUnread() {
         return items.headMap(upTo, true).descendingMap().values().stream()
                 .filter(Item::unread)

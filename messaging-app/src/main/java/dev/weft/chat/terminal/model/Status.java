@@ -5,7 +5,7 @@ import dev.weft.chat.text.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the daemon says of itself and of who can be reached. */
+/** The daemon's report on itself and on which members are reachable. */
 public record Status(
         String self,
         String network,

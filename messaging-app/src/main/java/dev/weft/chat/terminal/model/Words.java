@@ -19,7 +19,7 @@ public final class Words {
         return String.join(", ", first) + " and " + last;
     }
 
-    /** Columns that a text takes. */
+    /** The width of a text in columns. */
     public static int width(String text) {
         return text.codePoints().map(Words::width).sum();
     }
@@ -28,7 +28,7 @@ public final class Words {
         return Math.max(0, WCWidth.wcwidth(point));
     }
 
-    /** As much of a text as fits, with a sign when something is missing. */
+    /** Truncates a text to fit, appending {@code sign} if it was shortened. */
     public static String cut(String text, int columns, String sign) {
         if (width(text) <= columns) {
             return text;
@@ -36,7 +36,7 @@ public final class Words {
         return take(text, Math.max(0, columns - width(sign))) + (columns >= width(sign) ? sign : "");
     }
 
-    /** A text in exactly so many columns. */
+    /** Pads or truncates a text to exactly {@code columns}. */
     public static String pad(String text, int columns, String sign) {
         String fitting = cut(text, columns, sign);
         return fitting + " ".repeat(Math.max(0, columns - width(fitting)));
@@ -56,7 +56,7 @@ public final class Words {
         return text.substring(0, end);
     }
 
-    /** Breaks a text into lines of at most so many columns, at blanks where there are any. */
+    /** Wraps a text to a width of {@code columns}, at spaces where possible. */
     public static List<String> wrap(String text, int columns) {
         List<String> lines = new ArrayList<>();
         for (String paragraph : text.split("\n", -1)) {

@@ -1,4 +1,4 @@
-/** What the terminal shows, without terminal or network. */
+/** The terminal's display model, independent of terminal and network. */
 @NullMarked
 package dev.weft.chat.terminal.model;
 
