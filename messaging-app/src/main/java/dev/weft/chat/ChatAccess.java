@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole chat at one moment, for one {@link Inquiry} or one {@link ChatListener} call. What is not looked at is not
- * put together.
+ * Access to the whole chat at one moment, for one {@link Inquiry} or one {@link ChatListener} call. Its views are built
+ * lazily.
  */
 public final class ChatAccess {
     private final ChatCore core;
@@ -38,7 +38,7 @@ public final class ChatAccess {
         return now;
     }
 
-    /** What the core knows besides the conversation. */
+    /** The core's state, apart from the conversation. */
     public ChatView view() {
         ChatView known = view;
         if (known == null) {
@@ -48,7 +48,7 @@ public final class ChatAccess {
         return known;
     }
 
-    /** What the daemon knows besides the core. */
+    /** The daemon's state outside the core. */
     public Surroundings surroundings() {
         Surroundings known = surroundings;
         if (known == null) {

@@ -13,7 +13,7 @@ import dev.weft.controlplane.identity.SodiumCrypto;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/** A running chat: its parts, started and ended in order. Any thread may use it. */
+/** A running chat; starts and stops its parts in order. Thread-safe. */
 public final class ChatDaemon implements AutoCloseable {
     private final StateFolder folder;
     private final ChatIdentity identity;
@@ -28,7 +28,7 @@ public final class ChatDaemon implements AutoCloseable {
     }
 
     /**
-     * Begins. An agent that does not run yet is waited for.
+     * Starts the chat. If the agent is not running yet, the chat waits for it in the background.
      *
      * @throws ChatException when the state folder is in use
      * @throws dev.weft.controlplane.feed.StoreException when the store cannot be used
@@ -57,7 +57,7 @@ public final class ChatDaemon implements AutoCloseable {
         }
     }
 
-    /** Files that are here, also while the chat itself starts anew. */
+    /** The locally stored files; available even while the chat restarts. */
     public FileFolder files() {
         return loop.files();
     }
@@ -66,22 +66,25 @@ public final class ChatDaemon implements AutoCloseable {
         return identity.chatId();
     }
 
-    /** Runs an inquiry; the answer fails with {@code ChatRefusedException}, {@link ChatException} or a bug. */
+    /**
+     * Runs an inquiry. The future can fail with {@code ChatRefusedException} or {@link ChatException}; anything else is
+     * a bug.
+     */
     public <T> CompletableFuture<T> ask(Inquiry<T> inquiry) {
         return loop.ask(inquiry);
     }
 
-    /** There is one listener; a new one takes the place of the old. */
+    /** Sets the only listener, replacing the previous one. */
     public void listen(ChatListener listener) {
         loop.listen(listener);
     }
 
-    /** Waits for as long as the chat works. */
+    /** Blocks until the chat fails fatally. */
     public void awaitBreakdown() throws InterruptedException {
         loop.awaitBreakdown();
     }
 
-    /** Ends in order. What is announced stays so: this chat is expected to come back. */
+    /** Shuts down cleanly. The service stays announced, because this chat is expected to come back. */
     @Override
     public void close() {
         link.close();

@@ -1,6 +1,6 @@
 package dev.weft.chat;
 
-/** The chat cannot do what it is asked; the message names the cause and the way out. */
+/** The chat cannot carry out a request; the message gives the cause and the fix. */
 public class ChatException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

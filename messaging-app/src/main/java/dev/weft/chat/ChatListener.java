@@ -3,12 +3,12 @@ package dev.weft.chat;
 import dev.weft.chat.core.step.Notice;
 import java.util.List;
 
-/** Hears what happens, on the owner thread: must return at once. */
+/** Receives chat events on the owner thread. Its methods must not block. */
 public interface ChatListener {
-    /** These things happened, and are stored. */
+    /** Reports events that have been stored. */
     void happened(List<Notice> notices, ChatAccess chat);
 
-    /** What was told before may be outdated: the chat has begun anew from its store. */
+    /** The chat has restarted from its store, so earlier notices may be outdated. */
     void restarted();
 
     /** Whether a page, a terminal or a program is waiting for events. */

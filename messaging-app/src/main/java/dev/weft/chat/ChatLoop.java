@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The owner thread: connections, the agent's news and the faces' inquiries come in, one thing after the other. */
+/** The owner thread: handles connections, agent updates and front-end inquiries, one at a time. */
 final class ChatLoop {
     static final int MAX_COMMANDS = 1_000;
     /** How long an inquiry waits for a chat that is just starting. */
@@ -74,7 +74,7 @@ final class ChatLoop {
         this.files = folder.files(settings.leftFree());
     }
 
-    /** Opens what is there already, so that a store that cannot be used is told at once. */
+    /** Opens an existing store first, so that an unusable one is reported immediately. */
     void start() {
         folder.network().ifPresent(this::open);
         thread.start();
@@ -84,14 +84,14 @@ final class ChatLoop {
         listener = newListener;
     }
 
-    /** Something for the owner thread: it is done, or told that it will never be. */
+    /** A task for the owner thread; it is always either run or refused. */
     private interface Command {
         void run();
 
         default void refuse(ChatException why) {}
     }
 
-    /** An inquiry on its way. */
+    /** A pending inquiry. */
     private final class Asked<T> implements Command {
         private final Inquiry<T> inquiry;
         private final CompletableFuture<T> answer = new CompletableFuture<>();
@@ -165,7 +165,7 @@ final class ChatLoop {
         }
     }
 
-    /** Also after an error that nothing can go on after, such as too little memory, nobody waits in vain. */
+    /** Leaves no caller waiting, even after a fatal error such as running out of memory. */
     private void run() {
         try {
             work();
@@ -187,7 +187,7 @@ final class ChatLoop {
         }
     }
 
-    /** Returns when the chat has ended by itself; never when it was told to. */
+    /** Returns when the chat has stopped on its own; never after a requested stop. */
     void awaitBreakdown() throws InterruptedException {
         thread.join();
         if (stopping) {
@@ -195,7 +195,7 @@ final class ChatLoop {
         }
     }
 
-    /** Whoever still waits hears that it waits in vain; nobody can come after that. */
+    /** Refuses all pending commands and accepts no new ones. */
     private void refuseAll(ChatException why) {
         List<Command> left = new ArrayList<>(postponed);
         synchronized (commands) {
@@ -227,9 +227,9 @@ final class ChatLoop {
         List<Asked<?>> again = postponed;
         postponed = new ArrayList<>();
         again.forEach(this::answer);
-        // All that came and was asked in this turn goes to the disk at once.
+        // All input and inquiries of this turn are written to disk together.
         inSession(Session::carryOut);
-        // What is shown need not wait for the disk; what others are told of it does.
+        // The local display need not wait for the disk; reports to peers must.
         tellFaces();
         inSession(Session::wake);
         tellFaces();
@@ -243,7 +243,7 @@ final class ChatLoop {
         }
         try {
             T value = asked.inquiry.answer(access(current));
-            // What the inquiry did is on the disk before anybody hears that it is done.
+            // The inquiry's changes reach the disk before the caller gets its answer.
             current.promise(() -> asked.answer.complete(value), asked::refuse);
         } catch (ChatRefusedException e) {
             if (e.reason() == ChatRefusedException.Reason.STARTING
@@ -348,7 +348,7 @@ final class ChatLoop {
         return new ChatException("not stored, so nothing was sent: " + cause.getMessage(), cause);
     }
 
-    /** Whatever was in memory may be ahead of the disk: the next session begins from the disk. */
+    /** The in-memory state may be ahead of the disk, so the next session starts from the disk. */
     private void failed(Exception e) {
         sessionProblem = e instanceof StoreException || e instanceof ChatException
                 ? String.valueOf(e.getMessage())

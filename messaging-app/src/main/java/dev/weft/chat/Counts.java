@@ -3,7 +3,7 @@ package dev.weft.chat;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What is counted since the daemon's start: a session that failed takes nothing of it away. For the owner thread. */
+/** Counters since the daemon started; they survive a failed session. Owner thread only. */
 final class Counts {
     private static final String STORE_FAILED = "store.failed";
 
@@ -14,12 +14,12 @@ final class Counts {
         add(earlier, STORE_FAILED, 1);
     }
 
-    /** The session is over; what it counted stays. */
+    /** Keeps the counts of a session that has ended. */
     void keep(Session over) {
         addAll(earlier, over);
     }
 
-    /** Everything, with what this session has counted so far. */
+    /** The totals, including the current session's counts so far. */
     Map<String, Long> with(Session current) {
         Map<String, Long> all = new TreeMap<>(earlier);
         addAll(all, current);

@@ -3,8 +3,8 @@ package dev.weft.chat;
 import dev.weft.chat.conversation.ChatRefusedException;
 
 /**
- * Something that a face wants to know or do. It runs on the owner thread, and what it makes the core do is stored
- * before its answer is given.
+ * A query or action from a front end. It runs on the owner thread, and its changes to the core are stored before it is
+ * answered.
  */
 @FunctionalInterface
 public interface Inquiry<T> {

@@ -4,15 +4,15 @@ import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.group.Haves;
 
 /**
- * When a chat that nobody watches stops reading for a moment. Ten messages that are read together cost one signature
- * check and one transaction, as one does. The first message is taken at once, and so is everything while somebody waits
- * for an answer: to a direct message, to a request for missed messages, or for a piece of a file.
+ * Decides when an unwatched chat briefly stops reading. Ten messages read together cost the same as one: one signature
+ * check and one transaction. The first message is read immediately, and there is no pause while a response is awaited:
+ * to a direct message, or to a request for missed messages or for a piece of a file.
  */
 final class IntakePause {
-    /** Authors do not hear more often what has arrived, so their marks come hardly later. */
+    /** Authors are not sent acknowledgements more often than this, so the pause barely delays their delivery marks. */
     static final long PAUSE_MILLIS = Haves.TELL_AUTHOR_MILLIS;
 
-    /** An exchange of requests and answers is over when it has been silent for this long. */
+    /** An exchange of requests and responses is over after this much silence. */
     static final long EXCHANGE_MILLIS = 1_000;
 
     private long pausedUntilMillis = Long.MIN_VALUE / 2;
@@ -28,7 +28,7 @@ final class IntakePause {
         }
     }
 
-    /** How much longer nothing needs to be read. */
+    /** The time left in the current pause. */
     long leftMillis(long nowMillis) {
         return nowMillis < exchangeUntilMillis ? 0 : Math.max(0, pausedUntilMillis - nowMillis);
     }

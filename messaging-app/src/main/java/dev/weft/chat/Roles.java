@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes of the agent's members what the core and the connections want to know of them. For one thread. */
+/** Converts the agent's members into the core's roster and the network's peers. Not thread-safe. */
 final class Roles {
-    /** A proof is checked once for each announcement; no mesh has more members that change at a time. */
+    /** Each announcement's proof is checked once and cached. No mesh has more members than this changing at a time. */
     private static final int MAX_CHECKED = 4_096;
 
     private final Crypto crypto;
@@ -29,7 +29,7 @@ final class Roles {
         this.crypto = crypto;
     }
 
-    /** What this machine has to announce. */
+    /** The service that this machine should announce. */
     static Optional<Service> offer(Crypto crypto, ChatIdentity identity, int port, AgentView view) {
         return view.self()
                 .map(self -> new Service(

@@ -31,11 +31,11 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * A core, its store and its connections. When the store cannot be written the three end together, and new ones begin
- * from what is on the disk: the same as after a crash, which is what the core is made for. For the owner thread.
+ * A core with its store and connections. When a write to the store fails, all three are discarded and rebuilt from
+ * disk. This is the same as crash recovery, which the core is designed for. Owner thread only.
  */
 final class Session implements AutoCloseable {
-    /** More frames than that are not gathered: what they lead to is carried out first. */
+    /** The most frames that are batched before their step is carried out. */
     static final int MAX_GATHERED_FRAMES = 128;
 
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
@@ -49,7 +49,7 @@ final class Session implements AutoCloseable {
     private int gathered;
     private final IntakePause pause = new IntakePause();
 
-    /** An answer that waits for the disk. */
+    /** A response that is waiting for a disk write. */
     private record Promise(Runnable kept, Consumer<ChatException> broken) {}
 
     private Session(SqliteChatStore store, ChatCore core, FileWorker worker, NetworkMaker maker) throws IOException {
@@ -63,7 +63,7 @@ final class Session implements AutoCloseable {
         ChatNetwork make(PeerEvents events) throws IOException;
     }
 
-    /** Opens the store and begins; what the core wants stored at first is stored. */
+    /** Opens the store, starts a session, and stores the core's initial writes. */
     static Session begin(
             Path file,
             ChatConfig config,
@@ -113,7 +113,7 @@ final class Session implements AutoCloseable {
         network.peers(peers, own, incarnation, SystemTime.now().millis());
     }
 
-    /** Waits until something is to be done, at most for so long. */
+    /** Waits until there is work to do, for at most {@code maximumMillis}. */
     void await(long maximumMillis) throws IOException {
         network.await(maximumMillis > 0 ? Math.min(maximumMillis, untilDueMillis()) : 0);
     }
@@ -129,12 +129,12 @@ final class Session implements AutoCloseable {
         return left > 0 ? Math.min(left, untilDueMillis()) : 0;
     }
 
-    /** Takes what came. What it leads to is gathered until {@link #carryOut}. */
+    /** Processes network input. Its effects are batched until {@link #carryOut}. */
     void turn() {
         network.turn(SystemTime.now().millis());
     }
 
-    /** Nothing may be gathered. */
+    /** Wakes the core if it is due. No batch may be pending. */
     void wake() {
         Moment now = SystemTime.now();
         if (now.millis() >= core.nextWakeMillis()) {
@@ -143,18 +143,18 @@ final class Session implements AutoCloseable {
         }
     }
 
-    /** What became of a file. */
+    /** Passes the result of a file operation to the core. */
     void tell(FileWorker.Result result) {
         result.tell(core.files(), SystemTime.now());
         carryOut();
     }
 
-    /** Something was done that is to be told once what was gathered is stored; or that it never will be. */
+    /** Calls {@code kept} once the current batch is stored, or {@code broken} if it never will be. */
     void promise(Runnable kept, Consumer<ChatException> broken) {
         promises.add(new Promise(kept, broken));
     }
 
-    /** The session ends before what was gathered is stored. */
+    /** Fails the pending responses when the session ends before the batch is stored. */
     void breakPromises(ChatException why) {
         List<Promise> all = promises;
         promises = new ArrayList<>();
@@ -162,9 +162,9 @@ final class Session implements AutoCloseable {
     }
 
     /**
-     * Does what the core wants done by now, for all that was gathered: stores it, in one transaction, then sends.
+     * Carries out the core's step for the whole batch: stores it in one transaction, then sends.
      *
-     * @throws StoreException when it cannot be stored; then nothing was sent, and this session has to end
+     * @throws StoreException when storing fails; nothing has been sent then, and this session must end
      */
     void carryOut() {
         gathered = 0;
@@ -204,7 +204,7 @@ final class Session implements AutoCloseable {
         }
     }
 
-    /** What happened since the last call. */
+    /** Returns the notices since the last call. */
     List<Notice> takeNotices() {
         if (notices.isEmpty()) {
             return List.of();
@@ -215,8 +215,8 @@ final class Session implements AutoCloseable {
     }
 
     /**
-     * Hands to the core what comes in. Frames are gathered: a disk that takes its time for one transaction takes hardly
-     * more for one with all that came meanwhile. Before anything else is handed over, what was gathered is carried out.
+     * Passes network events to the core. Frames are batched, because on a slow disk a large transaction takes hardly
+     * longer than a small one. The batch is carried out before any other event is passed on.
      */
     private final class FromPeers implements PeerEvents {
         @Override
@@ -245,7 +245,7 @@ final class Session implements AutoCloseable {
         }
     }
 
-    /** Ends the connections without asking the core, which may have gone on further than the store. */
+    /** Closes the connections without involving the core, whose state may be ahead of the store. */
     @Override
     public void close() {
         worker.close();

@@ -19,7 +19,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** The files of one chat node: keys, store, and which network they are for. One daemon at a time works on them. */
+/** The files of one chat node: its keys, its store and its network id. Only one daemon may use them at a time. */
 final class StateFolder implements AutoCloseable {
     private static final String SIGNING_FILE = "identity.key";
     private static final String SEALING_FILE = "seal.key";
@@ -38,7 +38,7 @@ final class StateFolder implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Takes the folder for this process, making it when it is missing. */
+    /** Locks the folder for this process, creating it if necessary. */
     static StateFolder lock(Path folder) {
         SecretFiles.makeFolder(folder);
         try {
@@ -74,7 +74,7 @@ final class StateFolder implements AutoCloseable {
         return new FileFolder(folder.resolve("files"), leftFree);
     }
 
-    /** The keys; made when there are none. A store without its keys is not given new ones. */
+    /** Loads the keys, generating them if there are none. Fails if a store exists without its keys. */
     ChatIdentity identity(Crypto crypto, RandomGenerator random) {
         Path signing = folder.resolve(SIGNING_FILE);
         Path sealing = folder.resolve(SEALING_FILE);
@@ -108,7 +108,7 @@ final class StateFolder implements AutoCloseable {
         return new String(SecretFiles.read(file, MAX_FILE_BYTES), StandardCharsets.US_ASCII).strip();
     }
 
-    /** Which network the store is for; empty until the agent has told for the first time. */
+    /** The network that the store belongs to; empty until the agent first reports it. */
     Optional<NetworkId> network() {
         Path file = folder.resolve(NETWORK_FILE);
         if (network.isPresent() || Files.notExists(file)) {

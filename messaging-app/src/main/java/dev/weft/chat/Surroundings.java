@@ -11,14 +11,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the daemon knows besides the core.
+ * The daemon's state outside the core.
  *
- * @param member this machine in the mesh; null until the agent has told
- * @param name what it is called; empty until then
- * @param agentProblem why the agent cannot be asked, or does not announce this chat; empty when all is well
+ * @param member this machine's id in the mesh; null until the agent reports it
+ * @param name this machine's name; empty until then
+ * @param agentProblem why the agent is unreachable, or does not announce this chat; empty when all is well
  * @param listenProblem why others cannot connect to this chat; empty when they can
- * @param since since when each member has its status
- * @param counters how often what happened since the daemon's start, by name
+ * @param since when each member's current status began
+ * @param counters event counts since the daemon started, by name
  */
 public record Surroundings(
         NetworkId network,

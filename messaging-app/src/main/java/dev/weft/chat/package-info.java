@@ -1,4 +1,4 @@
-/** The daemon: one owner thread that drives core, store and connections, fed by the agent and by the faces. */
+/** The daemon: one owner thread that drives the core, store and connections, fed by the agent and the front ends. */
 @NullMarked
 package dev.weft.chat;
 

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
-/** Compares what a control plane would tell with what this machine knows, and changes nothing. */
+/** Compares another control plane's data with this machine's ledger, without changing anything. */
 final class Comparer {
     private final NodePlane node;
 
@@ -33,9 +33,9 @@ final class Comparer {
     }
 
     /**
-     * Asks the other plane's source.
+     * Queries the other plane's source.
      *
-     * @throws ControlPlaneException when that cannot be used
+     * @throws ControlPlaneException when the source cannot be used
      */
     PlaneComparison compare(PlaneChoice choice) {
         LedgerCopy held = held();
@@ -65,7 +65,7 @@ final class Comparer {
         } catch (CoordinatorException e) {
             throw new ControlPlaneException(String.valueOf(e.getMessage()), e);
         }
-        // What it lacks, it gets before anything changes.
+        // The coordinator receives any entries it lacks before the switch.
         return new PlaneComparison(choice, null, preview.members(), changes(held, preview.missingHere()), List.of());
     }
 

@@ -23,8 +23,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members and their states from one service. It stores and forwards what the members have signed, so it can be late or
- * away, and no more; who reports to it lives as long as it says so. While it is away its last word stands.
+ * Gets members and their statuses from a single service. The coordinator only stores and forwards entries signed by
+ * members, so at worst it is late or unavailable. Members that report to it count as alive for as long as it says they
+ * are. While it is unavailable, its last report stays in effect.
  */
 public final class CoordinatorPlane extends LedPlane {
     private final CoordinatorAddress address;
@@ -41,7 +42,8 @@ public final class CoordinatorPlane extends LedPlane {
     }
 
     /**
-     * Who is on another plane has said so, signed: the coordinator's silence about it, or its old word, is no verdict.
+     * A member on another plane has announced that in a signed entry, so a missing or stale report from the coordinator
+     * is not a verdict on it.
      */
     @Override
     MemberStatus judge(Member member) {
@@ -80,13 +82,13 @@ public final class CoordinatorPlane extends LedPlane {
         return inStep;
     }
 
-    /** Who joins with it begins with this coordinator. */
+    /** A node that joins with this invite starts out on this coordinator. */
     @Override
     public CompletableFuture<String> invite(InviteRequest request) {
         return super.invite(request).thenApply(token -> naming(address, token));
     }
 
-    /** An address that means something else on each machine is of no use to others. */
+    /** Adds the coordinator to the token, unless it has a loopback address, which is useless to other machines. */
     static String naming(CoordinatorAddress address, String token) {
         if (address.isLoopback()) {
             return token;
@@ -116,14 +118,14 @@ public final class CoordinatorPlane extends LedPlane {
         if (toTell != null) {
             toTell.close();
         }
-        // Waits for a listener that may wait for this plane's lock: so nothing here holds it.
+        // This waits for a listener that may need this plane's lock, so the lock must not be held here.
         CoordinatorClient begun = client;
         if (begun != null) {
             ending.accept(begun);
         }
     }
 
-    /** What the coordinator says. */
+    /** Receives updates from the coordinator. */
     private final class Hearing implements CoordinatorClient.Listener {
         @Override
         public void entries(List<Entry> entries) {

@@ -4,13 +4,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How old it is what a control plane says.
+ * How current a control plane's data is.
  *
- * @param asOf when its source was last known to be up to date; null when the members themselves tell, or it was never
- * @param trouble why it may be older than it should be, and the way out; empty when all is well
+ * @param asOf when its source was last known to be up to date; null under gossip, or if it never was
+ * @param trouble why the data may be stale, and how to fix that; empty when all is well
  */
 public record Freshness(@Nullable Instant asOf, String trouble) {
     static final Freshness LIVE = new Freshness(null, "");
-    /** Nothing was heard from the source yet. */
+    /** Nothing has been received from the source yet. */
     static final Freshness NONE = new Freshness(null, "nothing was heard yet; what this machine knew before counts");
 }

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 
-/** An order in which an empty ledger takes entries: whoever invites comes before whom it has invited. */
+/** Orders entries so that an empty ledger accepts them: inviters come before their invitees. */
 final class InOrder {
     private InOrder() {}
 
     /**
-     * Sorts them.
+     * Sorts the entries.
      *
-     * @param entries each author's in order
+     * @param entries already in order for each author
      */
     static List<Entry> of(Collection<Entry> entries) {
         Map<NodeId, List<Entry>> feeds = new LinkedHashMap<>();
@@ -45,7 +45,7 @@ final class InOrder {
                 next.addAll(guests.getOrDefault(author, List.of()));
             }
         }
-        // Nobody has a place of its own in a circle of inviters; the ledger will say so.
+        // A cycle of inviters has no valid order; the ledger will report that.
         feeds.values().forEach(ordered::addAll);
         return ordered;
     }

@@ -8,13 +8,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Doubts of the control plane before: whoever it held for dead is not alive again because another plane leads, which
- * has not looked yet. They stand until that one has an opinion, the member itself says something new, or time is over.
+ * Suspicions and verdicts inherited from the previous control plane. A dead member must not appear alive just because
+ * the new plane has not checked it yet. They apply until the new plane has its own opinion, the member has a new
+ * incarnation, or they time out.
  */
 final class InheritedDoubts {
     private final Map<NodeId, Member> doubted = new HashMap<>();
 
-    /** Another plane leads now. */
+    /** Records the dead and suspect members when another plane takes over. */
     void take(View before) {
         doubted.clear();
         for (Member member : before.members()) {
@@ -28,7 +29,7 @@ final class InheritedDoubts {
         doubted.clear();
     }
 
-    /** What is shown of what the leading plane says. */
+    /** Applies the inherited statuses to the leading plane's view. */
     View on(View view) {
         doubted.values()
                 .removeIf(member -> view.member(member.id())

@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the control planes have in common that lead a passive node: its ledger says who is a member, by which key and
- * address; the plane says who of them lives. Closing it leaves the node running, for the next plane.
+ * Base class of the control planes that lead a passive node. The node's ledger defines the members, their keys and
+ * their addresses; the plane decides which of them are alive. Closing the plane leaves the node running for the next
+ * one.
  */
 abstract class LedPlane implements ControlPlane {
     static final int MAX_LISTENERS = 256;
@@ -46,39 +47,39 @@ abstract class LedPlane implements ControlPlane {
     }
 
     /**
-     * What this plane says of another member that is neither gone for good nor this node.
+     * This plane's status for another member that has neither left nor been revoked.
      *
-     * @param member as the ledger says
+     * @param member as recorded in the ledger
      */
     abstract MemberStatus judge(Member member);
 
     abstract Freshness freshness();
 
     /**
-     * Begins to hear from its source, once the node runs. It may go on without one: the ledger holds what was heard
-     * before.
+     * Starts following the plane's source, once the node is running. The plane can work without its source, because the
+     * ledger keeps the entries received earlier.
      *
-     * @return completes when this plane holds all that its source holds, and the source all that it needs to
+     * @return completes when this plane has everything the source has, and the source has everything it needs
      */
     abstract CompletableFuture<Void> begin();
 
-    /** Ends like {@link #close}, because another plane leads this machine from now on. */
+    /** Like {@link #close}, for when another plane takes over on this machine. */
     void retire() {
         close();
     }
 
-    /** Follows the node from now on; closing it ends that. */
+    /** Follows the node until the returned subscription is closed. */
     final Subscription follow() {
         return node.subscribe((snapshot, events) -> show(events, false));
     }
 
-    /** The plane itself has another opinion of somebody. */
+    /** Called when this plane's own opinion of a member has changed. */
     final void judgeAgain() {
         show(List.of(), true);
     }
 
     private synchronized void show(List<MembershipEvent> told, boolean isNews) {
-        // Read here: whoever waited for its turn shows nothing that is older than what is shown already.
+        // Read under the lock, so that a thread that had to wait never publishes a stale snapshot.
         Snapshot snapshot = node.snapshot();
         View view = judged(snapshot);
         Snapshot before = shown;
@@ -94,7 +95,7 @@ abstract class LedPlane implements ControlPlane {
                 view,
                 snapshot.reach());
         if (isNews) {
-            // What follows from the ledger, the node has logged already.
+            // The node has already logged the events that come from the ledger.
             events.forEach(this::log);
         }
         for (Listener listener : List.copyOf(listeners)) {

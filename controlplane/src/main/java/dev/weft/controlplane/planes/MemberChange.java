@@ -3,10 +3,10 @@ package dev.weft.controlplane.planes;
 import dev.weft.controlplane.identity.NodeId;
 
 /**
- * What another control plane would change about one member.
+ * A change that another control plane would make to one member.
  *
- * @param member whom
- * @param name what people call it
- * @param text what would change, for people: {@code joins}, {@code other WireGuard key}, …
+ * @param member the member's id
+ * @param name its display name
+ * @param text the change, worded for the user: {@code joins}, {@code has another WireGuard key}, …
  */
 public record MemberChange(NodeId member, String name, String text) {}

@@ -18,13 +18,13 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * All members of a network in a text file, which one of them has signed: lines for people, a line for each entry, and
- * the signature. Whoever changes it, or cuts it short, makes it worthless.
+ * A text file that lists all members of a network and is signed by one of them. It has human-readable lines, one line
+ * per entry, and the signature. Editing or truncating the file invalidates it.
  *
- * @param network whose members
- * @param exporter who wrote it
+ * @param network the network that the members belong to
+ * @param exporter the member that wrote the file
  * @param exportedAt by the exporter's clock
- * @param entries what another one builds on comes before it
+ * @param entries in dependency order
  */
 public record MembersFile(NetworkId network, NodeId exporter, Instant exportedAt, List<Entry> entries) {
     public static final long MAX_BYTES = 256L * 1024 * 1024;
@@ -41,7 +41,7 @@ public record MembersFile(NetworkId network, NodeId exporter, Instant exportedAt
         entries = List.copyOf(entries);
     }
 
-    /** Writes what the ledger holds. */
+    /** Renders the ledger as a signed members file. */
     public static String write(LedgerCopy ledger, Instant now, PrivateKey32 signingKey, Crypto crypto) {
         StringBuilder text = new StringBuilder();
         line(text, TITLE, "");
@@ -71,9 +71,9 @@ public record MembersFile(NetworkId network, NodeId exporter, Instant exportedAt
     }
 
     /**
-     * Reads such a text.
+     * Parses a members file.
      *
-     * @throws ControlPlaneException when it is none, or not as its exporter signed it
+     * @throws ControlPlaneException when the text is not a members file, or was changed after signing
      */
     public static MembersFile parse(String text, Crypto crypto) {
         int last = text.lastIndexOf('\n' + SIGNATURE) + 1;

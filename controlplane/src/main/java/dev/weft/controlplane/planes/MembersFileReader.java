@@ -10,9 +10,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/** The one place of this package that touches files. */
+/** The only class in this package that accesses files. */
 final class MembersFileReader {
-    /** By which another content is noticed. */
+    /** File attributes used to detect a change of content. */
     record Stamp(long size, long changedMillis, String key) {
         static final Stamp NONE = new Stamp(-1, 0, "");
     }

@@ -6,7 +6,7 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-/** Lends a node's entries to the client of a coordinator. */
+/** Gives the coordinator client read access to a node's entries. */
 final class NodeEntries implements LocalEntries {
     private final NodePlane node;
 

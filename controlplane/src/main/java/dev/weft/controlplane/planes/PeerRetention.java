@@ -5,14 +5,15 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import java.util.List;
 
-/** The rule that no change of the control plane costs anybody a peer. */
+/** Enforces the rule that switching control planes never drops a peer. */
 final class PeerRetention {
     private PeerRetention() {}
 
     /**
      * Compares two snapshots of one machine.
      *
-     * @throws ControlPlaneException when somebody is missing in the second one, or is there as it was longer ago
+     * @throws ControlPlaneException when a member is missing from the second snapshot, or has an older incarnation
+     *     there
      */
     static void requireAll(Snapshot before, Snapshot after) {
         List<String> missing = before.view().members().stream()

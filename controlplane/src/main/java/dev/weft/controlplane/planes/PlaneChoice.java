@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A control plane with all that it needs.
+ * A control plane and its configuration.
  *
- * @param kind which one
- * @param coordinator of {@link PlaneKind#COORDINATOR}: where it is; else null
- * @param membersFile of {@link PlaneKind#STATIC}: what it reads; else null
+ * @param kind the kind of plane
+ * @param coordinator the address for {@link PlaneKind#COORDINATOR}; otherwise null
+ * @param membersFile the file for {@link PlaneKind#STATIC}; otherwise null
  */
 public record PlaneChoice(
         PlaneKind kind,
@@ -34,7 +34,7 @@ public record PlaneChoice(
         return new PlaneChoice(PlaneKind.STATIC, null, membersFile);
     }
 
-    /** With where it gets its members from: {@code coordinator at host:51825}. */
+    /** Includes the plane's source: {@code coordinator at host:51825}. */
     @Override
     public String toString() {
         return kind.word()

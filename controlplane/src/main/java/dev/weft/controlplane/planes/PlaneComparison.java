@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a change to another control plane would bring.
+ * The effect of switching to another control plane.
  *
- * @param choice the other one
- * @param asOf how old it is what it says; null when it is from now
- * @param members of how many it knows
+ * @param choice the other plane
+ * @param asOf the time its data dates from; null when the data is current
+ * @param members how many members it knows
  * @param changes usually none: identities, addresses and keys come from the same entries
- * @param lacks names of members that it does not know and this machine does; they stay in any case
+ * @param lacks names of members known to this machine but not to that plane; they are kept in any case
  */
 public record PlaneComparison(
         PlaneChoice choice, @Nullable Instant asOf, int members, List<MemberChange> changes, List<String> lacks) {

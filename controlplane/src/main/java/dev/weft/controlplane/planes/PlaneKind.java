@@ -4,13 +4,13 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Who tells this machine who the members are, and which of them live. */
+/** Where this machine learns who the members are and which of them are alive. */
 public enum PlaneKind {
-    /** The members themselves, all alike. */
+    /** The members themselves, as equals. */
     GOSSIP("nodeplane"),
-    /** One service that all report to. */
+    /** A single service that all members report to. */
     COORDINATOR("coordinator"),
-    /** A signed file; nobody says who lives. */
+    /** A signed file, with no liveness information. */
     STATIC("static");
 
     private final String statusWord;
@@ -24,15 +24,15 @@ public enum PlaneKind {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** What {@link dev.weft.controlplane.ControlPlaneStatus#kind} says. */
+    /** The value of {@link dev.weft.controlplane.ControlPlaneStatus#kind}. */
     String statusWord() {
         return statusWord;
     }
 
     /**
-     * Reads the word.
+     * Parses the name of a plane.
      *
-     * @throws IllegalArgumentException with the words that there are
+     * @throws IllegalArgumentException when the name is unknown; the message lists the valid ones
      */
     public static PlaneKind parse(String word) {
         return Arrays.stream(values())

@@ -3,10 +3,10 @@ package dev.weft.controlplane.planes;
 import java.time.Instant;
 
 /**
- * Which control plane leads.
+ * The state of the leading control plane.
  *
- * @param choice which one, and where its members come from
- * @param since when it began to
- * @param freshness how old it is what it says
+ * @param choice the plane and its source
+ * @param since when it took over
+ * @param freshness how current its data is
  */
 public record PlaneState(PlaneChoice choice, Instant since, Freshness freshness) {}

@@ -47,10 +47,10 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class PlaneSwitch implements ControlPlane {
-    /** A coordinator that takes longer to be in step is of no use now. */
+    /** A coordinator that takes longer than this to synchronize is treated as unusable. */
     static final Duration READY_LIMIT = Duration.ofSeconds(10);
 
-    /** How long a doubt of the plane before stands at the most. */
+    /** The longest time that statuses inherited from the previous plane apply. */
     static final long INHERITED_SECONDS = 30;
 
     private static final Logger LOG = LoggerFactory.getLogger(PlaneSwitch.class);
@@ -82,15 +82,15 @@ public final class PlaneSwitch implements ControlPlane {
     }
 
     /**
-     * Puts a plane in the lead of a node that was not started yet.
+     * Puts a plane in charge of a node that has not been started yet.
      *
-     * @param clock for what people are shown
+     * @param clock for times shown to the user
      */
     public static PlaneSwitch of(NodePlane node, PlaneChoice first, InstantSource clock) {
         return of(node, first, clock, READY_LIMIT);
     }
 
-    /** Likewise; one with less patience for a plane that is to lead. */
+    /** Like the public factory, with a custom timeout for a new plane to become ready. */
     static PlaneSwitch of(NodePlane node, PlaneChoice first, InstantSource clock, Duration readyLimit) {
         var unused = node.setPassive(first.kind() != PlaneKind.GOSSIP);
         return new PlaneSwitch(node, first, clock, readyLimit);
@@ -110,21 +110,21 @@ public final class PlaneSwitch implements ControlPlane {
         return new Leader(new PlaneState(choice, clock.instant(), Freshness.LIVE), plane, plane.subscribe(source));
     }
 
-    /** Lets the node speak, and the plane that leads it hear from its source. */
+    /** Starts the node, and has the leading plane start following its source. */
     public void start(LocalFacts facts) {
         node.start(facts);
         if (leader.plane() instanceof LedPlane led) {
-            // What the ledger holds is enough to begin with.
+            // The ledger's contents are enough to start with.
             var unused = led.begin().exceptionally(failure -> null);
         }
     }
 
-    /** Whom to tell that another plane leads now: it announces that, before the plane before it ends. */
+    /** Sets the listener that announces a switch of planes. It is called before the previous plane ends. */
     public void onChange(Consumer<PlaneKind> listener) {
         announcer = listener;
     }
 
-    /** Which plane leads, and how fresh it is what it says. */
+    /** The leading plane and how current its data is. */
     public PlaneState state() {
         Leader now = leader;
         return now.plane() instanceof LedPlane led
@@ -133,19 +133,19 @@ public final class PlaneSwitch implements ControlPlane {
     }
 
     /**
-     * What another plane would change; it changes nothing itself. Takes some seconds at most.
+     * Previews a switch to another plane without changing anything. Takes a few seconds at most.
      *
-     * @throws ControlPlaneException when it could not be used, with the cause and the way out
+     * @throws ControlPlaneException when the plane cannot be used; the message gives the cause and the fix
      */
     public PlaneComparison check(PlaneChoice choice) {
         return comparer.compare(choice);
     }
 
     /**
-     * Lets another plane lead. Returns when it does.
+     * Switches to another plane and returns once it leads.
      *
-     * @return what that has changed
-     * @throws ControlPlaneException when it cannot; the plane before it still leads then
+     * @return the resulting changes
+     * @throws ControlPlaneException when the switch fails; the previous plane then still leads
      */
     public PlaneComparison use(PlaneChoice choice) {
         if (!changing.tryLock()) {
@@ -211,7 +211,7 @@ public final class PlaneSwitch implements ControlPlane {
         }
     }
 
-    /** The node itself goes on: whichever plane leads needs it. */
+    /** The node itself keeps running, because every plane needs it. */
     private static void retire(ControlPlane plane) {
         if (plane instanceof LedPlane led) {
             led.retire();

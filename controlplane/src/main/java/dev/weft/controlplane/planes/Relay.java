@@ -11,14 +11,14 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes on what the plane says that leads, as one series, whoever leads. */
+/** Forwards the leading plane's snapshots as one continuous series, across switches. */
 final class Relay {
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
 
     private final List<Listener> listeners = new ArrayList<>();
     private int sources;
     private int leading;
-    /** Nothing was changed yet: what the plane says has happened is what has happened here. */
+    /** True until the first switch; until then the plane's events are forwarded unchanged. */
     private boolean isDirect;
 
     private final InheritedDoubts inheritedDoubts = new InheritedDoubts();
@@ -31,7 +31,9 @@ final class Relay {
         this.latest = first;
     }
 
-    /** What one plane is subscribed with. Its first word makes it the leader; those before it are heard no more. */
+    /**
+     * The listener for one plane. Its first update makes that plane the leader, and earlier planes are then ignored.
+     */
     final class Source implements Listener {
         private final int number;
 
@@ -79,7 +81,7 @@ final class Relay {
         show(events);
     }
 
-    /** The plane that leads has had the time to look by itself. */
+    /** Drops the inherited statuses once the leading plane has had time to check the members itself. */
     synchronized void trustLeader() {
         inheritedDoubts.forget();
         show(List.of());

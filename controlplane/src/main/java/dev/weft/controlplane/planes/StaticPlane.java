@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Members from a signed file, which any way of copying brings. Nobody looks whether they live, so all others are
- * {@link MemberStatus#UNKNOWN}. A newer file is noticed by itself.
+ * Gets members from a signed file, which can be copied here by any means. There is no failure detection, so all other
+ * members are {@link MemberStatus#UNKNOWN}. A newer file is picked up automatically.
  */
 public final class StaticPlane extends LedPlane {
     static final long LOOK_SECONDS = 2;
@@ -39,9 +39,9 @@ public final class StaticPlane extends LedPlane {
     }
 
     /**
-     * Reads a file of this network.
+     * Reads a members file for this network.
      *
-     * @throws ControlPlaneException when it cannot be read, is damaged, or of another network
+     * @throws ControlPlaneException when it is unreadable, damaged, or from another network
      */
     static MembersFile read(Path file, NetworkId network) {
         MembersFile members =
@@ -75,7 +75,7 @@ public final class StaticPlane extends LedPlane {
         }
     }
 
-    /** What is wrong with the file changes nothing of what is known already. */
+    /** A bad file does not affect the members that are already known. */
     private CompletableFuture<Void> load() {
         stamp = MembersFileReader.stamp(file);
         MembersFile members;

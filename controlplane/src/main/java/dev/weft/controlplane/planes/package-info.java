@@ -1,6 +1,4 @@
-/**
- * The three control planes behind one contract, and the switch that changes from one to another while everything runs.
- */
+/** The three control planes behind one contract, and the switch that changes between them at runtime. */
 @NullMarked
 package dev.weft.controlplane.planes;
 

@@ -8,11 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one author says about one receiver.
+ * One author's rules for one receiver.
  *
- * @param closes whether only what a line allows gets in: some line names the receiver. A line about a service does not
- *     close, as a machine would then open when its service stops
- * @param clauses the lines that are about the receiver
+ * @param closes whether traffic is denied by default, which is the case when an allow rule covers the receiver. Service
+ *     rules do not count, or a machine would open up when its service stops
+ * @param clauses the rules that apply to the receiver
  */
 record Binding(Word word, boolean closes, List<Clause> clauses) {
     Binding {
@@ -20,12 +20,12 @@ record Binding(Word word, boolean closes, List<Clause> clauses) {
     }
 
     /**
-     * One line, as far as it is about the receiver.
+     * One rule, as it applies to the receiver.
      *
-     * @param senders null for everybody
+     * @param senders null for all members
      */
     record Clause(Rule rule, PortSet ports, @Nullable Set<NodeId> senders) {
-        /** @param sender null for one of whom nothing is said by name or tag */
+        /** @param sender null for a sender that no rule mentions by name or tag */
         boolean isAbout(@Nullable NodeId sender) {
             return senders == null || (sender != null && senders.contains(sender));
         }
@@ -46,9 +46,7 @@ record Binding(Word word, boolean closes, List<Clause> clauses) {
         return (closes ? PortSet.union(allowed) : PortSet.ALL).minus(PortSet.union(denied));
     }
 
-    /**
-     * The line that decides about a port; none when it is closed because no line allows it, or open for that reason.
-     */
+    /** The rule that decides access to a port; empty when the port is closed or open by default. */
     Optional<Rule> decides(NodeId sender, int port) {
         List<Rule> about = clauses.stream()
                 .filter(clause -> clause.isAbout(sender) && clause.ports().contains(port))

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What can be wrong with a file although each of its lines makes sense. */
+/** Checks for errors in a rule file whose individual lines are all valid. */
 final class FileCheck {
     private FileCheck() {}
 

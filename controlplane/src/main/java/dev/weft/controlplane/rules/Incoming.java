@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What gets into one member, from whom, and why. */
+/** The traffic that one member accepts, from which senders, and why. */
 public final class Incoming {
     private final NodeId receiver;
     private final List<Binding> bindings;
@@ -18,9 +18,9 @@ public final class Incoming {
     }
 
     /**
-     * What one author says to a question.
+     * One author's decision on a sender and port.
      *
-     * @param rule the line that decides; null when no line allows it
+     * @param rule the deciding rule; null when the default applies
      */
     public record Reason(
             Word word, boolean allows, @Nullable Rule rule) {}
@@ -29,17 +29,17 @@ public final class Incoming {
         return receiver;
     }
 
-    /** Nobody says anything about this receiver: all gets in. */
+    /** Whether no rules restrict this receiver, so that all traffic is allowed. */
     public boolean isFree() {
         return bindings.isEmpty();
     }
 
-    /** On which ports the sender gets in. Other protocols than TCP and UDP get in where all ports are open. */
+    /** The ports open to the sender. Protocols other than TCP and UDP are allowed when all ports are open. */
     public PortSet from(NodeId sender) {
         return ports(sender);
     }
 
-    /** The same for somebody of whom nothing is said by name or tag: a member that comes later, for example. */
+    /** The ports open to a sender that no rule mentions by name or tag, such as a member that joins later. */
     public PortSet fromOthers() {
         return ports(null);
     }
@@ -52,7 +52,7 @@ public final class Incoming {
         return open;
     }
 
-    /** Of whom something is said by name or tag. */
+    /** The senders that rules mention by name or tag. */
     public Set<NodeId> named() {
         Set<NodeId> named = new TreeSet<>();
         for (Binding binding : bindings) {
@@ -65,7 +65,7 @@ public final class Incoming {
         return named;
     }
 
-    /** What each author says of it that says anything: it gets in when all of them allow it. */
+    /** The decision of each author with rules for this receiver. Traffic passes only if all of them allow it. */
     public List<Reason> why(NodeId sender, int port) {
         return bindings.stream()
                 .map(binding -> {
@@ -75,12 +75,12 @@ public final class Incoming {
                 .toList();
     }
 
-    /** Who says anything about this receiver. */
+    /** The rule sets that apply to this receiver. */
     public List<Word> words() {
         return bindings.stream().map(Binding::word).toList();
     }
 
-    /** Whose rules keep the sender out of some port; the one closest to the receiver. Null when nobody's do. */
+    /** The rule set closest to the receiver that blocks the sender on some port; null if there is none. */
     public @Nullable Word refuses(@Nullable NodeId sender) {
         return bindings.stream()
                 .filter(binding -> !binding.ports(sender).isAll())

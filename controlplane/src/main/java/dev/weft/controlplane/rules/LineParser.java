@@ -26,7 +26,7 @@ final class LineParser {
     }
 
     Line parse(String raw, int number) {
-        // Others print it on their terminals.
+        // Other members print this text on their terminals.
         String text = UNSEEN.matcher(raw).replaceAll(" ");
         int hash = text.indexOf('#');
         String comment = hash < 0 ? "" : text.substring(hash).strip();

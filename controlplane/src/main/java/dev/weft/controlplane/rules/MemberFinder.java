@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Finds out whom a word in a rule means. */
+/** Resolves a word in a rule to a member. */
 @FunctionalInterface
 public interface MemberFinder {
-    /** In what members sign there are only ids: a name could be taken by somebody else later. */
+    /** Signed rules contain only ids, because another member could take a name later. */
     MemberFinder BY_ID = NodeId::parse;
 
     /**
-     * Looks for the member.
+     * Finds the member.
      *
-     * @throws IllegalArgumentException when there is none, or more than one; the message says what helps
+     * @throws IllegalArgumentException when no member matches, or more than one; the message suggests a fix
      */
     NodeId find(String word);
 
-    /** By names, ids and the first characters of ids, as a person writes them. */
+    /** Accepts names, ids and short ids, as a user would write them. */
     static MemberFinder in(View view) {
         List<Member> members = view.members().stream()
                 .filter(member -> member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED)
@@ -59,7 +59,7 @@ public interface MemberFinder {
                 .orElse("; 'weft members' lists them");
     }
 
-    /** Letters to add, drop or change (Levenshtein). */
+    /** The Levenshtein edit distance. */
     private static int distance(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j < row.length; j++) {

@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What a machine lets in by its own settings, whatever others sign. Nobody else hears of it.
+ * Access rules from a machine's own settings, which apply whatever others sign. They are never sent to other members.
  *
- * @param allow who gets in, and on which ports: {@code laptop port 22}; when there are any, only these do
- * @param deny who never gets in
+ * @param allow allowed senders and ports, such as {@code laptop port 22}; if any are given, all others are denied
+ * @param deny senders that are always denied
  */
 public record OwnRules(List<String> allow, List<String> deny) {
     public static final OwnRules NONE = new OwnRules(List.of(), List.of());
     public static final int MAX_LINES = 100;
 
-    /** Whoever is meant by a name that nobody has. */
+    /** Placeholder for a name that cannot be resolved. */
     private static final NodeId NOBODY = new NodeId(0, 0);
 
     public OwnRules {
@@ -29,7 +29,7 @@ public record OwnRules(List<String> allow, List<String> deny) {
         return allow.isEmpty() && deny.isEmpty();
     }
 
-    /** What is wrong with a line, as far as that does not depend on who is a member. */
+    /** Checks a line for errors that do not depend on the membership. */
     public static Optional<String> fault(String said) {
         try {
             RuleFile.Line unused = line(Rule.ALLOW, said, NOBODY, name -> NOBODY);
@@ -39,14 +39,14 @@ public record OwnRules(List<String> allow, List<String> deny) {
         }
     }
 
-    /** Why some names in it mean nobody now: no member has them, or more than one. */
+    /** Error messages for the names that currently match no member, or more than one. */
     public List<String> unclear(View view) {
         List<String> unclear = new ArrayList<>();
         Word unused = word(view, NOBODY, unclear::add);
         return unclear;
     }
 
-    /** The same as rules of that machine, for the members of now. */
+    /** Converts these settings to a rule set of {@code self}, resolving names against the current members. */
     Word word(View view, NodeId self) {
         return word(view, self, unclear -> {});
     }

@@ -3,12 +3,12 @@ package dev.weft.controlplane.rules;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.function.Function;
 
-/** Who sends, or who receives, as a rule names them. */
+/** The sender or receiver in a rule. */
 public sealed interface Party {
-    /** As it stands in a rule. */
+    /** The party as written in a rule. */
     String text(Function<NodeId, String> names);
 
-    /** Whoever is a member, now or later. */
+    /** All current and future members. */
     record Everybody() implements Party {
         static final String WORD = "all";
 
@@ -26,7 +26,7 @@ public sealed interface Party {
         }
     }
 
-    /** Whoever has a tag. */
+    /** The members that have a tag. */
     record Tagged(String tag) implements Party {
         static final String PREFIX = "tag:";
 
@@ -36,7 +36,7 @@ public sealed interface Party {
         }
     }
 
-    /** Whoever offers a service, on that service's port alone. */
+    /** The members that offer a service, on that service's port only. */
     record Offering(String service) implements Party {
         static final String PREFIX = "service:";
 

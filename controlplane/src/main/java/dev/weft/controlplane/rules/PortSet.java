@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Some of the ports from 1 to 65535, of TCP and UDP alike.
+ * A set of ports from 1 to 65535, for both TCP and UDP.
  *
- * @param ranges rising; none touches the next
+ * @param ranges ascending; neither overlapping nor adjacent
  */
 public record PortSet(List<Range> ranges) {
     public static final int MAX_PORT = 65_535;
     public static final PortSet NONE = new PortSet(List.of());
     public static final PortSet ALL = of(1, MAX_PORT);
 
-    /** From the first port to the last one, both included. */
+    /** An inclusive range of ports. */
     public record Range(int first, int last) {
         @Override
         public String toString() {
@@ -51,7 +51,7 @@ public record PortSet(List<Range> ranges) {
         return union(List.of(this, other));
     }
 
-    /** All that is in any of them. */
+    /** The union of all the sets. */
     static PortSet union(Collection<PortSet> sets) {
         List<Range> all = new ArrayList<>();
         sets.forEach(set -> all.addAll(set.ranges));
@@ -93,7 +93,7 @@ public record PortSet(List<Range> ranges) {
         return new PortSet(gaps);
     }
 
-    /** As it stands in a rule: {@code 22,8000-8100}. */
+    /** As written in a rule: {@code 22,8000-8100}. */
     @Override
     public String toString() {
         return ranges.stream().map(Range::toString).collect(Collectors.joining(","));

@@ -1,6 +1,6 @@
 package dev.weft.controlplane.rules;
 
-/** A file of access rules that cannot be used: which line, what is wrong with it, and what helps. */
+/** Reports an invalid file of access rules: the line, the problem, and how to fix it. */
 public final class RuleException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
@@ -11,15 +11,15 @@ public final class RuleException extends IllegalArgumentException {
         this.line = line;
     }
 
-    /** From 1; 0 when it is about the whole file. */
+    /** The 1-based line number; 0 for an error in the file as a whole. */
     public int line() {
         return line;
     }
 
     /**
-     * For people.
+     * Formats the error for the user.
      *
-     * @param file what the text is called
+     * @param file the file name to show
      */
     public String in(String file) {
         return (line == 0 ? file : file + ", line " + line) + ": " + getMessage();

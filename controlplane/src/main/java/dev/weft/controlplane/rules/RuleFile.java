@@ -28,25 +28,25 @@ import org.jspecify.annotations.Nullable;
  */
 public record RuleFile(List<Line> lines) {
     public static final int MAX_RULES = 2_000;
-    /** With ids for names. */
+    /** The size limit, with names replaced by ids. */
     public static final int MAX_BYTES = 256 * 1024;
 
-    /** Says nothing, and so forbids nothing. */
+    /** Has no rules, and so forbids nothing. */
     public static final RuleFile EMPTY = new RuleFile(List.of());
 
     /**
      * One line.
      *
-     * @param rule null when it has none
-     * @param tag null when it gives none
+     * @param rule null unless the line is a rule
+     * @param tag null unless the line assigns a tag
      * @param comment from the {@code #} on; empty when there is none
      */
     public record Line(@Nullable Rule rule, @Nullable Tag tag, String comment) {}
 
     /**
-     * Gives some members a tag.
+     * Assigns a tag to some members.
      *
-     * @param name as after {@code tag:}
+     * @param name without the {@code tag:} prefix
      */
     public record Tag(String name, SortedSet<NodeId> members) {
         public Tag {
@@ -63,10 +63,10 @@ public record RuleFile(List<Line> lines) {
     }
 
     /**
-     * Reads a file that a person has written.
+     * Parses a file written by a user.
      *
-     * @param tagsAbove those that others have given whose word binds the author
-     * @throws RuleException when a line of it makes no sense
+     * @param tagsAbove tags assigned by other members whose rules bind the author
+     * @throws RuleException when a line is invalid
      */
     public static RuleFile parse(String text, MemberFinder finder, Collection<String> tagsAbove) {
         RuleFile file = read(text, finder);
@@ -74,7 +74,10 @@ public record RuleFile(List<Line> lines) {
         return file;
     }
 
-    /** The same of what its author has checked: what it rests on may be gone since, and then gives nobody anything. */
+    /**
+     * Parses a signed file, which its author has already checked. Tags or members that it refers to may be gone by now;
+     * such references grant nothing.
+     */
     public static RuleFile parseSigned(String text) {
         return read(text, MemberFinder.BY_ID);
     }
@@ -104,7 +107,7 @@ public record RuleFile(List<Line> lines) {
         return rules;
     }
 
-    /** Who has which tag; a tag may be given by several lines. */
+    /** The members of each tag; several lines may assign the same tag. */
     public SortedMap<String, SortedSet<NodeId>> tags() {
         SortedMap<String, SortedSet<NodeId>> tags = new TreeMap<>();
         for (Line line : lines) {
@@ -117,7 +120,7 @@ public record RuleFile(List<Line> lines) {
         return tags;
     }
 
-    /** All of it as text, with these names for members. */
+    /** Renders the whole file, using the given member names. */
     public String write(Function<NodeId, String> names) {
         return lines.stream().map(line -> write(line, names) + "\n").collect(Collectors.joining());
     }

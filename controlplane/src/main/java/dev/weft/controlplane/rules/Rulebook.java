@@ -21,17 +21,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules in force, and whom they bind: their author, and everybody who came in by it, directly or not. Something
- * passes only when every author allows it that speaks about its receiver, so nobody can widen what somebody above has
- * closed, and the order in which rules arrive does not matter.
+ * The rules in force and the members they bind: their author, and everyone the author invited, directly or indirectly.
+ * Traffic passes only if every author with rules for its receiver allows it. So no member can open what a member above
+ * it has closed, and the order in which rules arrive does not matter.
  */
 public final class Rulebook {
     private final Map<NodeId, Member> members = new HashMap<>();
     private final Map<NodeId, Word> words = new TreeMap<>();
-    /** What the settings of this machine say; they bind it alone. */
+    /** The rules from this machine's settings, which bind only this machine. */
     private final @Nullable Word settings;
 
-    /** Of those who have left or were revoked nothing is in force: nobody could ever change it. */
+    /** Ignores the rules of members that have left or were revoked, because nobody could ever change them. */
     public Rulebook(View view, Collection<Word> words) {
         this.settings = null;
         view.members().forEach(member -> members.put(member.id(), member));
@@ -47,14 +47,14 @@ public final class Rulebook {
         return member != null && member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED;
     }
 
-    /** The same with another word of its author. */
+    /** A copy in which the draft replaces its author's rules. */
     public Rulebook with(Word draft) {
         Map<NodeId, Word> changed = new TreeMap<>(words);
         changed.put(draft.author(), draft);
         return new Rulebook(members, changed, settings);
     }
 
-    /** The same with what the settings of a machine say. */
+    /** A copy that includes the rules from a machine's settings. */
     public Rulebook with(OwnRules own, View view, NodeId self) {
         return own.isEmpty() ? this : new Rulebook(members, words, own.word(view, self));
     }
@@ -65,7 +65,7 @@ public final class Rulebook {
         this.words.putAll(words);
     }
 
-    /** By author. */
+    /** The rule sets, sorted by author. */
     public Collection<Word> words() {
         return List.copyOf(words.values());
     }
@@ -74,7 +74,7 @@ public final class Rulebook {
         return Optional.ofNullable(words.get(author));
     }
 
-    /** Whose rules bind the member: its own, and those of all above it, the founder last. */
+    /** The authors whose rules bind the member: the member itself, then its chain of inviters up to the founder. */
     public List<NodeId> above(NodeId member) {
         Set<NodeId> above = new LinkedHashSet<>();
         @Nullable Member next = members.get(member);
@@ -86,7 +86,7 @@ public final class Rulebook {
     }
 
     /**
-     * Refuses lines about a receiver that the author's word does not bind.
+     * Rejects lines that name a receiver the author's rules do not bind.
      *
      * @param names for the message
      */
@@ -103,7 +103,7 @@ public final class Rulebook {
         }
     }
 
-    /** Tags that count in the author's rules although it has not given them itself. */
+    /** Tags that the author's rules may use because members above the author assigned them. */
     public SortedSet<String> tagsAbove(NodeId author) {
         SortedSet<String> tags = new TreeSet<>();
         above(author).stream()
@@ -120,7 +120,7 @@ public final class Rulebook {
         return tagged;
     }
 
-    /** What gets into a member. */
+    /** The traffic that a member accepts. */
     public Incoming into(NodeId receiver) {
         List<NodeId> above = above(receiver);
         List<Binding> bindings = new ArrayList<>();
@@ -153,7 +153,7 @@ public final class Rulebook {
         return new Binding(word, closes, clauses);
     }
 
-    /** None when the rule is not about that receiver. */
+    /** Empty when the rule does not apply to the receiver. */
     private PortSet portsAt(Rule rule, NodeId receiver, List<NodeId> givers, Map<String, Set<NodeId>> tags) {
         if (rule.to() instanceof Party.Offering offering) {
             return servicePorts(receiver, offering.service());
@@ -173,7 +173,7 @@ public final class Rulebook {
         return ports;
     }
 
-    /** Null for everybody. */
+    /** Null means all members. */
     private @Nullable Set<NodeId> senders(Party party, List<NodeId> givers, Map<String, Set<NodeId>> tags) {
         if (party instanceof Party.One one) {
             return Set.of(one.member());

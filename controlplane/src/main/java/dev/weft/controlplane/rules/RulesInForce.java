@@ -13,12 +13,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Says which of the rules that members have signed are in force: of each author the newest ones that are no trial that
- * is over.
+ * Determines which signed rules are in force: each author's newest, ignoring expired trials.
  *
- * <p>A trial is over when so much time has passed since it was signed by this machine's clock, or since this machine
- * first saw it, whichever comes first. So a clock that is wrong, or set, ends a trial early and never prolongs it, and
- * nobody has to be reached for it.
+ * <p>A trial expires when its duration has passed since it was signed (by this machine's clock) or since this machine
+ * first saw it, whichever comes first. So a wrong or adjusted clock can shorten a trial but never extend it, and expiry
+ * needs no contact with other members.
  */
 public final class RulesInForce {
     private final Map<EntryRef, Long> endsAtMillis = new HashMap<>();
@@ -28,8 +27,8 @@ public final class RulesInForce {
     /**
      * The rules in force now.
      *
-     * @param wallMillis by the machine's clock
-     * @param monotonicMillis by one that nobody sets
+     * @param wallMillis the wall-clock time
+     * @param monotonicMillis the time on a clock that is never adjusted
      */
     public synchronized Rulebook at(View view, long wallMillis, long monotonicMillis) {
         if (view.rules().isEmpty()) {
@@ -38,7 +37,7 @@ public final class RulesInForce {
         }
         forgetAllBut(view.rules().stream().map(SignedRules::entry).collect(Collectors.toSet()));
         Map<NodeId, Word> words = new TreeMap<>();
-        // Those of one author are in their order.
+        // Each author's rules are listed oldest first.
         for (SignedRules signed : view.rules()) {
             if (!signed.isTrial() || millisLeft(signed, wallMillis, monotonicMillis) > 0) {
                 words.put(signed.author(), new Word(signed.author(), read(signed), signed));
@@ -47,7 +46,7 @@ public final class RulesInForce {
         return new Rulebook(view, new ArrayList<>(words.values()));
     }
 
-    /** How long a trial goes on; 0 when it is over, and then it stays so. */
+    /** The time left in a trial. Once it reaches 0, it stays 0. */
     public synchronized long millisLeft(SignedRules trial, long wallMillis, long monotonicMillis) {
         long byWall = trial.since().toEpochMilli() + trial.trialMillis() - wallMillis;
         long endsAt = endsAtMillis.getOrDefault(
@@ -57,7 +56,7 @@ public final class RulesInForce {
         return left;
     }
 
-    /** Rules of a later version than this one, and why they cannot be read: they are not in force here. */
+    /** Rules from a newer version, with the reason they cannot be parsed. They are not in force here. */
     public synchronized Map<EntryRef, String> unreadable() {
         return new TreeMap<>(unreadable);
     }

@@ -5,8 +5,8 @@ import dev.weft.controlplane.identity.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member says of access.
+ * One member's set of access rules.
  *
- * @param signed null as long as it is only thought of
+ * @param signed null for unsigned rules: a draft, or local settings
  */
 public record Word(NodeId author, RuleFile file, @Nullable SignedRules signed) {}

@@ -1,4 +1,4 @@
-/** Access rules: what their text says, who is bound by whom, and what a member may reach of another. */
+/** Access rules: their syntax, whose rules bind whom, and which ports one member may reach on another. */
 @NullMarked
 package dev.weft.controlplane.rules;
 

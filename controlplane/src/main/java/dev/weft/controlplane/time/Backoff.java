@@ -1,6 +1,6 @@
 package dev.weft.controlplane.time;
 
-/** How long to wait before the next try: twice as long each time, up to a limit. */
+/** Exponential backoff: the delay before a retry doubles each time, up to a limit. */
 public final class Backoff {
     private final long firstMillis;
     private final long longestMillis;
@@ -18,7 +18,7 @@ public final class Backoff {
         return millis;
     }
 
-    /** A try succeeded. */
+    /** Resets the delay after a successful attempt. */
     public void reset() {
         nextMillis = firstMillis;
     }

@@ -1,6 +1,6 @@
 package dev.weft.controlplane.time;
 
-/** Allows so much a second, and a little more at once after a rest. */
+/** A rate limiter that allows a fixed rate per second, and a burst after an idle period. */
 public final class TokenBucket {
     private final int perSecond;
     private final int burst;
@@ -9,14 +9,14 @@ public final class TokenBucket {
 
     private long filledAt = Long.MIN_VALUE / 2;
 
-    /** A full one. */
+    /** Creates a full bucket. */
     public TokenBucket(int perSecond, int burst) {
         this.perSecond = perSecond;
         this.burst = burst;
         this.thousandths = 1_000L * burst;
     }
 
-    /** How much may be taken now. */
+    /** The number of tokens available now. */
     public int available(long now) {
         if (now > filledAt) {
             long rested = Math.min(now - filledAt, 1_000L * burst / perSecond + 1);
@@ -26,12 +26,12 @@ public final class TokenBucket {
         return (int) (thousandths / 1_000);
     }
 
-    /** Takes one, unless there is none. */
+    /** Takes one token if one is available. */
     public boolean take(long now) {
         return take(1, now);
     }
 
-    /** Takes so many, unless there are less. */
+    /** Takes {@code count} tokens if that many are available. */
     public boolean take(int count, long now) {
         if (available(now) < count) {
             return false;
@@ -41,7 +41,8 @@ public final class TokenBucket {
     }
 
     /**
-     * Takes so many, even more than there are, unless none is left: what comes next waits until that is made up for.
+     * Takes {@code count} tokens unless the bucket is empty, going into debt if necessary. Later calls fail until the
+     * debt is repaid.
      */
     public boolean overdraw(int count, long now) {
         int unused = available(now);

@@ -1,6 +1,4 @@
-/**
- * The time that cores are given, and what depends on it alone: how often something may happen, and when to try again.
- */
+/** The time as passed to cores, and helpers that depend only on it: rate limits and retry delays. */
 @NullMarked
 package dev.weft.controlplane.time;
 

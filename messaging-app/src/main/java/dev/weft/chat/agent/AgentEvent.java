@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 /**
  * One server-sent event.
  *
- * @param id what to resume after; empty when it had none
+ * @param id the id to resume after; empty when the event had none
  * @param name such as {@code reset}
  * @param data its JSON
  */

@@ -1,6 +1,6 @@
 package dev.weft.chat.agent;
 
-/** The agent cannot be asked, or refuses; the message names the cause and the way out. */
+/** The agent is unreachable or refuses a request; the message gives the cause and the fix. */
 public class AgentException extends Exception {
     private static final long serialVersionUID = 1L;
 

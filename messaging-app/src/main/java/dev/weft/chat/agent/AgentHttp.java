@@ -20,11 +20,11 @@ import org.eclipse.jetty.client.StringRequestContent;
 import org.eclipse.jetty.io.Transport;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
-/** Questions to the agent, over its Unix socket. */
+/** Sends requests to the agent over its Unix socket. */
 final class AgentHttp implements AutoCloseable {
     private static final long ANSWER_SECONDS = 20;
     private static final int MAX_ANSWER_BYTES = 4 * 1024 * 1024;
-    /** The agent says something every 10 s. */
+    /** The agent sends a heartbeat every 10 s. */
     private static final long SILENCE_SECONDS = 30;
 
     private static final int MAX_THREADS = 8;
@@ -119,7 +119,7 @@ final class AgentHttp implements AutoCloseable {
         return new AgentException("the agent refuses (" + status + ")" + (detail.isEmpty() ? "" : ": " + detail));
     }
 
-    /** What went wrong, and what a person can do. */
+    /** Describes the failure and what the user can do about it. */
     private AgentException explain(Exception e) {
         Throwable cause = e;
         while (cause.getCause() != null) {
@@ -150,7 +150,7 @@ final class AgentHttp implements AutoCloseable {
         try {
             client.stop();
         } catch (Exception e) {
-            // The process is about to end or to make another one: nothing depends on an orderly stop.
+            // The process is about to exit or create another client, so nothing depends on a clean stop.
             throw new IllegalStateException("cannot stop talking to the agent", e);
         }
     }

@@ -16,11 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the agent of this machine on a thread of its own, and has it announce a service. Whatever ends the stream of
- * events, it is opened again, after where it ended.
+ * Follows the local agent on a dedicated thread, and has it announce a service. Whenever the event stream ends, it is
+ * reopened where it left off.
  *
- * <p>It uses the Unix socket alone: the agent's TCP port could be taken by any program of this machine while no agent
- * runs, and who the members are decides whose messages count.
+ * <p>Only the Unix socket is used: any local program could bind the agent's TCP port while no agent is running, and the
+ * member list decides whose messages are accepted.
  */
 public final class AgentLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLink.class);
@@ -28,7 +28,7 @@ public final class AgentLink implements AutoCloseable {
     private static final long FIRST_RETRY_MILLIS = 250;
     private static final long LONGEST_RETRY_MILLIS = 5_000;
     private static final String NOT_YET = "not announced yet";
-    /** How often an announcement that another program has changed is made again. */
+    /** How many times an announcement is restored after another program has changed it. */
     private static final int MAX_LOST = 3;
 
     private final AgentHttp http;
@@ -45,9 +45,9 @@ public final class AgentLink implements AutoCloseable {
     private int lost;
 
     /**
-     * Prepares a link; {@link #start} makes it.
+     * Prepares a link; {@link #start} connects it.
      *
-     * @param offer what to announce
+     * @param offer the service to announce
      */
     public AgentLink(Path socket, ServiceOffer offer, AgentListener listener) throws AgentException {
         this.http = new AgentHttp(socket);
@@ -118,7 +118,7 @@ public final class AgentLink implements AutoCloseable {
         tell();
     }
 
-    /** Names the network. */
+    /** Fetches the network's id and name, as a view without members. */
     private AgentView nobodyYet() throws AgentException {
         JsonNode network = http.get("/v1/status").path("network");
         try {
@@ -139,7 +139,7 @@ public final class AgentLink implements AutoCloseable {
         listener.members(view());
     }
 
-    /** Once announced it stays so, also over restarts of the agent; another program may have changed it. */
+    /** An announcement persists, even across agent restarts, but another program may have changed it. */
     private void announce() {
         AgentView view = view();
         Optional<Service> wanted = offer.on(view);
@@ -204,7 +204,7 @@ public final class AgentLink implements AutoCloseable {
         }
     }
 
-    /** Hears nothing more. What is announced stays announced. */
+    /** Stops following the agent. The service stays announced. */
     @Override
     public void close() {
         closing.countDown();

@@ -1,14 +1,14 @@
 package dev.weft.chat.agent;
 
-/** Hears what the agent tells. Called on the link's own thread, one call after the other. */
+/** Receives updates from the agent. Called on the link's thread, one call at a time. */
 public interface AgentListener {
-    /** The newest members; the agent can be reached. */
+    /** Reports the current members, which implies that the agent is reachable. */
     void members(AgentView view);
 
     /**
-     * The agent cannot be asked, so nobody knows what has changed since. Says nothing about the members.
+     * The agent is unreachable, so further changes are unknown. This implies nothing about the members.
      *
-     * @param cause with the way out, for people
+     * @param cause the cause and the fix, worded for the user
      */
     void unreachable(String cause);
 

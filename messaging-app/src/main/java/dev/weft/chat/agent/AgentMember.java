@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One machine of the mesh, as the agent of this machine tells.
+ * One machine in the mesh, as reported by the local agent.
  *
  * @param id the machine
- * @param name what people call it; need not be unique
+ * @param name its display name; need not be unique
  * @param status its membership state; a state that this version does not know counts as {@code DEAD}
- * @param incarnation of the machine, when the agent last told of it
- * @param since when the status began, by the clock of whoever said so
+ * @param incarnation its incarnation in the agent's latest report
+ * @param since when the status began, by the clock of the node that declared it
  * @param addresses inside the mesh, at most two
- * @param services what it offers
+ * @param services the services it offers
  * @param self whether it is this machine
- * @param entry the entry that brought the status, {@code AUTHOR/SEQUENCE}; empty when the agent did not tell
- * @param reason why it has this status, for people; empty when the agent did not tell
+ * @param entry the entry that caused the status, {@code AUTHOR/SEQUENCE}; empty when the agent gave none
+ * @param reason explains the status to the user; empty when the agent gave none
  */
 public record AgentMember(
         NodeId id,
@@ -38,7 +38,7 @@ public record AgentMember(
         services = List.copyOf(services);
     }
 
-    /** What it offers under a name. */
+    /** The member's service with the given name. */
     public Optional<Service> service(String wanted) {
         return services.stream()
                 .filter(service -> service.name().equals(wanted))

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the agent of this machine knows at one moment.
+ * A snapshot of the local agent's view.
  *
- * @param network which network it is in
- * @param networkName what people call it
- * @param members all of them, this machine included
+ * @param network the network's id
+ * @param networkName the network's display name
+ * @param members all members, including this machine
  */
 public record AgentView(NetworkId network, String networkName, List<AgentMember> members) {
     public AgentView {

@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a stream of server-sent events apart (WHATWG HTML, section 9.2), as far as the agent uses the format. */
+/** Parses server-sent events (WHATWG HTML, section 9.2); supports only the subset that the agent uses. */
 final class EventReader {
-    /** A mesh of 10,000 members is told in about 8 MB. */
+    /** The member list of a 10,000-node mesh takes about 8 MB. */
     static final int MAX_LINE_BYTES = 32 * 1024 * 1024;
 
     private final InputStream in;
@@ -20,7 +20,7 @@ final class EventReader {
         this.in = in;
     }
 
-    /** Waits for the next event or comment; empty when the stream has ended. Comments stand between events only. */
+    /** Waits for the next event or comment; empty when the stream has ended. Comments occur only between events. */
     Optional<AgentEvent> next() throws IOException {
         String id = "";
         String name = "";

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Reads members out of the agent's JSON. Fields that this version does not know are passed over; a member or a service
- * that makes no sense is left out, and the others count.
+ * Parses members from the agent's JSON. Unknown fields are ignored, and an invalid member or service is skipped without
+ * affecting the others.
  */
 final class MemberReader {
     static final int MAX_SERVICES = 32;
@@ -64,7 +64,7 @@ final class MemberReader {
         List<InetAddress> addresses = new ArrayList<>();
         for (String field : List.of("meshIp6", "meshIp4")) {
             String text = node.path(field).asText("");
-            // Only what is a literal: a name would be looked up.
+            // Literals only: a host name would trigger a lookup.
             if (ADDRESS.matcher(text).matches()) {
                 try {
                     addresses.add(InetAddress.getByName(text));
@@ -92,7 +92,7 @@ final class MemberReader {
         return services;
     }
 
-    /** Nothing when it is one of a later version: whoever needs it will miss it, and nobody else. */
+    /** Empty for a service that only a newer version understands, so that only its users are affected. */
     private static Optional<Service> service(JsonNode node, Map<String, String> attributes) {
         try {
             return Optional.of(

@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The members as the events so far have made them. A changed status gets its reason; the first telling of all does not.
+ * The member list, built from the events so far. A reason is fetched for each status change, but not for the initial
+ * list.
  */
 final class Members {
     /** How many changed members of one reset are explained; the others keep an empty reason. */
     static final int MAX_EXPLAINED = 16;
 
-    /** Asks the agent why a member is what it is. */
+    /** Asks the agent why a member has its status. */
     interface Explainer {
         AgentMember explain(AgentMember member, String entry);
     }
@@ -34,7 +35,7 @@ final class Members {
         if (event.name().equals("reset")) {
             reset(MemberReader.all(data.path("members")));
         } else if (data.has("member")) {
-            // An event of a kind that this version does not know still says what the member is now.
+            // Even an event of an unknown kind carries the member's current state.
             MemberReader.one(data.path("member")).ifPresent(member -> {
                 AgentMember before = members.get(member.id());
                 members.put(

@@ -4,16 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the words for why a member is what it is in the agent's explanation. */
+/** Extracts the reason for a member's status from the agent's explanation. */
 final class Reasons {
     static final int MAX_LENGTH = 300;
 
     private Reasons() {}
 
     /**
-     * Adds entry and reason to a member.
+     * Adds the entry and reason to a member.
      *
-     * @param entry that brought its status; empty when only the newest one about it can be named
+     * @param entry the entry that caused its status; empty to use the newest entry about the member
      * @param explanation the agent's answer to {@code /v1/members/ID/explain}
      */
     static AgentMember explain(AgentMember member, String entry, JsonNode explanation) {

@@ -3,9 +3,9 @@ package dev.weft.chat.agent;
 import dev.weft.controlplane.Service;
 import java.util.Optional;
 
-/** What this machine is to announce. */
+/** Supplies the service that this machine should announce. */
 @FunctionalInterface
 public interface ServiceOffer {
-    /** As it has to be in this network and on this machine; empty for nothing, whatever is announced. */
+    /** The service for this network and machine; empty to leave the current announcement as it is. */
     Optional<Service> on(AgentView view);
 }

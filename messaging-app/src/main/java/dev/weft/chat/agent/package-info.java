@@ -1,4 +1,4 @@
-/** The agent seen from outside: who the members are, what changes, and the announcement of this chat. */
+/** The client for the agent: reads the members, follows changes, and announces this chat. */
 @NullMarked
 package dev.weft.chat.agent;
 

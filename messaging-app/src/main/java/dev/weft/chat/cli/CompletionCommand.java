@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints what a shell needs to complete this command. */
+/** Prints a shell completion script. */
 @Command(
         name = "completion",
         description = "Print a script that lets bash, zsh or fish complete the weft-chat command.",
@@ -32,6 +32,6 @@ final class CompletionCommand extends ChatCommand {
     @Override
     protected void run() {
         out().print(shell.script(spec.parent().commandLine()));
-        out().flush(); // without it, what follows the last full buffer never comes out
+        out().flush(); // otherwise the last partial buffer is never written
     }
 }

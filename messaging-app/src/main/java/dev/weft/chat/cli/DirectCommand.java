@@ -6,7 +6,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Writes to one. */
+/** Sends a direct message. */
 @Command(
         name = "dm",
         preprocessor = TextArguments.class,

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tells what became of a message. */
+/** Shows the history of a message. */
 @Command(
         name = "explain",
         description = "Tell what happened to a message, in order, with the membership events in between.",
@@ -60,7 +60,7 @@ final class ExplainCommand extends ChatCommand {
             line.append(": ").append(detail);
         }
         if (event.has("entry")) {
-            // As 'weft explain' and the agent's log write it.
+            // Same format as in 'weft explain' and the agent's log.
             String entry = event.path("entry").asText().replaceFirst("^(.{8})[^/]*", "$1");
             line.append(" (entry ").append(entry).append(')');
         }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Writes out all that is here. */
+/** Exports the whole locally stored conversation. */
 @Command(
         name = "export",
         description = "Print the whole conversation that this machine keeps, oldest first.",
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         })
 final class ExportCommand extends ChatCommand {
     private static final String PAGE_ITEMS = "500";
-    /** Before everything. */
+    /** A cursor that sorts before every item. */
     private static final String BEGINNING = "0".repeat(64);
 
     @Option(names = "--with", paramLabel = "NAME", description = "Only direct messages with this member, or a '#room'.")

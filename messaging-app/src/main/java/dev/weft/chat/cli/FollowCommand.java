@@ -17,7 +17,7 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows what happens, also what did while the daemon was restarted. */
+/** Prints items as they arrive, including those missed while the daemon restarted. */
 @Command(
         name = "follow",
         description = "Print messages, and what becomes of them, as it happens; until interrupted.",
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "  weft-chat follow --json | jq -r 'select(.kind == \"message\") | .text'",
         })
 final class FollowCommand extends ChatCommand {
-    /** As many as one answer of the daemon has. */
+    /** The most items in one response from the daemon. */
     private static final int MAX_MISSED = 500;
 
     private static final int MAX_KNOWN = 4 * MAX_MISSED;
@@ -78,7 +78,7 @@ final class FollowCommand extends ChatCommand {
                 .path("items");
     }
 
-    /** Until the stream ends; false when nobody reads what this prints. */
+    /** Prints events until the stream ends; returns false when the output has been closed. */
     private boolean follow(BufferedReader events) throws IOException {
         try (events) {
             String event = "";
@@ -114,7 +114,7 @@ final class FollowCommand extends ChatCommand {
         }
     }
 
-    /** It may be back at another address. */
+    /** Waits for the daemon, which may come back at a different address. */
     private DaemonClient awaitDaemon() throws InterruptedException {
         for (int look = 0; look < LOOKS_PER_SECOND * waitSeconds; look++) {
             Thread.sleep(LOOK_MILLIS);

@@ -80,7 +80,7 @@ final class LogCommand extends ChatCommand {
             }
         }
         printRun(run);
-        // For whoever looks at it: a script knows what it asked for.
+        // The hint is for interactive users; a script knows what it asked for.
         if (page.path("more").asBoolean() && !list.json && Terminal.is(Terminal.OUTPUT)) {
             err().println("There is more: weft-chat log --before \""
                     + ItemLine.time(page.at("/items/0/at").asText()) + "\"");

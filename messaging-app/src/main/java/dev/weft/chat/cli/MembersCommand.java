@@ -9,7 +9,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows who is there. */
+/** Lists the members. */
 @Command(
         name = "members",
         description = "Show who is in the network, and whose chat is connected.",

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Chooses of which conversations only mentions are told. */
+/** Mutes or unmutes a conversation. A muted conversation notifies only on mentions. */
 @Command(
         name = "mute",
         description = "Get notifications of a conversation only when somebody mentions this machine.",

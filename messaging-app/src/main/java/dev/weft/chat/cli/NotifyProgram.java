@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A program of the user's that is started for each notification. It has no arguments: what others wrote reaches it as
- * data, on its standard input. One runs at a time, for a limited time.
+ * A user-supplied program that is run for each notification. It gets no arguments: text from other members reaches it
+ * only as data on standard input. Only one instance runs at a time, with a time limit.
  */
 final class NotifyProgram {
     static final int MAX_WAITING = 16;
@@ -38,7 +38,7 @@ final class NotifyProgram {
         this.timeLimitMillis = timeLimitMillis;
     }
 
-    /** Starts the program soon, with one line of JSON; returns at once. */
+    /** Queues a run of the program with one line of JSON; does not block. */
     void tell(String json) {
         try {
             worker.execute(() -> run(json));
@@ -56,7 +56,7 @@ final class NotifyProgram {
                     .redirectOutput(Redirect.DISCARD)
                     .redirectError(Redirect.DISCARD)
                     .start();
-            // It may neither end nor read: with its end the pipe breaks, and nobody here waits any more.
+            // The program might never exit or read. Killing it breaks the pipe, which unblocks this thread.
             Executor later = CompletableFuture.delayedExecutor(timeLimitMillis, TimeUnit.MILLISECONDS);
             CompletableFuture<Void> limit = CompletableFuture.runAsync(() -> end(process), later);
             write(process, json);
@@ -78,7 +78,7 @@ final class NotifyProgram {
         try (OutputStream input = process.getOutputStream()) {
             input.write((json + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            LOG.debug("notify.unread", e); // it need not read what it was told
+            LOG.debug("notify.unread", e); // the program need not read its input
         }
     }
 

@@ -5,7 +5,7 @@ import dev.weft.chat.cli.command.DaemonFile;
 import dev.weft.chat.terminal.DaemonAddress;
 import picocli.CommandLine.Command;
 
-/** Prints where the page is. */
+/** Prints the URL of the web page. */
 @Command(
         name = "page",
         description = "Print the address of the chat's web page, with the token that lets a browser in.",
@@ -23,7 +23,7 @@ final class PageCommand extends ChatCommand {
         out().println(of(new DaemonFile(stateFolder()).read()));
     }
 
-    /** The token is in the fragment: a browser sends that to nobody. */
+    /** The token is in the fragment, which browsers never send. */
     static String of(DaemonAddress daemon) {
         return daemon.url() + "/#" + daemon.token();
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Ends and begins notifications. */
+/** Pauses and resumes notifications. */
 @Command(
         name = "quiet",
         description = "Get no notifications for a while, in no page, terminal or program.",

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows, makes and changes rooms. */
+/** Lists, creates and changes rooms. */
 @Command(
         name = "room",
         description = "Make a room for some members, change who is in one or its name, leave it, or show all.",

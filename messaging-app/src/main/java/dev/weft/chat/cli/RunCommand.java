@@ -146,7 +146,7 @@ final class RunCommand extends ChatCommand {
         Path program = notifyProgram != null ? notifyProgram : folder.resolve("notify");
         NotifyProgram notify = new NotifyProgram(program.toAbsolutePath(), NotifyProgram.TIME_LIMIT_MILLIS);
         web.onNotification(json -> {
-            // It may be put there while the daemon runs.
+            // The program may be installed while the daemon is running.
             if (notifyProgram != null || Files.isExecutable(program)) {
                 notify.tell(json);
             }
@@ -181,7 +181,7 @@ final class RunCommand extends ChatCommand {
     }
 
     /**
-     * On a machine with several users the usual port may be another's; only a port that was asked for is insisted on.
+     * Another user of this machine may hold the default port, so this falls back to any port unless one was specified.
      */
     private WebServer listen(ChatDaemon daemon, String token) {
         String run = DaemonFile.newRun();
@@ -195,7 +195,7 @@ final class RunCommand extends ChatCommand {
         }
     }
 
-    /** The daemon ends cleanly whatever becomes of the rest. */
+    /** Shuts the daemon down cleanly even if the other steps fail. */
     private void end(ChatDaemon daemon, WebServer web, DaemonFile file) {
         int exitCode = ExitCode.FAILED;
         try (daemon;
@@ -206,7 +206,7 @@ final class RunCommand extends ChatCommand {
             exitCode = ExitCode.FAILED;
             err().println("weft-chat: not ended cleanly: " + ErrorText.of(e));
         } finally {
-            // Java itself would say 143, and a clean end is none.
+            // The JVM would exit with 143, which is wrong for a clean shutdown.
             Runtime.getRuntime().halt(exitCode);
         }
     }

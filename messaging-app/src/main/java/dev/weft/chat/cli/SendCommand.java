@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes to all. */
+/** Sends a message to everyone or to a room. */
 @Command(
         name = "send",
         preprocessor = TextArguments.class,

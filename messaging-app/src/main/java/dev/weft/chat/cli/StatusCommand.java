@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows how the chat is. */
+/** Shows the chat's status. */
 @Command(
         name = "status",
         description = "Show the state of the chat: who can be reached, what is waiting, what is wrong.",
@@ -97,7 +97,7 @@ final class StatusCommand extends ChatCommand {
         return count == 0 ? "" : count + (count == 1 ? " mentions you, " : " mention you, ");
     }
 
-    /** What others sent and should not have, since the daemon started. */
+    /** Prints the counts of input rejected from peers since the daemon started. */
     private void refused(JsonNode counters) {
         String counted = REFUSED.stream()
                 .filter(counters::has)

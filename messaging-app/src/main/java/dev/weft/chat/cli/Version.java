@@ -2,9 +2,9 @@ package dev.weft.chat.cli;
 
 import picocli.CommandLine.IVersionProvider;
 
-/** Which version this is. */
+/** Provides the program's version. */
 final class Version implements IVersionProvider {
-    /** As the build wrote it into the jar. */
+    /** The version that the build wrote into the jar. */
     static String text() {
         String version = WeftChat.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;

@@ -32,7 +32,7 @@ import picocli.CommandLine.Mixin;
         name = "weft-chat",
         description = "A chat between the machines of a Weft network, without a server.",
         versionProvider = Version.class,
-        // One line a command.
+        // One line per command.
         subcommands = {
             RunCommand.class,
             SendCommand.class,
@@ -82,13 +82,13 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
     }
 
     public static void main(String[] arguments) {
-        // In some languages numbers have digits of their own, which no program reads.
+        // Some locales have their own digits, which other programs cannot parse.
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         CommandLine commandLine = commandLine(System.in, System.getenv());
-        // Made from the stream itself it knows when the reader has gone; made from another writer it would not.
+        // Wrap the stream directly: a writer around another writer would not notice that the reader has gone.
         commandLine.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
         int exitCode = commandLine.execute(TypedArguments.of(arguments));
-        // What was printed without a line break at its end still waits. Nobody may have got it: the disk is full, say.
+        // Flushes any unterminated last line and detects lost output, for example on a full disk.
         boolean isLost = commandLine.getOut().checkError();
         System.exit(exitCode == ExitCode.DONE && isLost ? ExitCode.FAILED : exitCode);
     }
@@ -101,7 +101,7 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
                     return ExitCode.FAILED;
                 })
                 .setParameterExceptionHandler(new WrongUsage())
-                // Whoever writes to @bob does not mean the file 'bob'.
+                // "@bob" is a mention, not the argument file 'bob'.
                 .setExpandAtFiles(false)
                 .setUsageHelpWidth(110)
                 .setCaseInsensitiveEnumValuesAllowed(true);
@@ -113,7 +113,7 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
         return ExitCode.DONE;
     }
 
-    /** What the option says, after or before the command; else the environment; else the usual place. */
+    /** Taken from the option (after or before the subcommand), then the environment, then the default location. */
     @Override
     public Path stateFolder(@Nullable Path option, @Nullable String network) {
         if (option != null) {
@@ -128,7 +128,7 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
         }
         String name = instance(network);
         Path usual = usualFolder();
-        // The unit weft-chat@weft has a folder for each network, the first one too.
+        // The weft-chat@weft unit uses a subfolder for every network, including the default one.
         boolean isOfUnit = Files.notExists(usual.resolve("identity.key"))
                 && Files.exists(usual.resolve(DEFAULT_INSTANCE).resolve("identity.key"));
         return name.equals(DEFAULT_INSTANCE) && !isOfUnit ? usual : usual.resolve(name);
@@ -147,8 +147,7 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
     }
 
     /**
-     * Which of this machine's networks is meant: what the option says, after or before the command; else the
-     * environment.
+     * Selects one of this machine's networks: from the option (after or before the subcommand), then the environment.
      */
     @Override
     public String instance(@Nullable String option) {

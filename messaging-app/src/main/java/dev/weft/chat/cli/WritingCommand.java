@@ -16,13 +16,13 @@ import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
 
-/** What the commands that write a message share. */
+/** Base class of the commands that write a message. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 abstract class WritingCommand extends ChatCommand {
     @Mixin
     private WritingOptions writing;
 
-    /** Adds the text to a request, has the daemon take it, and prints what it says. */
+    /** Adds the text to a request, sends it to the daemon, and prints the response. */
     final void write(String path, ObjectNode request, List<String> words) throws Exception {
         if (words.isEmpty() && writing.files().isEmpty()) {
             throw new ParameterException(spec().commandLine(), "say something, or name a --file");
@@ -38,12 +38,12 @@ abstract class WritingCommand extends ChatCommand {
         post(path, writing.complete(request, text));
     }
 
-    /** Has the daemon do it, and prints the message that it wrote for that. */
+    /** Posts the request to the daemon and prints the resulting message. */
     final void post(String path, ObjectNode request) throws DaemonException {
         printWritten(daemon().post(path, request), writing.isJson());
     }
 
-    /** The daemon takes a copy: what becomes of the file afterwards does not matter. */
+    /** The daemon stores a copy, so later changes to the file do not matter. */
     private String upload(Path file) throws IOException, DaemonException {
         if (file.equals(Path.of("-"))) {
             return daemon().upload("output.txt", parent().input());

@@ -1,4 +1,4 @@
-/** The {@code weft-chat} command, one class a verb. */
+/** The {@code weft-chat} command, with one class per subcommand. */
 @NullMarked
 package dev.weft.chat.cli;
 

@@ -1,24 +1,24 @@
 package dev.weft.chat.conversation;
 
-/** A message was not taken; nothing was stored. */
+/** A message was rejected; nothing was stored. */
 public final class ChatRefusedException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final Reason reason;
 
-    /** Why a message is not taken. */
+    /** Why a message is rejected. */
     public enum Reason {
-        /** The own feed is not known to be whole yet: try again in a moment. */
+        /** This node's feed is not yet known to be complete; retry in a moment. */
         STARTING,
         EMPTY,
         TOO_LONG,
         UNKNOWN_RECEIVER,
-        /** The receiver left, was revoked, or has another key by now. */
+        /** The receiver left, was revoked, or now has a different key. */
         RECEIVER_GONE,
-        /** This machine itself left, or was revoked: nobody would ever get it. */
+        /** This machine has left or was revoked, so nobody would receive the message. */
         NO_MEMBER,
         QUEUE_FULL,
-        /** What is there already does not allow it. */
+        /** The request conflicts with the existing state. */
         CONFLICT
     }
 

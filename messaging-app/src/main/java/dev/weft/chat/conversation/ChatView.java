@@ -6,20 +6,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the core knows besides the conversation, at one moment.
+ * A snapshot of the core's state, apart from the conversation.
  *
- * @param self the own chat id
- * @param startNumber how often this node was started
- * @param isReady whether group messages can be written: the own feed is known to be whole
+ * @param self this node's chat id
+ * @param startNumber how many times this node has been started
+ * @param isReady whether group messages can be written: this node's feed is known to be complete
  * @param isAgentReachable whether the agent answers
- * @param members all members that the agent told of, and known chat ids that are no member's any more
- * @param gaps what is missing, in the order of the conversation
- * @param outBecause why nothing that is written here reaches anybody: this machine left or was revoked; empty while it
- *     is in
- * @param queued direct messages that were not sent yet
+ * @param members all members reported by the agent, plus their former chat ids
+ * @param gaps missing messages, in conversation order
+ * @param outBecause why messages written here reach nobody (this machine left or was revoked); empty while it is a
+ *     member
+ * @param queued direct messages that have not been sent yet
  * @param unknown direct messages whose connection broke
- * @param rooms all that are known, with those that were left
- * @param people who uses which machines, as far as these say so
+ * @param rooms all known rooms, including those this node has left
+ * @param people who uses which machines, according to the machines' own claims
  */
 public record ChatView(
         NodeId self,
@@ -44,17 +44,17 @@ public record ChatView(
      * One member, or one former chat id of a member.
      *
      * @param member node id in the mesh
-     * @param name what it is called
+     * @param name its name
      * @param status its membership state
-     * @param reason the agent's words for it
-     * @param chatId what it is called in the chat; null when it has no chat
+     * @param reason the agent's explanation of the status
+     * @param chatId its id in the chat; null when it has no chat
      * @param isSelf whether it is this node
      * @param isConnected whether there is a connection to it now
-     * @param isReplaced whether this chat id was given up for another one
-     * @param isForked whether it has signed two messages with one number
-     * @param lastHeardAtMillis when anything came from it last since the start, by this machine's clock; 0 for never
+     * @param isReplaced whether another chat id has replaced this one
+     * @param isForked whether it has signed two messages with the same number
+     * @param lastHeardAtMillis when it was last heard from in this run, by this machine's clock; 0 for never
      * @param queued direct messages to it that have no receipt yet
-     * @param knowsRooms false when its chat is too old for them
+     * @param knowsRooms false when its chat is too old to support rooms
      */
     public record MemberView(
             NodeId member,

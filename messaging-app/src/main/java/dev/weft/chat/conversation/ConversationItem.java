@@ -6,27 +6,27 @@ import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 import java.util.Locale;
 
-/** Something that is kept and shown in the conversation. Gaps are not kept: see {@link ChatView#gaps}. */
+/** An item that is stored and shown in the conversation. Gaps are not stored: see {@link ChatView#gaps}. */
 public sealed interface ConversationItem {
     Position position();
 
-    /** Counts up in the order in which things came onto this disk, from 1. */
+    /** The order in which items were stored on this node, counting from 1. */
     long arrival();
 
     /** A key that no other item has. */
     String key();
 
     /**
-     * A message to all.
+     * A message to everyone.
      *
      * @param entry as its author signed it; verified before it was stored
-     * @param text what it says
+     * @param text the message text
      * @param writtenAtMillis by its author's clock
-     * @param storedAtMillis when it came onto this disk, by this machine's clock
-     * @param origin how it came
-     * @param from chat id of the peer it came from; the own one when it was written here
+     * @param storedAtMillis when it was stored here, by this machine's clock
+     * @param origin how it arrived
+     * @param from chat id of the peer it came from; this node's own when it was written here
      * @param connection number of the connection it came over; 0 when it was written here
-     * @param isUnread whether nobody has read it here
+     * @param isUnread whether it is still unread here
      */
     record Group(
             long arrival,
@@ -51,7 +51,7 @@ public sealed interface ConversationItem {
             return positionOf(entry);
         }
 
-        /** What its author had seen and not named before; also the ones that are not here. */
+        /** The messages that its author had seen and not referenced before, including any that are missing here. */
         public List<MessageId.Group> parents() {
             try {
                 return GroupBody.decode(entry.body()).parents().stream()
@@ -72,8 +72,8 @@ public sealed interface ConversationItem {
         }
 
         /**
-         * How far the author's clock is ahead (negative: behind) of this one's, as far as that can be told; 0 when it
-         * is not worth showing. A message that was recovered may well be old.
+         * An estimate of how far the author's clock is ahead of this machine's (negative: behind); 0 when it is not
+         * worth showing. A recovered message may simply be old.
          */
         public long clockOffMillis() {
             long off = writtenAtMillis - storedAtMillis;
@@ -84,8 +84,8 @@ public sealed interface ConversationItem {
     /**
      * A direct message.
      *
-     * @param message what is kept of it
-     * @param isUnread whether nobody has read it here
+     * @param message the stored message
+     * @param isUnread whether it is still unread here
      */
     record Direct(long arrival, StoredDirect message, boolean isUnread) implements ConversationItem {
         @Override
@@ -100,14 +100,14 @@ public sealed interface ConversationItem {
     }
 
     /**
-     * The membership of somebody changed.
+     * A change in a member's status.
      *
      * @param atMillis when this machine heard of it, by its clock
      * @param member node id in the mesh
-     * @param name what it is called
+     * @param name the member's name
      * @param change what happened
-     * @param reason the agent's words for why
-     * @param entry the agent's reference to the entry that says so
+     * @param reason the agent's explanation
+     * @param entry the agent's reference to the entry that records the change
      */
     record Membership(
             Position position,
@@ -125,14 +125,14 @@ public sealed interface ConversationItem {
         }
     }
 
-    /** What may happen to a member. */
+    /** The kinds of membership change. */
     enum Change {
         JOINED,
         LEFT,
         FAILED,
         BACK,
         REVOKED,
-        /** The same member has another chat key: it was installed anew. */
+        /** The member has a new chat key because its chat was reinstalled. */
         REPLACED;
 
         public String word() {

@@ -19,23 +19,23 @@ import java.util.Locale;
  * </pre>
  */
 public enum DirectState {
-    /** Not sent yet: the receiver is not reachable, or others before it wait for their receipts. */
+    /** Not sent yet: the receiver is unreachable, or earlier messages are waiting for their receipts. */
     QUEUED,
-    /** Handed to a connection that still stands; no receipt yet. */
+    /** Handed to a connection that is still open; no receipt yet. */
     SENT,
-    /** Its receiver has signed that it is stored there. */
+    /** The receiver has stored it and signed a receipt. */
     DELIVERED,
-    /** It was sent, and the connection broke before a receipt came: it may or may not be there. */
+    /** Sent, but the connection broke before a receipt came, so it may or may not have arrived. */
     UNKNOWN,
-    /** It is not tried any more. A receipt that comes late still counts. */
+    /** No longer retried. A late receipt still counts. */
     EXPIRED;
 
-    /** Whether it is still being tried. */
+    /** Whether delivery is still being attempted. */
     public boolean isOpen() {
         return this == QUEUED || this == SENT || this == UNKNOWN;
     }
 
-    /** The word people and JSON see: {@code queued}, … */
+    /** The name used in output and JSON: {@code queued}, … */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -8,15 +8,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened to a message, kept so that it can be explained. What its item or
- * {@code StoreWrite.HeldElsewhere} says already is not said again here.
+ * An event in a message's history, kept so that the message can be explained. Facts already recorded in its item or in
+ * {@code StoreWrite.HeldElsewhere} are not repeated here.
  *
- * @param message which
+ * @param message the message's id
  * @param what what happened
  * @param atMillis when, by this machine's clock
  * @param peer chat id of the other side; null when there is none
- * @param connection number of the connection, which the log has too; 0 when there is none
- * @param detail more in words; may be empty
+ * @param connection the connection number, as in the log; 0 when there is none
+ * @param detail additional text; may be empty
  */
 public record Evidence(
         MessageId message,
@@ -25,7 +25,7 @@ public record Evidence(
         @Nullable NodeId peer,
         long connection,
         String detail) {
-    /** The kinds of things that happen. */
+    /** The kinds of event. */
     public enum What {
         /** It was written here. */
         WRITTEN,
@@ -33,24 +33,24 @@ public record Evidence(
         SENT,
         /** The connection broke before there was a receipt. */
         LINK_BROKE,
-        /** This daemon was started again, so that its connections are gone. */
+        /** This daemon restarted and so lost its connections. */
         RESTARTED,
-        /** It came in, and is stored. */
+        /** It was received and stored. */
         RECEIVED,
-        /** A receipt was given for it. */
+        /** A receipt was issued for it. */
         RECEIPT_GIVEN,
-        /** It came again, and got the same receipt. */
+        /** It was received again and answered with the same receipt. */
         REPEATED,
-        /** A valid receipt came. */
+        /** A valid receipt arrived. */
         RECEIPT,
         /** Its receiver was asked whether it has it. */
         ASKED,
         EXPIRED,
-        /** A peer says that it has a message to a room on its disk. */
+        /** A peer reports that it has stored this room message. */
         STORED_BY,
-        /** A peer says to have a file that it offers; the detail is the file's hash. */
+        /** A peer reports that it has a file offered by the message; the detail is the file's hash. */
         FILE_STORED,
-        /** That peer has removed the file again. */
+        /** That peer has since removed the file. */
         FILE_REMOVED,
         /** Its author has signed another entry with the same number. */
         CONTRADICTED;
@@ -60,7 +60,7 @@ public record Evidence(
         }
     }
 
-    /** Who has a file, as far as it is known, after all that happened to a message that offers it. */
+    /** The peers known to have a file, given the full history of a message that offers it. */
     public static Set<NodeId> holders(List<Evidence> all, FileId file) {
         Set<NodeId> holders = new LinkedHashSet<>();
         for (Evidence line : all) {

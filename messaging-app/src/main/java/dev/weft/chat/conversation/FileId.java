@@ -4,9 +4,9 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * Names a file by its content.
+ * Identifies a file by its content.
  *
- * @param hex SHA-256, in 64 lower-case digits
+ * @param hex SHA-256, as 64 lower-case hex digits
  */
 public record FileId(String hex) implements Comparable<FileId> {
     public static final int BYTES = 32;

@@ -4,24 +4,24 @@ import dev.weft.controlplane.identity.NodeId;
 import java.util.Locale;
 
 /**
- * Messages to all, or to a room, that exist and are not here.
+ * A range of group or room messages that are known to exist but are missing here.
  *
  * @param with the conversation that they belong to
- * @param author whose
+ * @param author their author
  * @param first number of the first one
  * @param last number of the last one
- * @param state whether they may still come
- * @param reason why it has this state, in words
- * @param position where it belongs: before the first message that comes after it
+ * @param state whether they may still arrive
+ * @param reason explains the state to the user
+ * @param position where the gap is shown: before the first message that follows it
  */
 public record Gap(Scope with, NodeId author, long first, long last, State state, String reason, Position position) {
-    /** What may become of a gap. */
+    /** Whether a gap can still be filled. */
     public enum State {
-        /** Somebody reachable has them, or not everybody reachable has been heard. */
+        /** A reachable peer has the messages, or some reachable peers have not reported yet. */
         RECOVERING,
-        /** Everybody is here, nobody has them, and the author keeps only later ones. */
+        /** All peers are reachable, none has the messages, and the author keeps only later ones. */
         EXPIRED,
-        /** Nobody reachable has them. */
+        /** No reachable peer has the messages. */
         UNAVAILABLE;
 
         public String word() {

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * What a group message's entry carries: {@code [written at, parents, text]}, each parent {@code [author, sequence,
- * first 8 bytes of its hash]}.
+ * The body of a group message's entry: {@code [written at, parents, text]}, each parent {@code [author, sequence, first
+ * 8 bytes of its hash]}.
  *
- * @param writtenAtMillis by the author's clock; the entry's hybrid time only says the order
- * @param parents the newest entries of others that the author had seen, of those that it had not named before
- * @param text what it says
+ * @param writtenAtMillis by the author's clock; the entry's hybrid time only defines the order
+ * @param parents the newest entries by others that the author had seen and not referenced before
+ * @param text the message text
  */
 public record GroupBody(long writtenAtMillis, List<Parent> parents, String text) {
     /** The kind of entry that has this body. */
@@ -28,10 +28,10 @@ public record GroupBody(long writtenAtMillis, List<Parent> parents, String text)
         parents = List.copyOf(parents);
     }
 
-    /** An entry that its author had seen. */
+    /** An entry that the message's author had seen. */
     public record Parent(NodeId author, long sequence, long shortHash) {}
 
-    /** Long texts of earlier programs have a form of their own, which their signatures cover. */
+    /** Also accepts the encoding that older versions use for long texts, because their signatures cover it. */
     public static GroupBody decode(byte[] body) throws MalformedException {
         return CborReader.read(body, GroupBody::read, read -> {
             byte[] encoded = read.encode();

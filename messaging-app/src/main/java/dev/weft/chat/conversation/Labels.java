@@ -12,12 +12,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What to call machines so that nobody else is meant: by its name while one alone has it, else with the beginning of
- * its id behind, as the agent does in the hosts file. Whoever is gone for good does not take a name away from somebody
- * who is there.
+ * Unambiguous labels for machines: the name if it is unique, otherwise the name followed by a short id, as in the
+ * agent's hosts file. A member that has left or was revoked does not make a current member's name ambiguous.
  */
 public final class Labels {
-    /** Room for '-' and a short id behind a name. */
+    /** Leaves room for '-' and a short id after the name. */
     private static final int MAX_STEM = NodeName.MAX_LENGTH - 9;
 
     private final Map<NodeId, String> ofMembers = new HashMap<>();
@@ -40,7 +39,7 @@ public final class Labels {
                             ? member.name()
                             : withId(member.name(), member.member().shortText()));
         }
-        // Somebody may have made itself an id that begins as another's.
+        // A member may have generated an id with the same prefix as another's.
         Set<String> seen = new HashSet<>();
         Set<String> twice =
                 ofMembers.values().stream().filter(label -> !seen.add(label)).collect(Collectors.toSet());
@@ -65,7 +64,7 @@ public final class Labels {
         return name.substring(0, Math.min(name.length(), MAX_STEM)) + "-" + id;
     }
 
-    /** @param name what it was called when something was told of it; for a member that is not known any more */
+    /** @param name the name recorded at the time; the fallback for a member that is no longer known */
     public String ofMember(NodeId member, String name) {
         return ofMembers.getOrDefault(member, name);
     }

@@ -5,15 +5,15 @@ import dev.weft.controlplane.identity.NodeId;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
-/** Names one message. */
+/** Identifies one message. */
 public sealed interface MessageId {
-    /** As people write it beside other words. */
+    /** A short form for use in running text. */
     default String shortText() {
         return toString();
     }
 
     /**
-     * A message to all: an entry of its author's feed, written {@code CHATID/SEQUENCE}.
+     * A message to everyone: an entry of its author's feed, written {@code CHATID/SEQUENCE}.
      *
      * @param author its chat id
      * @param sequence from 1
@@ -35,7 +35,7 @@ public sealed interface MessageId {
     }
 
     /**
-     * A direct message: 16 bytes by chance, written as 32 hexadecimal digits.
+     * A direct message: 16 random bytes, written as 32 hexadecimal digits.
      *
      * @param high the first 8 bytes
      * @param low the last 8 bytes
@@ -59,9 +59,9 @@ public sealed interface MessageId {
     }
 
     /**
-     * Reads what {@code toString} writes.
+     * Parses the output of {@code toString}.
      *
-     * @throws IllegalArgumentException when the text is no id in its one form
+     * @throws IllegalArgumentException when the text is not an id in canonical form
      */
     static MessageId parse(String text) {
         int slash = text.indexOf('/');

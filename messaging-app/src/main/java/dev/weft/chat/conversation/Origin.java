@@ -2,13 +2,13 @@ package dev.weft.chat.conversation;
 
 import java.util.Locale;
 
-/** How a group message came here. */
+/** How a group message reached this node. */
 public enum Origin {
     /** Written here. */
     WRITTEN,
-    /** Its author sent it as it was written. */
+    /** Pushed by its author when it was written. */
     LIVE,
-    /** It was missing, and asked for. */
+    /** Requested from a peer because it was missing. */
     RECOVERED;
 
     public String word() {

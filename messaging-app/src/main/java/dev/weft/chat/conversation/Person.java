@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Somebody who uses one or several machines, as all of these have signed it.
+ * A user of one or more machines, according to the signed claims of all of them.
  *
- * @param name as it is written behind {@code @}
+ * @param name as written after {@code @}
  * @param machines their chat ids
  */
 public record Person(String name, Set<NodeId> machines) {
@@ -20,7 +20,7 @@ public record Person(String name, Set<NodeId> machines) {
         machines = Collections.unmodifiableSet(new TreeSet<>(machines));
     }
 
-    /** The name as it is kept. */
+    /** Normalizes and validates a typed name. */
     public static String nameOf(String typed) throws ChatRefusedException {
         String name = Normalizer.normalize(typed, Normalizer.Form.NFC).strip().replaceFirst("^" + Mentions.SIGN, "");
         if (!isName(name)) {
@@ -32,7 +32,7 @@ public record Person(String name, Set<NodeId> machines) {
         return name;
     }
 
-    /** Whether a mention of it calls this person, and nobody else. */
+    /** Whether the name is valid: a mention of it must address this person and nobody else. */
     public static boolean isName(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return name.codePointCount(0, name.length()) <= ChatLimits.MAX_PERSON_NAME_CHARACTERS

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What to call persons so that nobody else is meant: neither another person, nor a machine of somebody else. */
+/** Labels for people that cannot be confused with another person or with someone else's machine. */
 public final class PersonLabels {
     private final Labels machines;
     private final List<MemberView> members;
@@ -43,7 +43,7 @@ public final class PersonLabels {
         return machines;
     }
 
-    /** Who uses a machine. */
+    /** The user of a machine. */
     public Optional<Person> at(NodeId chatId) {
         return Optional.ofNullable(byMachine.get(chatId));
     }
@@ -52,7 +52,7 @@ public final class PersonLabels {
         return labels.getOrDefault(person, person.name());
     }
 
-    /** The person that somebody means, if it is one. */
+    /** The person with the typed name, if there is one. */
     public Optional<Person> called(String typed) {
         String name = typed.strip().replaceFirst("^" + Mentions.SIGN, "");
         return labels.entrySet().stream()
@@ -61,7 +61,7 @@ public final class PersonLabels {
                 .findFirst();
     }
 
-    /** Who is called when a machine is: its user, at all machines. */
+    /** The names and ids that count as a mention of a machine: those of its user and of all that user's machines. */
     public Mentions.Callee callee(NodeId chatId) {
         Set<String> names = new TreeSet<>();
         Set<String> shortIds = new TreeSet<>(Set.of(chatId.shortText()));

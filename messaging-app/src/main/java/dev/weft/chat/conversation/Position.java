@@ -5,12 +5,12 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
- * A place in the conversation. A message is later than all that its author had seen, so this order is a causal one; and
- * it is the same on all nodes, because nothing of it depends on when something arrived.
+ * A position in the conversation. The order is causal, because a message is later than everything its author had seen.
+ * It is the same on all nodes, because it does not depend on arrival times.
  *
  * @param time hybrid time, by the author
- * @param author who wrote what is there
- * @param tie tells apart what one author has at one time: the number of a group message
+ * @param author the item's author
+ * @param tie breaks ties between one author's items with the same time; for a group message, its sequence number
  */
 public record Position(long time, NodeId author, long tie) implements Comparable<Position> {
     private static final int BYTES = 2 * Long.BYTES + NodeId.BYTES;
@@ -22,7 +22,7 @@ public record Position(long time, NodeId author, long tie) implements Comparable
         return order != 0 ? order : Long.compareUnsigned(tie, other.tie);
     }
 
-    /** 64 hexadecimal digits that sort as texts in this order. */
+    /** 64 hexadecimal digits that sort in the same order as the positions. */
     public String text() {
         return HexFormat.of()
                 .formatHex(ByteBuffer.allocate(BYTES)
@@ -33,7 +33,7 @@ public record Position(long time, NodeId author, long tie) implements Comparable
     }
 
     /**
-     * Reads what {@link #text} writes.
+     * Parses the output of {@link #text}.
      *
      * @throws IllegalArgumentException when the text is anything else
      */

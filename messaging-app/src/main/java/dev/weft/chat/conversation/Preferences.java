@@ -5,15 +5,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What the user of this chat wants to be told of.
+ * The user's notification preferences.
  *
- * @param muted conversations of which only mentions are told
- * @param quietUntilMillis until then nothing is told, by this machine's clock
+ * @param muted conversations that notify only on mentions
+ * @param quietUntilMillis no notifications until this time, by this machine's clock
  */
 public record Preferences(Set<String> muted, long quietUntilMillis) {
     public static final Preferences NONE = new Preferences(Set.of(), 0);
 
-    /** Quiet until somebody ends it. */
+    /** Quiet until the user turns it off. */
     public static final long UNTIL_ENDED = Long.MAX_VALUE;
 
     public Preferences {

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** A set of numbers that has few holes. */
+/** A set of numbers with few gaps, stored as ranges. */
 public final class Ranges {
-    /** First number of each range to its last; ranges neither overlap nor touch. */
+    /** Maps the first number of each range to its last; ranges neither overlap nor touch. */
     private final NavigableMap<Long, Long> lastByFirst = new TreeMap<>();
 
     /**
-     * Numbers without a hole.
+     * A contiguous range of numbers.
      *
      * @param first the lowest
      * @param last the highest, not below the first
@@ -82,7 +82,7 @@ public final class Ranges {
         other.lastByFirst.forEach(this::remove);
     }
 
-    /** What is in both. */
+    /** The intersection of both sets. */
     public Ranges and(Ranges other) {
         Ranges both = new Ranges();
         lastByFirst.forEach(
@@ -100,13 +100,13 @@ public final class Ranges {
         return at != null && at.getValue() >= last;
     }
 
-    /** The highest number below that one; 0 when there is none. */
+    /** The highest element below {@code number}; 0 when there is none. */
     public long below(long number) {
         Map.Entry<Long, Long> at = lastByFirst.lowerEntry(number);
         return at == null ? 0 : Math.min(at.getValue(), number - 1);
     }
 
-    /** The lowest number above that one; 0 when there is none. */
+    /** The lowest element above {@code number}; 0 when there is none. */
     public long above(long number) {
         if (contains(number + 1)) {
             return number + 1;
@@ -129,7 +129,7 @@ public final class Ranges {
         return isEmpty() ? 0 : lastByFirst.lastEntry().getValue();
     }
 
-    /** All of it in order. */
+    /** All ranges, in ascending order. */
     public List<Range> list() {
         List<Range> list = new ArrayList<>(lastByFirst.size());
         lastByFirst.forEach((first, last) -> list.add(new Range(first, last)));
@@ -140,7 +140,7 @@ public final class Ranges {
         return lastByFirst.size();
     }
 
-    /** The parts of it between two numbers. */
+    /** The parts of this set between two numbers, inclusive. */
     public List<Range> within(long first, long last) {
         List<Range> parts = new ArrayList<>();
         Map.Entry<Long, Long> before = lastByFirst.floorEntry(first);
@@ -155,7 +155,7 @@ public final class Ranges {
         return parts;
     }
 
-    /** What is missing of it between two numbers. */
+    /** The gaps in this set between two numbers, inclusive. */
     public List<Range> holes(long first, long last) {
         List<Range> holes = new ArrayList<>();
         long next = first;

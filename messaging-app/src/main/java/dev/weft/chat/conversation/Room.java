@@ -11,12 +11,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A conversation that a member made and named. Who is in it follows from what its members signed, so all of them come
- * to the same list, in whatever order that reached them.
+ * A named conversation created by a member. Its membership is derived from changes signed by its members, so they all
+ * compute the same list, whatever order the changes arrive in.
  *
- * @param id the beginning of the hash of what its maker signed, so nobody can choose one
- * @param events what happened to its members, in the order of the conversation
- * @param stays when who was in it
+ * @param id a prefix of the hash of the signed creation, so that nobody can choose an id
+ * @param events its membership changes, in conversation order
+ * @param stays each member's periods in the room
  */
 public record Room(NodeId id, String name, List<Event> events, Map<NodeId, List<Stay>> stays) {
     public Room {
@@ -27,19 +27,19 @@ public record Room(NodeId id, String name, List<Event> events, Map<NodeId, List<
     }
 
     /**
-     * The time somebody was in a room, by hybrid time. What was written in it, the member can read.
+     * A period that a member spent in a room, in hybrid time. The member can read the messages written during it.
      *
      * @param from exclusive
      * @param to inclusive; {@link Long#MAX_VALUE} while it lasts
      */
     public record Stay(long from, long to) {}
 
-    /** What may happen, with the number that stands for it in what is signed. */
+    /** The kinds of room event, each with its number in the signed encoding. */
     public enum Kind {
         MADE(0),
         ADDED(1),
         LEFT(2),
-        /** Signed as an addition of nobody, which chats that do not know these take for nothing. */
+        /** Encoded as an addition of no members, which older chats treat as a no-op. */
         REMOVED(-1),
         RENAMED(-1);
 
@@ -57,11 +57,11 @@ public record Room(NodeId id, String name, List<Event> events, Map<NodeId, List<
     }
 
     /**
-     * One thing that a member signed, as far as it changed anything.
+     * The effective part of one signed change.
      *
-     * @param by chat id of who signed it
-     * @param whom who was not in the room before, or is not in it any more
-     * @param name of the room from then on
+     * @param by the signer's chat id
+     * @param whom the members that entered or left the room through it
+     * @param name the room's name from then on
      * @param atMillis by the signer's clock
      */
     public record Event(Kind kind, NodeId by, List<NodeId> whom, String name, long atMillis, Position position) {
@@ -74,7 +74,7 @@ public record Room(NodeId id, String name, List<Event> events, Map<NodeId, List<
         return events.get(0).by();
     }
 
-    /** Who is in it now. */
+    /** The current members. */
     public Set<NodeId> members() {
         Set<NodeId> members = new TreeSet<>();
         stays.keySet().stream().filter(this::isMember).forEach(members::add);
@@ -85,12 +85,12 @@ public record Room(NodeId id, String name, List<Event> events, Map<NodeId, List<
         return lastStay(chatId).to == Long.MAX_VALUE;
     }
 
-    /** Whether somebody was in it when something was written, and so can read it. */
+    /** Whether the member was in the room at that time, and so can read a message written then. */
     public boolean isIn(NodeId chatId, long time) {
         return stays.getOrDefault(chatId, List.of()).stream().anyMatch(stay -> stay.from < time && time <= stay.to);
     }
 
-    /** Whether others took it out, and nobody has added it since. */
+    /** Whether the member was removed by another and has not been added back. */
     public boolean isRemoved(NodeId chatId) {
         return !isMember(chatId)
                 && events.stream()
@@ -100,7 +100,7 @@ public record Room(NodeId id, String name, List<Event> events, Map<NodeId, List<
                         .isPresent();
     }
 
-    /** Whoever was never in it has stayed for no time at all. */
+    /** The member's latest stay; an empty one if it was never in the room. */
     public Stay lastStay(NodeId chatId) {
         List<Stay> all = stays.getOrDefault(chatId, List.of());
         return all.isEmpty() ? new Stay(0, 0) : all.get(all.size() - 1);

@@ -4,16 +4,16 @@ import dev.weft.chat.conversation.ChatRefusedException.Reason;
 import java.text.Normalizer;
 import java.util.Locale;
 
-/** What a room may be called: anything that people can see on one line. */
+/** Validates room names: any visible text on one line is allowed. */
 public final class RoomNames {
     private RoomNames() {}
 
-    /** The name as it is kept: without blanks around it, and with single ones in it. */
+    /** Normalizes a name: trims it and collapses whitespace. */
     public static String of(String typed) throws ChatRefusedException {
         String name = Normalizer.normalize(typed, Normalizer.Form.NFC)
                 .replaceAll("[\\s\\p{Z}\\p{Cc}]+", " ")
                 .strip()
-                // People write it before a name to say that it is a room's.
+                // Users write '#' before a name to mark it as a room.
                 .replaceFirst("^#(?!\\ufe0f) *", "");
         if (name.codePoints().allMatch(point -> Character.getType(point) == Character.FORMAT || point == ' ')) {
             throw new ChatRefusedException(Reason.EMPTY, "a room needs a name that people can see");
@@ -31,7 +31,7 @@ public final class RoomNames {
         return name;
     }
 
-    /** Whether people would take one for the other. */
+    /** Whether users would read the two names as the same. */
     public static boolean isSame(String one, String other) {
         return folded(one).equals(folded(other));
     }

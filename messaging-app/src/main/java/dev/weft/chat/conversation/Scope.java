@@ -6,16 +6,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A part of the conversation.
  *
- * @param kind which
- * @param peer with whom, or in which room, when it is not for all
+ * @param kind which part
+ * @param peer the peer or room of a direct scope; otherwise null
  */
 public record Scope(Kind kind, @Nullable NodeId peer) {
-    /** Everything, and what is not a direct message. */
+    /** The whole conversation; {@link #GROUP} excludes direct and room messages. */
     public static final Scope ALL = new Scope(Kind.ALL, null);
 
     public static final Scope GROUP = new Scope(Kind.GROUP, null);
 
-    /** The parts there are. */
+    /** The kinds of scope. */
     public enum Kind {
         ALL,
         GROUP,
@@ -39,7 +39,7 @@ public record Scope(Kind kind, @Nullable NodeId peer) {
                 : GROUP;
     }
 
-    /** As faces name it: {@code group}, the chat id of one other, or nothing for all. */
+    /** The name that front ends use: {@code group}, the id of a peer or room, or empty for everything. */
     public String text() {
         return switch (kind) {
             case ALL -> "";
@@ -48,7 +48,7 @@ public record Scope(Kind kind, @Nullable NodeId peer) {
         };
     }
 
-    /** Whether an item belongs to it. */
+    /** Whether an item belongs to this scope. */
     public boolean contains(ConversationItem item) {
         return switch (kind) {
             case ALL -> true;

@@ -4,23 +4,23 @@ import dev.weft.controlplane.identity.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A direct message as one of its two ends keeps it, or a message to a room: its receiver is the room, and it has no
- * state of its own, because many may have it.
+ * A direct message as stored by its sender or receiver, or a room message. A room message is addressed to the room and
+ * has no delivery state of its own, because it has many receivers.
  *
- * @param id given by its sender
+ * @param id chosen by the sender
  * @param from chat id of the sender
  * @param to chat id of the receiver, or id of the room
  * @param isOutgoing whether this node wrote it
  * @param time hybrid time, by the sender
  * @param writtenAtMillis when it was written, by the sender's clock
- * @param storedAtMillis when it came onto this disk, by this machine's clock
- * @param expiresAtMillis when it is given up, by the sender's clock; 0 for one that came in
- * @param text the text in the clear
+ * @param storedAtMillis when it was stored here, by this machine's clock
+ * @param expiresAtMillis when delivery is abandoned, by the sender's clock; 0 for an incoming message
+ * @param text the plaintext
  * @param wire the sealed and signed form, exactly as it goes over the wire
- * @param state of an outgoing one what is known; one that came in is delivered
- * @param reason why it has this state, in words
- * @param receipt the receipt that was got, or given for it; null when there is none
- * @param number in a room, how many messages its author had written there with this one; else 0
+ * @param state the delivery state; always delivered for an incoming message
+ * @param reason explains the state to the user
+ * @param receipt the receipt received or issued for it; null when there is none
+ * @param number its sequence number among its author's messages in the room, from 1; 0 for a direct message
  */
 public record StoredDirect(
         MessageId.Direct id,
@@ -41,7 +41,7 @@ public record StoredDirect(
         return number > 0;
     }
 
-    /** With whom, or in which room, the conversation is. */
+    /** The other party of the conversation, or the room. */
     public NodeId peer() {
         return isOutgoing || isToRoom() ? to : from;
     }

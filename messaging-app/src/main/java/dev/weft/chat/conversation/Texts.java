@@ -4,7 +4,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Which texts a message may have. */
+/** Validates message texts. */
 public final class Texts {
     private Texts() {}
 
@@ -12,7 +12,7 @@ public final class Texts {
         return text.isEmpty() || length(text) > ChatLimits.MAX_TEXT_BYTES;
     }
 
-    /** In UTF-8; too many when the text is not Unicode. */
+    /** The length in UTF-8 bytes; some value above the limit when the text is too long or not valid Unicode. */
     static int length(String text) {
         if (text.length() > ChatLimits.MAX_TEXT_BYTES) {
             return text.length();

@@ -1,4 +1,4 @@
-/** What people see: messages, their ids, states and places in the conversation, and what is missing. */
+/** The user-visible model: messages, their ids, states and positions in the conversation, and gaps. */
 @NullMarked
 package dev.weft.chat.conversation;
 

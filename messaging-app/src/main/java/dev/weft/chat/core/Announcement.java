@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a member announces of its chat. The proof is a signature by the chat key over the member that announces it, so
- * that nobody can announce somebody else's key as its own and get that one's messages shown under its name.
+ * A member's announcement of its chat. The proof is the chat key's signature over the announcing member's id, so that
+ * no member can announce another's key and have that member's messages shown under its own name.
  *
  * @param key Ed25519
  * @param seal X25519
- * @param rooms what this chat knows of them: 0 nothing, 1 that members are added and leave, 2 that others remove them
+ * @param rooms the level of room support: 0 none, 1 adding members and leaving, 2 also removing members
  */
 public record Announcement(PublicKey32 key, PublicKey32 seal, int rooms) {
     /** Name of the service that carries it. */
@@ -29,7 +29,7 @@ public record Announcement(PublicKey32 key, PublicKey32 seal, int rooms) {
     private static final int ROOMS_NOW = 2;
     private static final byte[] DOMAIN = "weft-chat-announcement-1\0".getBytes(StandardCharsets.US_ASCII);
 
-    /** As this program announces itself. */
+    /** An announcement with this version's level of room support. */
     public Announcement(PublicKey32 key, PublicKey32 seal) {
         this(key, seal, ROOMS_NOW);
     }
@@ -38,7 +38,7 @@ public record Announcement(PublicKey32 key, PublicKey32 seal, int rooms) {
         return NodeId.of(key);
     }
 
-    /** The service's attributes with which this identity announces itself through a member. */
+    /** The service attributes that announce this identity on the given member. */
     public static Map<String, String> attributes(
             Crypto crypto, ChatIdentity identity, NetworkId network, NodeId member) {
         byte[] proof = crypto.sign(identity.signing(), proven(network, member, identity.seal()));

@@ -34,10 +34,10 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * One chat node: what it holds, what it misses, what was delivered. It is given frames, commands and the time, and says
- * in {@link #takeStep} what is to be stored and sent. Frames and messages may be given one after the other before one
- * step is taken for all of them; everything else is given when no step is due. A step that was taken is carried out
- * before anything is given to the core. For one thread.
+ * One chat node: tracks which messages it has, which are missing, and which were delivered. It is given frames,
+ * commands and the time, and {@link #takeStep} returns what to store and send. Several frames and messages may be
+ * batched into one step; any other input requires that no step is pending. A step that has been taken must be carried
+ * out before the core gets more input. Not thread-safe.
  */
 public final class ChatCore {
     private static final long HOUSEKEEPING_MILLIS = 5_000;
@@ -50,7 +50,7 @@ public final class ChatCore {
     private long housekeepingAt;
     private List<Gap> gaps = List.of();
 
-    /** Begins where the store ends, one start number higher. The first step has to be taken before anything is sent. */
+    /** Resumes from the store with the next start number. The first step must be taken before anything is sent. */
     public ChatCore(
             ChatConfig config,
             ChatIdentity identity,
@@ -66,12 +66,12 @@ public final class ChatCore {
         this.housekeepingAt = now.millis();
     }
 
-    /** For the next hello; it may rise while the node runs. */
+    /** The start number for the next hello; it may increase while the node runs. */
     public long startNumber() {
         return context.start();
     }
 
-    /** The members as the agent tells of them now. */
+    /** Applies the agent's current member list. */
     public void roster(Roster roster, Moment time) {
         now = time;
         isAgentReachable = roster.isAgentReachable();
@@ -92,15 +92,15 @@ public final class ChatCore {
     }
 
     /**
-     * A connection stands, and the other side has proven its key.
+     * A connection is established, and the peer has proven its key.
      *
-     * @param connection any number above 0 that was not used since the start
+     * @param connection any positive number not used since the start
      */
     public void connected(long connection, NodeId chatId, long startNumber, Moment time) {
         connected(connection, chatId, startNumber, false, time);
     }
 
-    /** @param knowsFiles whether the other side understands what is said of files */
+    /** @param knowsFiles whether the peer supports the frames for files */
     public void connected(long connection, NodeId chatId, long startNumber, boolean knowsFiles, Moment time) {
         now = time;
         StoreWrite.PeerKnown peer = parts.peers.get(chatId).orElse(null);
@@ -140,7 +140,7 @@ public final class ChatCore {
         context.outbox.viewChanged();
     }
 
-    /** A connection is gone; also one that the core wanted closed. */
+    /** A connection has closed; also called when the core asked for that. */
     public void disconnected(long connection, String cause, Moment time) {
         now = time;
         parts.connections.remove(connection).ifPresent(gone -> {
@@ -162,7 +162,7 @@ public final class ChatCore {
         disconnected(connection.id, reason, now);
     }
 
-    /** A frame without its length. */
+    /** Handles a frame, given without its length prefix. */
     public void received(long connection, byte[] frame, Moment time) {
         now = time;
         parts.connections
@@ -170,12 +170,12 @@ public final class ChatCore {
                 .ifPresent(from -> dispatch.take(from, frame, now).ifPresent(reason -> close(from, reason)));
     }
 
-    /** Writes a message to all. */
+    /** Writes a message to everyone. */
     public ConversationItem.Group sendGroup(String text, Moment time) throws ChatRefusedException {
         return sendGroup(List.of(text), time).get(0);
     }
 
-    /** Writes several messages to all, one after the other: all of them, or none. */
+    /** Writes several messages to everyone, in order; either all are written or none. */
     public List<ConversationItem.Group> sendGroup(List<String> texts, Moment time) throws ChatRefusedException {
         now = time;
         for (String text : texts) {
@@ -196,12 +196,12 @@ public final class ChatCore {
         return written;
     }
 
-    /** Writes a message to one. */
+    /** Writes a direct message. */
     public ConversationItem.Direct sendDirect(NodeId to, String text, Moment time) throws ChatRefusedException {
         return sendDirect(to, List.of(text), time).get(0);
     }
 
-    /** Writes several messages to one: all of them, or none. */
+    /** Writes several direct messages to one peer; either all are written or none. */
     public List<ConversationItem.Direct> sendDirect(NodeId to, List<String> texts, Moment time)
             throws ChatRefusedException {
         now = time;
@@ -261,7 +261,7 @@ public final class ChatCore {
         }
     }
 
-    /** Somebody has read a part of the conversation up to a place. */
+    /** Marks a part of the conversation as read up to a position. */
     public void markRead(Scope scope, Position upTo, Moment time) {
         now = time;
         context.outbox.write(new StoreWrite.MarkedRead(scope, upTo));
@@ -273,12 +273,12 @@ public final class ChatCore {
         return parts.files;
     }
 
-    /** What was added to messages: reactions, and new words of their authors. */
+    /** Additions to messages: reactions and edits. */
     public Additions additions() {
         return parts.additions;
     }
 
-    /** What the user of this chat wants to be told of. */
+    /** The user's notification preferences. */
     public Preferences preferences() {
         return parts.attention.preferences();
     }
@@ -288,12 +288,12 @@ public final class ChatCore {
         parts.attention.prefer(preferences);
     }
 
-    /** How many unread messages to all mention this machine. */
+    /** How many unread group messages mention this machine. */
     public int unreadMentions() {
         return parts.attention.unreadMentions();
     }
 
-    /** The time of {@link #nextWakeMillis} has come. */
+    /** Runs the timers; called when {@link #nextWakeMillis} is reached. */
     public void wake(Moment time) {
         now = time;
         parts.pulls.giveUp(now);
@@ -307,7 +307,7 @@ public final class ChatCore {
         }
     }
 
-    /** When {@link #wake} is to be called, by {@link Moment#millis}. */
+    /** When to call {@link #wake}, on the {@link Moment#millis} clock. */
     public long nextWakeMillis() {
         long next = Math.min(housekeepingAt, parts.ownFeed.nextWakeMillis(now));
         next = Math.min(next, Math.min(parts.haves.nextWakeMillis(), parts.pulls.nextWakeMillis()));
@@ -316,9 +316,9 @@ public final class ChatCore {
         return Math.min(next, parts.directOutbox.nextWakeMillis());
     }
 
-    /** What is to be done by now. */
+    /** Returns the work accumulated since the last step. */
     public ChatStep takeStep() {
-        // Of what comes now others are told in the next step: this one does not have to wait for the disk.
+        // Messages accepted below are reported to peers in the next step, so this one need not wait for the disk.
         parts.haves.tell(now);
         dispatch.takeLive(now).forEach(connection -> close(connection, "bad-entry"));
         parts.marks.look(now);
@@ -344,12 +344,12 @@ public final class ChatCore {
         return step;
     }
 
-    /** How often what happened since this core began, by name. */
+    /** Event counts since this core started, by name. */
     public Map<String, Long> counters() {
         return context.counters.all();
     }
 
-    /** What is known besides the conversation. */
+    /** The core's state, apart from the conversation. */
     public ChatView view() {
         return new ChatView(
                 context.self,

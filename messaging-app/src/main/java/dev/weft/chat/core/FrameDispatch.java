@@ -19,16 +19,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Takes frames that came, and gives each to the part that it is for. */
+/** Dispatches each incoming frame to the part of the core that handles it. */
 final class FrameDispatch {
-    /** Of one step; the runtime takes a step long before there are so many. */
+    /** Live messages per step; the runtime takes a step long before this is reached. */
     private static final int MAX_LIVE = 4_096;
 
     private final CoreContext context;
     private final Parts parts;
     private List<Live> live = new ArrayList<>();
 
-    /** A message that was just written, and who wrote it. */
+    /** A newly written message and the connection to its author. */
     private record Live(Connection from, Entry entry) {}
 
     FrameDispatch(CoreContext context, Parts parts) {
@@ -37,9 +37,9 @@ final class FrameDispatch {
     }
 
     /**
-     * Takes one frame.
+     * Handles one frame.
      *
-     * @return why the connection is to be closed; empty when it may stay
+     * @return the reason to close the connection; empty when it may stay open
      */
     Optional<String> take(Connection connection, byte[] bytes, Moment now) {
         if (!connection.frames.take(now.millis())) {
@@ -124,7 +124,7 @@ final class FrameDispatch {
         parts.changed();
     }
 
-    /** It waits for the end of the step: what comes right after it spares looking at its signature. */
+    /** Defers the message to the end of the step, since a successor in the same step saves checking its signature. */
     private Optional<String> live(Connection connection, Frame.Live frame) {
         Entry entry = GroupIntake.read(frame.wire()).orElse(null);
         if (entry == null || !entry.author().equals(connection.peer)) {
@@ -140,7 +140,7 @@ final class FrameDispatch {
         return Optional.empty();
     }
 
-    /** Takes the messages that were just written; returns the connections over which forged ones came. */
+    /** Processes the deferred live messages; returns the connections that delivered forged ones. */
     Set<Connection> takeLive(Moment now) {
         Set<Connection> forgers = new LinkedHashSet<>();
         List<Live> came = live;
@@ -157,7 +157,9 @@ final class FrameDispatch {
         return forgers;
     }
 
-    /** What is no good costs whoever gave it its credit, not the connection: it may only pass on what it was given. */
+    /**
+     * A bad entry discredits the peer as a source but keeps the connection open, as the peer may only be relaying it.
+     */
     private void entries(Connection connection, Frame.Entries answer, Moment now) {
         List<Entry> given = parts.pulls.answered(connection, answer);
         given.forEach(parts.signatures::came);
@@ -185,7 +187,9 @@ final class FrameDispatch {
         }
     }
 
-    /** The own disk is an old copy, or somebody says so: go on above what was seen. */
+    /**
+     * A peer reports that this node's store is an old copy, so continue above the start number that the peer has seen.
+     */
     private void outdated(long highestStart) {
         boolean isCredible = highestStart <= context.start() + ChatLimits.MAX_START_JUMP;
         if (highestStart >= context.start() && isCredible) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Members and their chats as faces show them. */
+/** Builds the views of members and their chats for front ends. */
 final class MemberViews {
     private final CoreContext context;
     private final Parts parts;
@@ -35,7 +35,7 @@ final class MemberViews {
         return views;
     }
 
-    /** Who is called when this machine is: all machines of its user are. */
+    /** The names that count as a mention of this machine, including those of its user's other machines. */
     Mentions.Callee self() {
         return new PersonLabels(parts.people.all(), all()).callee(context.self);
     }

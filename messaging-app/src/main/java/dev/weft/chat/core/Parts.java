@@ -24,7 +24,7 @@ import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoredState;
 import dev.weft.controlplane.time.Moment;
 
-/** The parts of one core, in the order in which they know each other. */
+/** The parts of one core, in dependency order. */
 final class Parts {
     final Feeds feeds;
     final Peers peers;
@@ -48,7 +48,7 @@ final class Parts {
     final Rooms rooms;
     final FileExchange files;
 
-    /** Whether what is here, or said to be elsewhere, is other than when it was looked at last. */
+    /** Whether the local messages, or those that peers report, have changed since the last check. */
     private boolean isChanged = true;
 
     Parts(CoreContext context, StoredState state, Moment now) {

@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members as the agent tells of them.
+ * The members as reported by the agent.
  *
- * @param isAgentReachable whether the agent answers; when it does not, the members are the ones it told of last
- * @param members all of them, this machine too
+ * @param isAgentReachable whether the agent responds; if not, the members are from its last report
+ * @param members all members, including this machine
  */
 public record Roster(boolean isAgentReachable, List<Member> members) {
     public Roster {
@@ -20,11 +20,11 @@ public record Roster(boolean isAgentReachable, List<Member> members) {
      * One member.
      *
      * @param id its node id in the mesh
-     * @param name what people call it
+     * @param name its display name
      * @param status its membership state
-     * @param reason why it has it, in the agent's words; may be empty
-     * @param entry the agent's reference to the entry that says so; may be empty
-     * @param chat what it announces of its chat, read by {@link Announcement#read}; null when it has none
+     * @param reason the agent's explanation of the status; may be empty
+     * @param entry the agent's reference to the entry that caused the status; may be empty
+     * @param chat its chat announcement, read by {@link Announcement#read}; null when it has none
      */
     public record Member(
             NodeId id,

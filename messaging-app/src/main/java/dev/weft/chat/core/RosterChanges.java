@@ -13,9 +13,9 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 import org.jspecify.annotations.Nullable;
 
-/** Takes what the agent says of the members, and puts what changed into the conversation. */
+/** Applies the agent's member list and records the changes in the conversation. */
 final class RosterChanges {
-    /** Members that are remembered; more are not looked at. */
+    /** The most members that are tracked; any others are ignored. */
     private static final int MAX_MEMBERS = 2 * ChatLimits.MAX_AUTHORS;
 
     private final CoreContext context;
@@ -46,7 +46,7 @@ final class RosterChanges {
         if (after.equals(before)) {
             return;
         }
-        // Until a member has announced its name the agent shows the beginning of its id; it joins when it can be named.
+        // The agent shows a short id until a member announces its name; the join is shown once the name is known.
         MemberStatus shown = before == null || isNameless(before.member(), before.name()) ? null : before.status();
         Change change =
                 isFirst || isSelf || isNameless(member.id(), member.name()) ? null : change(shown, member.status());
@@ -62,7 +62,7 @@ final class RosterChanges {
         context.outbox.viewChanged();
     }
 
-    /** The chat id that the member has now; the one that it had when it announces none, or one that is another's. */
+    /** The member's current chat id, or its previous one if it announces none or announces another member's. */
     private @Nullable NodeId chatOf(Roster.Member member, StoreWrite.@Nullable MemberKnown before) {
         NodeId former = before == null ? null : before.chatId();
         Announcement chat = member.chat();
@@ -103,8 +103,8 @@ final class RosterChanges {
     }
 
     /**
-     * A machine that left and joined again is another member with the same chat. That it is the same, the chat's own
-     * key has signed; while its former member is in the network, a second one would be a copy.
+     * A machine that leaves and rejoins is a new member with the same chat, as the chat key's signature proves. While
+     * the former member is still in the network, a second one with that key would be a copy.
      */
     private boolean inherits(NodeId chatId, NodeId owner) {
         StoreWrite.MemberKnown before = peers.member(owner);
@@ -134,7 +134,7 @@ final class RosterChanges {
         return name.equals(member.shortText());
     }
 
-    /** What the conversation shows of a change of status; null for what it does not show. */
+    /** The conversation event for a status change; null for changes that are not shown. */
     private static @Nullable Change change(@Nullable MemberStatus before, MemberStatus after) {
         if (before == after) {
             return null;
@@ -172,7 +172,7 @@ final class RosterChanges {
                 reason);
     }
 
-    /** As the agent's log has it, so that one leads into the other: the author's short form. */
+    /** Shortens the author's id as the agent's log does, so that the two logs can be correlated. */
     private static String shortEntry(String entry) {
         return entry.replaceFirst("^(.{8})[^/]*", "$1");
     }

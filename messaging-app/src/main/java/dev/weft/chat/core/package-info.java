@@ -1,4 +1,4 @@
-/** The chat's protocol: one plain object for one thread, without clock, socket, file or chance of its own. */
+/** The chat's protocol: a plain single-threaded object with no clock, socket, file or random source of its own. */
 @NullMarked
 package dev.weft.chat.core;
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What the verbs have in common. */
+/** Base class of the subcommands. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public abstract class ChatCommand implements Callable<Integer> {
     private static final int MAX_ITEMS = 500;
@@ -47,7 +47,7 @@ public abstract class ChatCommand implements Callable<Integer> {
         }
     }
 
-    /** How many items one answer may have. */
+    /** Checks {@code --limit} against the number of items that one response may have. */
     protected final void requireLimit(int limit) {
         if (limit < 1 || limit > MAX_ITEMS) {
             throw new ParameterException(spec.commandLine(), "--limit: 1 to " + MAX_ITEMS);
@@ -82,7 +82,7 @@ public abstract class ChatCommand implements Callable<Integer> {
         return spec.commandLine().getErr();
     }
 
-    /** What became of a text: one message, or several when it was too long for one. */
+    /** Prints the resulting message, or several if the text was too long for one. */
     protected final void printWritten(JsonNode item, boolean json) {
         if (json) {
             out().println(Json.pretty(item));

@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 
-/** Where the daemon of a state folder listens, and the token that lets its user in. Nobody else may read it. */
+/** Stores the daemon's address and access token in its state folder, readable only by the owner. */
 public final class DaemonFile {
     private static final String FILE = "daemon.json";
     private static final String TOKEN_FILE = "token";
@@ -39,7 +39,7 @@ public final class DaemonFile {
         return token;
     }
 
-    /** A name for one run of the daemon: events of another run are not taken for its own. */
+    /** An id for one run of the daemon, to tell its events from those of other runs. */
     public static String newRun() {
         return random(RUN_BYTES);
     }

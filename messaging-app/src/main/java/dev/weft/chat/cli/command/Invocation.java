@@ -11,9 +11,9 @@ public interface Invocation {
 
     Map<String, String> environment();
 
-    /** The folder of the chat that is meant, with what a command's own options say. */
+    /** The selected chat's state folder, taking the subcommand's own options into account. */
     Path stateFolder(@Nullable Path option, @Nullable String instance);
 
-    /** Which of this machine's networks is meant. */
+    /** The name of the selected network on this machine. */
     String instance(@Nullable String option);
 }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which chat is meant. These options may stand before a command or after it. */
+/** Options that select the chat. They may appear before or after the subcommand. */
 public final class PlaceOptions {
     @Option(
             names = "--state",

@@ -1,4 +1,4 @@
-/** What the chat's commands have in common: which chat they are for, and how they ask its daemon. */
+/** Code shared by the chat's commands: selecting a chat and calling its daemon. */
 @NullMarked
 package dev.weft.chat.cli.command;
 

@@ -5,7 +5,7 @@ import dev.weft.chat.text.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Who uses which machines, in words. */
+/** Formats people and their machines as text. */
 final class PeopleText {
     private PeopleText() {}
 
@@ -42,7 +42,7 @@ final class PeopleText {
                 + String.join(", ", machines));
     }
 
-    /** What only one side says. */
+    /** Links that only one side has confirmed. */
     private static List<String> open(JsonNode people) {
         List<String> lines = new ArrayList<>();
         people.path("awaited").forEach(machine -> {

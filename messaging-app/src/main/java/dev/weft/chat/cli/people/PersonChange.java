@@ -7,7 +7,7 @@ import dev.weft.chat.terminal.DaemonException;
 import dev.weft.program.json.Json;
 import picocli.CommandLine.Option;
 
-/** Has this machine say something of its user, and prints what follows from that. */
+/** Changes this machine's claim about its user, and prints the result. */
 abstract class PersonChange extends ChatCommand {
     @Option(names = "--json", description = "Print the daemon's answer as JSON.")
     private boolean json;

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Says that another machine is of the same person. */
+/** Declares that another machine belongs to the same person. */
 @Command(
         name = "link",
         description = "Say that another machine is yours, too, or confirm what it says.",

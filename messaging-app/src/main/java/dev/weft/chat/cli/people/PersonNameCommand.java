@@ -4,7 +4,7 @@ import dev.weft.chat.terminal.DaemonClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Says what the user of this machine is called. */
+/** Sets the name of this machine's user. */
 @Command(
         name = "name",
         description = "Say what you are called at this machine and those linked with it; the newest name counts.",

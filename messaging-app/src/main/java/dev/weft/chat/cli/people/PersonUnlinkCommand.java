@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Takes back that machines are of one person. */
+/** Withdraws the claim that machines belong to the same person. */
 @Command(
         name = "unlink",
         description = "Take back that another machine is yours; it need not agree.",

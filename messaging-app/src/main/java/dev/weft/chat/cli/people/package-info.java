@@ -1,4 +1,4 @@
-/** The command that says which machines are of one person. */
+/** The command that links the machines of one person. */
 @NullMarked
 package dev.weft.chat.cli.people;
 

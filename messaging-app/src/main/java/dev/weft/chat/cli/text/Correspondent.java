@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds the one with whom somebody had a conversation, by whatever a person calls it. */
+/** Resolves a typed name or id to the member, person or room of a conversation. */
 public final class Correspondent {
-    /** What a person may have typed, the surest first: two machines may have one name. */
+    /** The fields to match, least ambiguous first, since two machines may share a name. */
     private static final List<String> FIELDS = List.of("chatId", "memberId", "label", "name");
 
     private Correspondent() {}
 
-    /** What the conversation with a member, or in a room, is called in requests. */
+    /** The id that requests use for the conversation with a member or in a room. */
     public static String chatId(DaemonClient daemon, String typed) throws DaemonException {
         if (typed.startsWith("#")) {
             return room(daemon, typed.substring(1));
@@ -50,7 +50,7 @@ public final class Correspondent {
         throw new CliException("nobody with a chat is called '" + typed + "'; 'weft-chat members' shows who is there");
     }
 
-    /** The conversation with a person at all machines, also while there is nothing in it yet. */
+    /** The conversation with a person across all their machines, even if it is still empty. */
     private static Optional<String> withPerson(DaemonClient daemon, String typed) throws DaemonException {
         for (JsonNode room : daemon.get("/v1/rooms", Map.of()).path("rooms")) {
             if (room.path("with").asText().equalsIgnoreCase(typed)) {

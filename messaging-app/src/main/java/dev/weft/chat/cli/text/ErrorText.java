@@ -8,7 +8,7 @@ import dev.weft.program.command.CliException;
 import dev.weft.program.command.FailureText;
 import java.io.IOException;
 
-/** Which failures have messages for people. */
+/** Formats failures, and decides which exceptions have user-facing messages. */
 public final class ErrorText {
     private ErrorText() {}
 

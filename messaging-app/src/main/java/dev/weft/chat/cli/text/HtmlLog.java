@@ -5,7 +5,7 @@ import dev.weft.chat.text.FileLink;
 import dev.weft.chat.text.SafeText;
 import java.util.Set;
 
-/** A conversation as a page that needs nothing else. What others wrote is text in it. */
+/** Renders a conversation as a self-contained HTML page. Message text is escaped. */
 public final class HtmlLog {
     public static final String END = "</table>";
 

@@ -10,7 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An item of the conversation on one line, for people. */
+/** Formats a conversation item as one human-readable line. */
 public final class ItemLine {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
@@ -29,28 +29,28 @@ public final class ItemLine {
         }
     }
 
-    /** What to call a machine so that nobody else is meant; a daemon of an earlier version tells its name alone. */
+    /** The machine's unambiguous label, or its name if an older daemon reports only that. */
     public static String name(JsonNode machine) {
         return machine.path("label").asText(machine.path("name").asText());
     }
 
-    /** Who uses a machine, where it is known; else the machine. */
+    /** The machine's user if known; otherwise the machine's name. */
     public static String who(JsonNode author) {
         return author.path("person").asText(name(author));
     }
 
-    /** A machine where it matters which one of its user's it is. */
+    /** The user and the machine, for places where the particular machine matters. */
     public static String where(JsonNode machine) {
         String who = who(machine);
         return who.equals(name(machine)) ? who : who + " (" + name(machine) + ")";
     }
 
-    /** The room that an item is of, with the sign that tells it from a machine. */
+    /** The item's room, prefixed with {@code #} to distinguish it from a machine. */
     public static String room(JsonNode item) {
         return "#" + item.at("/room/label").asText();
     }
 
-    /** Where a message to a room stands; a conversation with a person is named as one. */
+    /** Names the room of a message, or the person if the room is a conversation with one. */
     public static String inside(JsonNode item) {
         JsonNode with = item.at("/room/with");
         return with.isMissingNode() ? " in " + room(item) : " (with " + with.asText() + ")";

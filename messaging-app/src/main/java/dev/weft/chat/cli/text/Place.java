@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A place in the conversation as people name it: a message's id, or a time. */
+/** A position in the conversation as a user specifies it: a message id or a time. */
 public final class Place {
-    /** Behind the time stands who wrote; zeros come before anybody. */
+    /** The author follows the time in a position; zeros sort before every author. */
     private static final String NOBODY = "0".repeat(48);
 
     private Place() {}
 
-    /** In the daemon's form. */
+    /** Converts the typed position to the daemon's format. */
     public static String order(DaemonClient daemon, String typed) throws DaemonException {
         Optional<Instant> time = time(typed, LocalDateTime.now(ZoneId.systemDefault()));
         if (time.isPresent()) {

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What somebody wants to be told of, in words. */
+/** Formats notification preferences as text. */
 public final class PreferencesText {
     private PreferencesText() {}
 

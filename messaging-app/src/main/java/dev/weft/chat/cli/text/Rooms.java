@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Rooms as a command finds and shows them. */
+/** Looks up and formats rooms for commands. */
 public final class Rooms {
-    /** What a person may have typed, the surest first: two rooms may have one name. */
+    /** The fields to match, least ambiguous first, since two rooms may share a name. */
     private static final List<String> FIELDS = List.of("id", "label", "name");
 
     private Rooms() {}
 
     /**
-     * Those that somebody may mean, with or without the sign before the name; left ones only when there is no other.
+     * The rooms that match a name, with or without {@code #}. Rooms this machine has left match only if no other does.
      */
     public static List<JsonNode> called(DaemonClient daemon, String typed) throws DaemonException {
         String name = typed.strip().replaceFirst("^#", "");

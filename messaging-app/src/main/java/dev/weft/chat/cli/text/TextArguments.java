@@ -12,8 +12,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Tells the options of a command from what a person wants to say. An option is only what is written exactly as one: "-5
- * °C", "- milk" or "-hi" are text. A single word with two dashes in front may be a mistyped option, so it is refused as
+ * Separates a command's options from the message text. Only an exact match counts as an option: "-5 °C", "- milk" and
+ * "-hi" are text. A single word that starts with two dashes may be a mistyped option, so it is rejected as an unknown
  * one.
  */
 public final class TextArguments implements IParameterPreprocessor, OptionHint {
@@ -49,7 +49,7 @@ public final class TextArguments implements IParameterPreprocessor, OptionHint {
         for (int place = options.size() - 1; place >= 0; place--) {
             arguments.push(options.get(place));
         }
-        return false; // the command itself reads them now
+        return false; // picocli parses the reordered arguments
     }
 
     @Override

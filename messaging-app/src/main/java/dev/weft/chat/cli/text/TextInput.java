@@ -12,13 +12,11 @@ import java.nio.charset.UnsupportedCharsetException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The text of a message: the words of the command line, or standard input in whatever encoding it names. */
+/** Reads the text of a message from the command line, or from standard input in its declared encoding. */
 public final class TextInput {
     static final int MAX_BYTES = 256 * 1024;
 
-    /**
-     * What a file in an encoding of several bytes begins with. The longer ones come first: one begins as a shorter one.
-     */
+    /** Byte order marks, longest first, because one of them starts with a shorter one. */
     private static final List<Mark> MARKS = List.of(
             new Mark("UTF-32LE", 0xff, 0xfe, 0, 0),
             new Mark("UTF-32BE", 0, 0, 0xfe, 0xff),
@@ -39,7 +37,7 @@ public final class TextInput {
 
     private TextInput() {}
 
-    /** @param encoding the one that the input has; null to see by itself */
+    /** @param encoding the input's encoding; null to detect it */
     public static String of(List<String> words, @Nullable String encoding, InputStream input) throws IOException {
         if (!words.equals(List.of("-"))) {
             return String.join(" ", words);
@@ -49,7 +47,7 @@ public final class TextInput {
             throw new CliException("standard input has more than " + MAX_BYTES
                     + " bytes: no message is that long. Send it with --file -");
         }
-        // The end of the last line is the program's that wrote it, and nothing that anybody said.
+        // The trailing line break comes from the program that wrote the input and is not part of the message.
         return decoded(bytes, encoding).replaceFirst("[\\r\\n]+$", "");
     }
 

@@ -25,11 +25,14 @@ public final class TypedArguments {
         try {
             return of(read, Files.readAllBytes(COMMAND_LINE));
         } catch (IOException e) {
-            return read; // no /proc: as good as Java can
+            return read; // no /proc: keep Java's decoding
         }
     }
 
-    /** The last of what the kernel has: in front stand Java's own. What is no UTF-8 stays as Java read it. */
+    /**
+     * Takes the tail of the kernel's command line, since the JVM's own arguments come first. Keeps Java's decoding if
+     * the bytes are not UTF-8.
+     */
     public static String[] of(String[] read, byte[] commandLine) {
         List<String> all = new ArrayList<>();
         int start = 0;

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How a text is read, and how what became of it is printed. */
+/** Options for how a message is read and how the result is printed. */
 public final class WritingOptions {
     @Option(
             names = "--encoding",
@@ -31,7 +31,7 @@ public final class WritingOptions {
         return encoding;
     }
 
-    /** Adds the text to a request, and what it answers. */
+    /** Adds the text to a request, with the id of the message it replies to, if any. */
     public ObjectNode complete(ObjectNode request, String text) {
         ObjectNode complete = request.put("text", text);
         return replyTo == null ? complete : complete.put("replyTo", replyTo);

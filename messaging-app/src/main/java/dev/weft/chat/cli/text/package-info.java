@@ -1,4 +1,4 @@
-/** How the chat's commands read what people type and print what people read. */
+/** Input parsing and output formatting for the chat's commands. */
 @NullMarked
 package dev.weft.chat.cli.text;
 

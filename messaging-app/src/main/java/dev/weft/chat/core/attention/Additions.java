@@ -20,12 +20,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * Who reacted to which message, and what authors made of their own ones. The same reaction of one author again takes it
- * back.
- */
+/** Tracks reactions to messages, and authors' edits and deletions of their own. Repeating a reaction withdraws it. */
 public final class Additions {
-    /** Messages whose additions are known; those of older ones are forgotten first. */
+    /** The most messages whose additions are tracked; the oldest are evicted first. */
     static final int MAX_TARGETS = 10_000;
 
     private static final int MAX_PER_TARGET = 500;
@@ -41,14 +38,14 @@ public final class Additions {
     }
 
     /**
-     * What an author made of a message.
+     * An author's edit or deletion of a message.
      *
-     * @param text empty when it was taken back
-     * @param time hybrid
+     * @param text empty for a deletion
+     * @param time hybrid time
      */
     public record Change(String text, long time) {}
 
-    /** Begins with what is stored. */
+    /** Loads the stored additions. */
     public Additions(CoreContext context, Peers peers) {
         this.context = context;
         this.peers = peers;
@@ -58,7 +55,7 @@ public final class Additions {
         context.store.containing(lines, MAX_TARGETS).forEach(this::add);
     }
 
-    /** Looks at the new messages of a step. */
+    /** Processes the new messages of the current step. */
     public void look() {
         for (Notice notice : List.copyOf(context.outbox.notices())) {
             if (notice instanceof Notice.ItemAdded added) {
@@ -75,7 +72,7 @@ public final class Additions {
         }
     }
 
-    /** What it is added to, if it is an addition. */
+    /** Records the item if it is an addition, and returns its target. */
     private Optional<MessageId> add(ConversationItem item) {
         Optional<MessageId> target = targetOf(item);
         target.ifPresent(id -> {
@@ -124,7 +121,7 @@ public final class Additions {
                 : ((ConversationItem.Direct) item).message().id();
     }
 
-    /** Emoji and who gave each, for a message; only what was said in its own conversation counts. */
+    /** A message's reactions: each emoji with its authors. Only reactions from the same conversation count. */
     public Map<String, Set<NodeId>> reactionsTo(ConversationItem item) {
         Map<String, Set<NodeId>> authors = new LinkedHashMap<>();
         for (Given given : byTarget.getOrDefault(idOf(item), List.of())) {
@@ -139,7 +136,7 @@ public final class Additions {
         return authors;
     }
 
-    /** What its author made of a message since, in this order. */
+    /** The author's edits and deletions of a message, oldest first. */
     public List<Change> changesOf(ConversationItem item) {
         return byTarget.getOrDefault(idOf(item), List.of()).stream()
                 .filter(given -> given.with.equals(Scope.of(item))
@@ -150,7 +147,7 @@ public final class Additions {
                 .toList();
     }
 
-    /** Whether a message is nothing but an addition to one that is here, so that it need not be shown by itself. */
+    /** Whether a message is only an addition to a stored message, and so need not be shown on its own. */
     public boolean isOne(ConversationItem item) {
         return targetOf(item)
                 .flatMap(context.store::item)

@@ -17,14 +17,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells of new messages that nobody reads. Whoever has the conversation in front of them has read a message a moment
- * after it came, and is not called.
+ * Notifies the user of new messages that stay unread. A user who is viewing the conversation reads a message moments
+ * after it arrives, and so is not notified.
  */
 public final class Attention {
-    /** How long a message may wait for a reader before somebody is told of it. */
+    /** How long a message may stay unread before it triggers a notification. */
     public static final long UNREAD_MILLIS = 1_500;
 
-    /** Of one conversation, so much time lies between two notifications; what comes meanwhile is told together. */
+    /** The minimum interval between notifications for one conversation; messages in between share one notification. */
     public static final long APART_MILLIS = 5_000;
 
     private final Outbox outbox;
@@ -34,15 +34,15 @@ public final class Attention {
     private final Map<Scope, Waiting> waiting = new HashMap<>();
     private final Map<Scope, Long> toldAtMillis = new HashMap<>();
     private Preferences preferences;
-    /** What this machine and its user are called; null when that has to be asked for. */
+    /** The cached names of this machine and its user; null until they are first looked up. */
     private Mentions.@Nullable Callee self;
 
     private boolean isOtherwiseCalled;
 
     /**
-     * Begins with what is stored.
+     * Starts from the stored state.
      *
-     * @param self what this machine and its user are called
+     * @param self supplies the names of this machine and its user
      */
     public Attention(Outbox outbox, ChatStore store, Preferences preferences, Supplier<Mentions.Callee> self) {
         this.outbox = outbox;
@@ -51,7 +51,7 @@ public final class Attention {
         this.asked = self;
     }
 
-    /** Machines may be called otherwise than before. */
+    /** Recounts the unread mentions if the names of this machine or its user have changed. */
     public void rosterCame() {
         Mentions.Callee now = asked.get();
         if (!now.equals(self)) {
@@ -63,7 +63,7 @@ public final class Attention {
         }
     }
 
-    /** The same, before what is new in this step is looked at. */
+    /** Like {@link #rosterCame}, but deferred until just before this step's new messages are processed. */
     public void namesChanged() {
         isOtherwiseCalled = true;
     }
@@ -78,12 +78,12 @@ public final class Attention {
         outbox.viewChanged();
     }
 
-    /** How many unread messages to all mention this machine. */
+    /** How many unread group messages mention this machine. */
     public int unreadMentions() {
         return mentions.count();
     }
 
-    /** Looks at what a step has in it, and adds whom to tell of what. */
+    /** Examines the current step and adds the notifications that are due. */
     public void look(Moment now) {
         if (isOtherwiseCalled) {
             isOtherwiseCalled = false;
@@ -161,7 +161,7 @@ public final class Attention {
         toldAtMillis.values().removeIf(at -> at + APART_MILLIS < now.millis());
     }
 
-    /** When {@link #look} has something to tell. */
+    /** When {@link #look} next has a notification due. */
     public long nextWakeMillis() {
         long next = Long.MAX_VALUE;
         for (Waiting messages : waiting.values()) {

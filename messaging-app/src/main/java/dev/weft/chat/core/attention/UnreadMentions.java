@@ -4,7 +4,7 @@ import dev.weft.chat.conversation.Position;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.TreeSet;
 
-/** Where the unread messages to all are that mention this machine. */
+/** The positions of the unread group messages that mention this machine. */
 final class UnreadMentions {
     static final int MAX_COUNTED = 1_000;
 
@@ -21,7 +21,7 @@ final class UnreadMentions {
         places.headSet(upTo, true).clear();
     }
 
-    /** Messages of this author with lower numbers are gone. */
+    /** Forgets this author's messages with numbers below {@code base}. */
     void drop(NodeId author, long base) {
         places.removeIf(place -> place.author().equals(author) && place.tie() < base);
     }

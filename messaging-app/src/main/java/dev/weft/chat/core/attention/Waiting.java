@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** New messages of one conversation of which nobody has been told yet. */
+/** One conversation's new messages that are waiting for a notification. */
 final class Waiting {
-    /** Texts that are kept; of more the number is. */
+    /** The most messages kept; older ones are only counted. */
     static final int MAX_KEPT = 50;
 
     final long dueMillis;
@@ -29,7 +29,7 @@ final class Waiting {
         }
     }
 
-    /** Somebody read up to there; what was not kept lies before. */
+    /** Removes the messages read up to a position; those that were only counted come before the kept ones. */
     void read(Position upTo) {
         if (!kept.headMap(upTo, true).isEmpty()) {
             kept.headMap(upTo, true).clear();
@@ -45,7 +45,7 @@ final class Waiting {
         return kept.values().stream().anyMatch(Message::isMention);
     }
 
-    /** The newest one, or the newest that mentions this machine. */
+    /** The newest message that mentions this machine, or else the newest message. */
     Optional<ConversationItem> foremost() {
         return kept.values().stream()
                 .max(Comparator.comparing(Message::isMention)

@@ -1,7 +1,4 @@
-/**
- * Whom and when to call because of new messages, how many unread ones mention this machine, and what was added to
- * messages.
- */
+/** Notifications for new messages, the count of unread mentions, and reactions and edits. */
 @NullMarked
 package dev.weft.chat.core.attention;
 

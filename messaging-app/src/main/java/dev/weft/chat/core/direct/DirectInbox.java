@@ -24,14 +24,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Direct messages that come in. Each is stored with the receipt that is given for it, and the receipt goes out once
- * both are on the disk. What is here already gets the same receipt again, and is not shown again.
+ * Handles incoming direct messages. Each is stored with its receipt, and the receipt is sent once both are on disk. A
+ * duplicate gets the same receipt and is not shown again.
  */
 public final class DirectInbox {
     private final CoreContext context;
     private final Peers peers;
     private final Sealing sealing;
-    /** Of this step: the store does not have them yet. */
+    /** Messages from the current step, which are not in the store yet. */
     private final Map<MessageId.Direct, StoredDirect> fresh = new HashMap<>();
 
     public DirectInbox(CoreContext context, Peers peers) {
@@ -40,7 +40,7 @@ public final class DirectInbox {
         this.sealing = new Sealing(context.crypto);
     }
 
-    /** The step was taken: what was fresh is in the store from now on. */
+    /** Called when the step is taken; its messages are in the store from then on. */
     public void settle() {
         fresh.clear();
     }
@@ -116,7 +116,7 @@ public final class DirectInbox {
         }
     }
 
-    /** Somebody asks whether a message of its own, given up by now, is here. */
+    /** A sender asks whether one of its expired messages was stored here. */
     public void asked(Connection connection, MessageId.Direct id, Moment now) {
         known(id)
                 .filter(known -> !known.isOutgoing() && known.from().equals(connection.peer))

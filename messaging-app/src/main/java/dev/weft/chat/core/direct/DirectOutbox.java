@@ -30,15 +30,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The direct messages that were written here and have no receipt yet; {@link DirectState} has the table of what moves
- * them. A message is stored before it is sent, and its state is moved on the disk before the frame goes out: after a
- * crash more may count as sent than was, never less.
+ * The outgoing direct messages that have no receipt yet; {@link DirectState} lists their state transitions. A message
+ * and its new state are stored before the frame is sent, so after a crash an unsent message may count as sent, but
+ * never the reverse.
  */
 public final class DirectOutbox {
-    /** So many to one receiver are under way without receipt; the others wait. */
+    /** The most messages in flight to one receiver without a receipt; the rest wait. */
     private static final int MAX_SENT_PER_PEER = 64;
 
-    /** Retries over one connection come ever more slowly, at most this many times the first wait. */
+    /** Retries on one connection back off up to this multiple of the first delay. */
     private static final int MAX_RETRY_FACTOR = 32;
 
     private static final String NAMESAKE = "its machine is dead, and another one has its name now: if that is the same,"
@@ -49,10 +49,10 @@ public final class DirectOutbox {
     private final Connections connections;
     private final Sealing sealing;
     private final Map<MessageId.Direct, Open> open = new LinkedHashMap<>();
-    /** Expired ones of which a late receipt may still tell. */
+    /** Expired messages that may still get a late receipt. */
     private final Map<MessageId.Direct, StoredDirect> expired = new LinkedHashMap<>();
 
-    /** A message that is being tried. */
+    /** A message whose delivery is still being attempted. */
     private static final class Open {
         StoredDirect message;
         long connection;
@@ -80,7 +80,7 @@ public final class DirectOutbox {
         }
     }
 
-    /** Takes a new message. */
+    /** Writes and queues a new message. */
     public ConversationItem.Direct write(NodeId to, String text, Moment now) throws ChatRefusedException {
         StoreWrite.PeerKnown receiver = peers.get(to)
                 .filter(peer -> !to.equals(context.self))
@@ -151,7 +151,7 @@ public final class DirectOutbox {
                 .count();
     }
 
-    /** Sends what waits for the other end of a connection, as much as may be under way. */
+    /** Sends the messages queued for the connection's peer, up to the in-flight limit. */
     void send(Connection connection, Moment now) {
         int underWay = (int) open.values().stream()
                 .filter(found -> found.connection == connection.id)
@@ -178,7 +178,10 @@ public final class DirectOutbox {
         context.evidence(found.message.id(), Evidence.What.SENT, now, connection.peer, connection.id, "");
     }
 
-    /** A connection stands: what has expired may have been stored there all the same. */
+    /**
+     * On a new connection, asks about expired messages, which the peer may have stored after all, and sends queued
+     * ones.
+     */
     public void connected(Connection connection, Moment now) {
         for (StoredDirect message : expired.values()) {
             if (message.to().equals(connection.peer)) {
@@ -201,7 +204,7 @@ public final class DirectOutbox {
         }
     }
 
-    /** Somebody says that a message is stored; only its receiver's signature counts. */
+    /** Handles a receipt, which counts only if the message's receiver signed it. */
     public void receipt(Connection connection, byte[] wire, Moment now) throws MalformedException {
         Receipt receipt = Receipt.decode(wire);
         Open found = open.get(receipt.id());
@@ -232,7 +235,7 @@ public final class DirectOutbox {
         send(connection, now);
     }
 
-    /** Gives up what is over, and sends again what has waited long for its receipt. */
+    /** Expires messages that can no longer be delivered, and resends those whose receipt is overdue. */
     public void look(Moment now) {
         for (Open found : List.copyOf(open.values())) {
             String gone = peers.goneBecause(found.message.to());
@@ -244,7 +247,9 @@ public final class DirectOutbox {
         }
     }
 
-    /** Says of what waits for a machine in vain, most likely, that it does. */
+    /**
+     * Flags messages that will probably never be delivered: their receiver is dead and another machine has its name.
+     */
     public void lookForNamesakes() {
         Map<NodeId, Boolean> hasNamesake = new HashMap<>();
         for (Open found : open.values()) {

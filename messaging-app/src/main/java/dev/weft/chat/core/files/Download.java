@@ -11,11 +11,11 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A file on its way here, piece after piece. */
+/** A file that is being downloaded piece by piece. */
 final class Download {
     private static final int PIECE_BYTES = ChatLimits.MAX_PIECE_BYTES;
 
-    /** Pieces that may be under way, so that messages on the same connection wait for few of them. */
+    /** The most pieces in flight, kept low so that messages on the same connection queue behind only a few. */
     static final int MAX_WINDOW = 8;
 
     private static final long FAST_MILLIS = 100;
@@ -23,7 +23,7 @@ final class Download {
 
     final FileId file;
     final long size;
-    /** Bytes that are on the disk; that came; that were asked for. */
+    /** Bytes written to disk; the next two fields count the bytes received and requested. */
     long written;
 
     long came;
@@ -34,16 +34,18 @@ final class Download {
     @Nullable
     Connection source;
 
-    /** Who gave what is here of it. */
+    /** The peers that supplied the pieces so far. */
     private final Set<NodeId> givers = new HashSet<>();
 
-    /** Who alone gave something that was not the file. */
+    /** Peers that were the only source of a corrupt download. */
     private final Set<NodeId> doubted = new HashSet<>();
 
-    /** Whether it came once and was not the file: then all of it comes from one, so that it is known who that is. */
+    /**
+     * Whether a download was corrupt. Later attempts then use a single source, so that the culprit can be identified.
+     */
     private boolean wasDamaged;
 
-    /** Whether its hash is being looked at. */
+    /** Whether the hash is being verified. */
     boolean isChecked;
 
     String problem = "";
@@ -56,14 +58,14 @@ final class Download {
         from(written);
     }
 
-    /** Nothing is under way any more; what is on its way to the disk stays. */
+    /** Abandons the outstanding requests; pieces that are already being written are kept. */
     void stop() {
         source = null;
         asked = came;
         askedAtMillis.clear();
     }
 
-    /** What came was not the file: it comes anew. */
+    /** Restarts the download after a hash mismatch. */
     void damaged() {
         wasDamaged = true;
         if (givers.size() == 1) {
@@ -87,7 +89,7 @@ final class Download {
                 : new FileState(isComing ? Kind.COMING : Kind.WAITING, written, "");
     }
 
-    /** It is tried with everybody again. */
+    /** Clears past failures, so that every peer is tried again. */
     void forgive() {
         doubted.clear();
         problem = "";
@@ -101,7 +103,7 @@ final class Download {
         source = from;
     }
 
-    /** From here on it comes anew. */
+    /** Restarts the download from the given offset. */
     void from(long bytes) {
         written = bytes;
         came = bytes;
@@ -115,13 +117,13 @@ final class Download {
         return written == size;
     }
 
-    /** How long the next piece to ask for is; 0 when it is not the time to ask. */
+    /** The length of the next piece to request; 0 when no request is due. */
     int nextLength() {
         boolean isFull = asked - written >= (long) window * PIECE_BYTES;
         return isFull ? 0 : (int) Math.min(PIECE_BYTES, size - asked);
     }
 
-    /** Where that piece begins; it is asked for now. */
+    /** Records a request for the next piece and returns its offset. */
     long ask(int length, long nowMillis) {
         long offset = asked;
         asked += length;
@@ -129,7 +131,7 @@ final class Download {
         return offset;
     }
 
-    /** Whether a piece is the one that comes next. */
+    /** Accepts a piece if it is the next one expected, and adapts the window. */
     boolean takes(long offset, int length, long nowMillis) {
         if (askedAtMillis.isEmpty() || offset != came || length != Math.min(PIECE_BYTES, size - offset)) {
             return false;
@@ -144,7 +146,7 @@ final class Download {
         return true;
     }
 
-    /** Since when the oldest piece is missing. */
+    /** When the oldest outstanding piece was requested. */
     long waitingSinceMillis() {
         return askedAtMillis.isEmpty() ? Long.MAX_VALUE : askedAtMillis.element();
     }

@@ -20,13 +20,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Files go straight from whoever has them to whoever was told of them. A receiver asks for one piece after the other,
- * from anybody who says to have the file, and goes on where it was after any break. It says to have it when the hash of
- * all pieces is right.
+ * Transfers files directly from the peers that have them to the peers they were offered to. A receiver requests pieces
+ * in order from any peer that advertises the file, and resumes after an interruption. It advertises the file itself
+ * once the hash is verified.
  */
 public final class FileExchange {
     static final int MAX_DOWNLOADS = 2;
-    /** Pieces that are read for one connection at a time. */
+    /** The most concurrent piece reads for one connection. */
     static final int MAX_READS = 2 * Download.MAX_WINDOW;
 
     static final long SILENCE_MILLIS = 15_000;
@@ -37,7 +37,7 @@ public final class FileExchange {
     private final Connections connections;
     private final Offers offers;
     private final Holders holders;
-    /** Files that are here, with their sizes. */
+    /** Complete local files, with their sizes. */
     private final Map<FileId, Long> here = new TreeMap<>();
 
     /** Files that the user removed. */
@@ -46,7 +46,7 @@ public final class FileExchange {
     private final Map<FileId, Download> downloads = new LinkedHashMap<>();
     private List<FileWork> work = new ArrayList<>();
 
-    /** @param roomReaders who may read what in rooms */
+    /** @param roomReaders decides who may read a room's messages */
     public FileExchange(CoreContext context, Connections connections, RoomReaders roomReaders) {
         this.context = context;
         this.connections = connections;
@@ -55,7 +55,7 @@ public final class FileExchange {
         offers.load(context.store);
     }
 
-    /** What is to be done with the disk. */
+    /** Returns the pending disk operations. */
     public List<FileWork> takeWork() {
         List<FileWork> taken = work;
         work = new ArrayList<>();
@@ -64,7 +64,7 @@ public final class FileExchange {
 
     // ---- what is on the disk ---------------------------------------------------------------------
 
-    /** At the start: this much of a file is on the disk. What no message offers goes. */
+    /** Registers a file found on disk at startup; removes it if no message offers it. */
     public void found(FileId file, long bytes, boolean isWhole) {
         Offers.Offered offered = offers.get(file);
         if (offered == null || !offered.isOpen()) {
@@ -76,7 +76,7 @@ public final class FileExchange {
         }
     }
 
-    /** At the start: the user has removed it. */
+    /** Registers, at startup, a file that the user had removed. */
     public void unwanted(FileId file) {
         if (offers.get(file) == null) {
             work.add(new FileWork.Remove(file));
@@ -85,7 +85,7 @@ public final class FileExchange {
         }
     }
 
-    /** All that is on the disk was found. What would have come by itself still does. */
+    /** Called after the disk scan; starts the automatic downloads that are still missing. */
     public void begin(Moment now) {
         offers.all().stream().filter(this::comesByItself).forEach(offered -> want(offered.file(), now));
     }
@@ -102,7 +102,7 @@ public final class FileExchange {
         return !offered.isOpen() || unwanted.contains(offered.file());
     }
 
-    /** A file of the user's is on the disk, and is going to be offered. */
+    /** Registers a file that the user has uploaded and is about to offer. */
     public void added(FileId file, long size, Moment now) {
         here.put(file, size);
         downloads.remove(file);
@@ -111,7 +111,7 @@ public final class FileExchange {
         holders.changed(file);
     }
 
-    /** Why so much more does not fit; empty when it does. */
+    /** Explains why {@code size} more bytes do not fit; empty when they do. */
     public String refusal(long size) {
         long used = here.values().stream().mapToLong(each -> each).sum()
                 + downloads.values().stream().mapToLong(each -> each.size).sum();
@@ -134,9 +134,9 @@ public final class FileExchange {
         return download.state();
     }
 
-    // ---- messages and wishes ---------------------------------------------------------------------
+    // ---- messages and user requests --------------------------------------------------------------
 
-    /** Looks at the new messages of a step. */
+    /** Processes the new messages of the current step. */
     public void look(Moment now) {
         for (Notice notice : List.copyOf(context.outbox.notices())) {
             if (notice instanceof Notice.ItemAdded added) {
@@ -162,7 +162,7 @@ public final class FileExchange {
         }
     }
 
-    /** The user wants it, or wants it tried again; returns why that is impossible, else nothing. */
+    /** Starts or retries a download; returns why that is impossible, or an empty string. */
     public String want(FileId file, Moment now) {
         Offers.Offered offered = offers.get(file);
         if (offered == null || !offered.isOpen()) {
@@ -180,7 +180,7 @@ public final class FileExchange {
             }
             download = new Download(file, offered.size(), 0);
             downloads.put(file, download);
-            // So that the wish outlives a restart.
+            // An empty file makes the request survive a restart.
             work.add(new FileWork.Write(file, 0, new byte[0]));
         }
         download.forgive();
@@ -189,7 +189,7 @@ public final class FileExchange {
         return "";
     }
 
-    /** The user does not want it on this disk; returns whether anything of it was there. */
+    /** Removes a file at the user's request; returns whether any part of it was here. */
     public boolean forget(FileId file) {
         boolean isThere = here.containsKey(file) || downloads.containsKey(file);
         if (isThere) {
@@ -230,19 +230,19 @@ public final class FileExchange {
         next(now);
     }
 
-    /** A peer says to have files. */
+    /** A peer advertises files. */
     public void told(Connection from, Frame.Files told, Moment now) {
         holders.said(from, told.files(), now);
         next(now);
     }
 
-    /** A peer has files no more. */
+    /** A peer reports that it no longer has some files. */
     public void gone(Connection from, Frame.FilesGone gone, Moment now) {
         holders.saidGone(from, gone.files(), now);
         next(now);
     }
 
-    /** A peer wants a piece; whoever was not told of the file gets nothing, and neither does whoever asks too much. */
+    /** Serves a piece, unless the file was not offered to the peer or the peer has too many requests open. */
     public void asked(Connection from, Frame.PieceAsked asked) {
         long size = here.getOrDefault(asked.file(), 0L);
         boolean isGiven = offers.isFor(asked.file(), from.peer) && asked.offset() < size && from.filesRead < MAX_READS;
@@ -256,7 +256,7 @@ public final class FileExchange {
         }
     }
 
-    /** A piece for a peer was read; it is empty when it could not be. */
+    /** Sends a piece that was read for a peer; it is empty if the read failed. */
     public void read(long connection, FileId file, long offset, byte[] bytes) {
         connections.get(connection).ifPresent(to -> {
             to.filesRead--;
@@ -264,7 +264,7 @@ public final class FileExchange {
         });
     }
 
-    /** A piece came. */
+    /** Handles a received piece. */
     public void piece(Connection from, Frame.Piece piece, Moment now) {
         Download download = downloads.get(piece.file());
         if (download == null || !from.equals(download.source)) {
@@ -272,16 +272,16 @@ public final class FileExchange {
         } else if (download.takes(piece.offset(), piece.bytes().length, now.millis())) {
             work.add(new FileWork.Write(piece.file(), piece.offset(), piece.bytes()));
         } else {
-            // It has the file no more, or gives what is no part of it.
+            // The peer no longer has the file, or sent the wrong piece.
             from.files.remove(piece.file());
             download.stop();
         }
         next(now);
     }
 
-    // ---- the disk answers ------------------------------------------------------------------------
+    // ---- disk results ----------------------------------------------------------------------------
 
-    /** So much of a file is on the disk now. */
+    /** Reports how many bytes of a file are now on disk. */
     public void written(FileId file, long bytes, Moment now) {
         Download download = downloads.get(file);
         if (download != null && bytes > download.written && bytes <= download.came) {
@@ -294,7 +294,7 @@ public final class FileExchange {
         next(now);
     }
 
-    /** The file could not be written; so much of it is there. */
+    /** Reports a failed write, and how many bytes of the file are on disk. */
     public void failed(FileId file, long bytes, String reason, Moment now) {
         Download download = downloads.get(file);
         if (download != null) {
@@ -307,7 +307,7 @@ public final class FileExchange {
         next(now);
     }
 
-    /** Whether all pieces together are the file; else they are gone. */
+    /** Reports the result of the hash check; on a mismatch the pieces were deleted. */
     public void checked(FileId file, boolean isRight, Moment now) {
         Download download = downloads.get(file);
         if (download == null) {
@@ -325,9 +325,9 @@ public final class FileExchange {
         next(now);
     }
 
-    // ---- what is next ----------------------------------------------------------------------------
+    // ---- scheduling ------------------------------------------------------------------------------
 
-    /** Gives up on who does not answer, and goes on. */
+    /** Drops sources that have timed out, and continues the downloads. */
     public void wake(Moment now) {
         for (Download download : downloads.values()) {
             if (now.millis() - SILENCE_MILLIS >= download.waitingSinceMillis() && download.source != null) {

@@ -3,24 +3,24 @@ package dev.weft.chat.core.files;
 import java.util.Locale;
 
 /**
- * How far a file has come.
+ * The progress of a file's download.
  *
- * @param here so many bytes are on this disk
- * @param problem why it does not come; empty when there is nothing to say
+ * @param here the number of bytes on this disk
+ * @param problem why the download fails; empty when there is no problem
  */
 public record FileState(Kind kind, long here, String problem) {
-    /** The states there are. */
+    /** The possible states. */
     public enum Kind {
-        /** It is whole, and its hash is right. */
+        /** Complete, with a verified hash. */
         HERE,
         COMING,
-        /** It is wanted, and nobody who has it is connected. */
+        /** Wanted, but no connected peer has it. */
         WAITING,
-        /** Nobody asked for it. */
+        /** Offered, but not requested. */
         OFFERED,
         /** The user removed it, or its author took it back. */
         REMOVED,
-        /** It cannot come as things are. */
+        /** It cannot be downloaded at present. */
         FAILED;
 
         public String word() {

@@ -2,20 +2,20 @@ package dev.weft.chat.core.files;
 
 import dev.weft.chat.conversation.FileId;
 
-/** What is to be done with files on the disk, in this order. Of each the exchange hears what became of it. */
+/** A disk operation on a file. Operations run in order, and their results are reported to the exchange. */
 public sealed interface FileWork {
-    /** A piece for a peer: {@link FileExchange#read}. */
+    /** Reads a piece for a peer; reports to {@link FileExchange#read}. */
     record Read(long connection, FileId file, long offset, int length) implements FileWork {}
 
-    /** The next piece of a file that is coming: {@link FileExchange#written}. */
+    /** Writes the next piece of a download; reports to {@link FileExchange#written}. */
     record Write(FileId file, long offset, byte[] bytes) implements FileWork {}
 
-    /** All pieces are there: whether it is the file, {@link FileExchange#checked}. */
+    /** Verifies the hash of a finished download; reports to {@link FileExchange#checked}. */
     record Check(FileId file, long size) implements FileWork {}
 
-    /** The user does not want it, and it does not come again by itself. */
+    /** Records that the user removed the file, so that it is not downloaded again automatically. */
     record Forget(FileId file) implements FileWork {}
 
-    /** No message offers it any more. */
+    /** Deletes a file that is no longer offered or wanted. */
     record Remove(FileId file) implements FileWork {}
 }

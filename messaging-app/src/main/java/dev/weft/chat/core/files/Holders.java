@@ -13,7 +13,7 @@ import dev.weft.controlplane.time.Moment;
 import java.util.Collection;
 import java.util.List;
 
-/** Who says to have which files, whole and checked. */
+/** Tracks which peers advertise which complete, verified files. */
 final class Holders {
     private final CoreContext context;
     private final Connections connections;
@@ -25,7 +25,7 @@ final class Holders {
         this.offers = offers;
     }
 
-    /** A new connection hears of the files that its other side may have. */
+    /** Advertises the local files that the connection's peer is allowed to have. */
     void tellAll(Connection connection, Collection<FileId> here) {
         List<FileId> told = here.stream()
                 .filter(file -> offers.isFor(file, connection.peer))
@@ -36,12 +36,12 @@ final class Holders {
         }
     }
 
-    /** A file is here now. */
+    /** Advertises a file that is now available here. */
     void tell(FileId file) {
         connections.all().forEach(connection -> tellAll(connection, List.of(file)));
     }
 
-    /** Something is to be shown anew at the messages that offer a file. */
+    /** Tells front ends to refresh the messages that offer a file. */
     void changed(FileId file) {
         Offers.Offered offered = offers.get(file);
         if (offered != null) {
@@ -49,7 +49,7 @@ final class Holders {
         }
     }
 
-    /** A file is here no more. */
+    /** Tells peers that a file is no longer here. */
     void tellGone(FileId file) {
         Offers.Offered offered = offers.get(file);
         if (offered != null) {
@@ -57,7 +57,7 @@ final class Holders {
         }
     }
 
-    /** The other side may believe that these are here. */
+    /** Reports removed files that the peer may believe are still here. */
     void tellGone(Connection connection, Collection<Offers.Offered> gone) {
         List<FileId> told = gone.stream()
                 .filter(offered -> offers.wasFor(offered, connection.peer))
@@ -95,7 +95,7 @@ final class Holders {
         }
     }
 
-    /** Others may have said that they have it before anybody here had heard of it. */
+    /** Peers may have advertised the file before the message that offers it arrived. */
     void offered(Offers.Offered offered, Moment now) {
         for (Connection connection : connections.all()) {
             if (connection.files.contains(offered.file())) {
@@ -110,7 +110,7 @@ final class Holders {
         }
     }
 
-    /** Kept with the message, so that it is known also when that peer is away. */
+    /** Stored with the message, so that it stays known while the peer is offline. */
     private void note(MessageId message, Evidence.What what, FileId file, Connection from, Moment now) {
         context.evidence(message, what, now, from.peer, from.id, file.hex());
         context.outbox.notice(new Notice.FileMoved(message));

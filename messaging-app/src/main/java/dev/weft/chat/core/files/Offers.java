@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Which messages offer which files, and so who may have them. */
+/** Tracks which messages offer which files, and so which peers may download them. */
 final class Offers {
-    /** Older ones are forgotten first. */
+    /** The oldest offers are evicted first. */
     static final int MAX_OFFERED = 10_000;
 
     static final int MAX_MESSAGES_PER_FILE = 20;
@@ -29,7 +29,7 @@ final class Offers {
     private final NodeId self;
     private final RoomReaders roomReaders;
     private final Map<FileId, Offered> byFile = new LinkedHashMap<>();
-    /** Messages that somebody took back, by what refers to them, with who did; it counts for own ones alone. */
+    /** Maps references to deleted messages to the deleting chat. Only a deletion by the message's author counts. */
     private final Map<String, NodeId> takenBack = new LinkedHashMap<>();
 
     Offers(NodeId self, RoomReaders roomReaders) {
@@ -37,13 +37,13 @@ final class Offers {
         this.roomReaders = roomReaders;
     }
 
-    /** Begins with what is stored. */
+    /** Loads the stored offers and deletions. */
     void load(ChatStore store) {
         store.containing(List.of(FileLink.SIGN), MAX_OFFERED).forEach(this::add);
         store.containing(List.of("\n" + Addition.TAKEN_BACK), MAX_OFFERED).forEach(this::takeBack);
     }
 
-    /** In which conversation a message is and where, and whether it is an own one. */
+    /** A message's conversation and position, and whether this node wrote it. */
     record Place(Scope with, Position at, boolean isOwn) {
         boolean isFor(NodeId reader, RoomReaders roomReaders) {
             NodeId peer = with.peer();
@@ -63,22 +63,22 @@ final class Offers {
             return all;
         }
 
-        /** Whether somebody may have heard of it. */
+        /** Whether the file was ever offered to the peer. */
         boolean wasFor(NodeId peer, RoomReaders roomReaders) {
             return Stream.of(messages, takenBack)
                     .flatMap(places -> places.values().stream())
                     .anyMatch(place -> place.isFor(peer, roomReaders));
         }
 
-        /** The message that offered it last. */
+        /** The latest message that offers the file. */
         MessageId newest() {
             List<MessageId> ids = List.copyOf(messages.keySet());
             return ids.get(ids.size() - 1);
         }
 
         /**
-         * Who offers a file decides who may have it: this chat, else whoever did so first. Else somebody who knows no
-         * more than its hash could offer it to itself.
+         * Whether the peer may download the file. This chat's own offers decide, or the first offer if it made none.
+         * Otherwise a peer that knows only the hash could offer the file to itself.
          */
         boolean isFor(NodeId peer, RoomReaders roomReaders) {
             List<Place> own = messages.values().stream().filter(Place::isOwn).toList();
@@ -114,7 +114,7 @@ final class Offers {
         return place.at.author().equals(takenBack.get(id.shortText()));
     }
 
-    /** If an item takes a message back: the files that nobody offers any more. */
+    /** Applies the item if it deletes a message; returns the files that are no longer offered. */
     List<FileId> takeBack(ConversationItem item) {
         Optional<Addition> deletion =
                 Addition.in(textOf(item)).filter(addition -> addition.kind() == Addition.Kind.DELETION);
@@ -157,7 +157,7 @@ final class Offers {
                 : ((ConversationItem.Group) item).id();
     }
 
-    /** Messages of this author with lower numbers are gone; returns the files that nobody offers any more. */
+    /** Forgets this author's messages below {@code base}; returns the files that are no longer offered. */
     List<FileId> drop(NodeId author, long base) {
         List<FileId> gone = new ArrayList<>();
         byFile.values().removeIf(offered -> {
@@ -186,7 +186,7 @@ final class Offers {
         return offered.wasFor(peer, roomReaders);
     }
 
-    /** Whether somebody who asks for it was told of it. */
+    /** Whether the file is offered to the peer that requests it. */
     boolean isFor(FileId file, NodeId peer) {
         Offered offered = byFile.get(file);
         return offered != null && offered.isFor(peer, roomReaders);

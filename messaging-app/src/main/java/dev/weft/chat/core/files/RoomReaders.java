@@ -5,6 +5,6 @@ import dev.weft.controlplane.identity.NodeId;
 /** Knows who is in which room. */
 @FunctionalInterface
 public interface RoomReaders {
-    /** Whether somebody can read there what was written at that hybrid time. */
+    /** Whether a member may read the room's messages written at the given hybrid time. */
     boolean mayRead(NodeId room, NodeId member, long time);
 }

@@ -1,4 +1,4 @@
-/** How files get from chat to chat: who offers, who has, who may ask for what, and in which pieces. */
+/** File transfer between chats: offers, holders, download permissions, and pieces. */
 @NullMarked
 package dev.weft.chat.core.files;
 

@@ -13,8 +13,8 @@ import dev.weft.controlplane.identity.PublicKey32;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A direct message as it goes over the wire: {@code [id, from, to, time, written at, sealed, signature]}. The signature
- * covers a domain string, the network and all before it, so that nothing of it fits any other place.
+ * A direct message in wire format: {@code [id, from, to, time, written at, sealed, signature]}. The signature covers a
+ * domain string, the network and all preceding fields, so that no part can be reused in another context.
  *
  * @param sealed an ephemeral X25519 key and the ciphertext, see {@link Sealing}
  */

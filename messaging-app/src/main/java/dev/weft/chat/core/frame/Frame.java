@@ -7,9 +7,9 @@ import dev.weft.chat.conversation.Ranges;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 
-/** What one chat node says to another. {@link FrameCodec} has their form. */
+/** A protocol message between two chat nodes. {@link FrameCodec} defines the encoding. */
 public sealed interface Frame {
-    /** The kinds of frames, with the types that stand in them. */
+    /** The kinds of frame, each with its type byte. */
     enum Kind {
         HAVE(16),
         PULL(17),
@@ -25,7 +25,7 @@ public sealed interface Frame {
         SEALED(27),
         CLAIMS(28),
         FILES_GONE(29),
-        /** Of any other type. */
+        /** Any other type. */
         UNKNOWN(-1);
 
         private static final List<Kind> ALL = List.of(values());
@@ -49,9 +49,10 @@ public sealed interface Frame {
     Kind kind();
 
     /**
-     * What the sender has on its disk.
+     * Lists the entries that the sender has on disk.
      *
-     * @param isComplete whether it has nothing of authors that are not named; else they are as they were said before
+     * @param isComplete if true, the sender has nothing by unlisted authors; if false, earlier reports about them still
+     *     apply
      */
     record Have(boolean isComplete, List<Held> feeds) implements Frame {
         public Have {
@@ -65,10 +66,10 @@ public sealed interface Frame {
     }
 
     /**
-     * Of one author.
+     * The entries held for one author.
      *
-     * @param base it will never again have lower numbers
-     * @param held the newest {@link ChatLimits#MAX_RANGES_PER_AUTHOR} ranges of what it has
+     * @param base the sender will never have lower numbers again
+     * @param held the newest {@link ChatLimits#MAX_RANGES_PER_AUTHOR} ranges that the sender has
      */
     record Held(NodeId author, long base, Ranges held) {}
 
@@ -81,10 +82,10 @@ public sealed interface Frame {
     }
 
     /**
-     * Answers a {@link Pull}: of what was asked for, up to a number, the sender has exactly these.
+     * The response to a {@link Pull}: all requested entries that the sender has, up to {@code coveredTo}.
      *
-     * @param base of this feed there
-     * @param coveredTo what was asked for beyond it is to be asked for again
+     * @param base the sender's base for this feed
+     * @param coveredTo entries beyond this number must be requested again
      */
     record Entries(long request, long base, long coveredTo, List<byte[]> wires) implements Frame {
         public Entries {
@@ -97,7 +98,7 @@ public sealed interface Frame {
         }
     }
 
-    /** An own entry, just written. */
+    /** An entry that the sender has just written. */
     record Live(byte[] wire) implements Frame {
         @Override
         public Kind kind() {
@@ -113,7 +114,7 @@ public sealed interface Frame {
         }
     }
 
-    /** A receipt, see {@link dev.weft.chat.core.Receipt}. */
+    /** A receipt, see {@link Receipt}. */
     record ReceiptGiven(byte[] wire) implements Frame {
         @Override
         public Kind kind() {
@@ -121,7 +122,7 @@ public sealed interface Frame {
         }
     }
 
-    /** Asks for the receipt of a direct message of the sender's that has expired, in case it was stored. */
+    /** Requests the receipt for one of the sender's expired direct messages, in case it was stored. */
     record ReceiptAsked(MessageId.Direct id) implements Frame {
         @Override
         public Kind kind() {
@@ -129,7 +130,7 @@ public sealed interface Frame {
         }
     }
 
-    /** The other side was seen with a higher start number than it uses: its disk is an old copy. */
+    /** Tells the peer that it was seen with a higher start number than it uses now, so its store is an old copy. */
     record Outdated(long highestStart) implements Frame {
         @Override
         public Kind kind() {
@@ -137,7 +138,7 @@ public sealed interface Frame {
         }
     }
 
-    /** The sender has these files, whole and checked. */
+    /** The sender has these files, complete and verified. */
     record Files(List<FileId> files) implements Frame {
         public Files {
             files = List.copyOf(files);
@@ -169,7 +170,7 @@ public sealed interface Frame {
         }
     }
 
-    /** A part of a file; empty when the sender does not give it. */
+    /** A piece of a file; empty when the sender cannot or will not supply it. */
     record Piece(FileId file, long offset, byte[] bytes) implements Frame {
         @Override
         public Kind kind() {
@@ -186,9 +187,9 @@ public sealed interface Frame {
     }
 
     /**
-     * What machines say of the persons at them.
+     * Machines' claims about their users.
      *
-     * @param digest of all such claims that the sender has; 0 when more of them follow
+     * @param digest a digest of all claims that the sender has; 0 when more claims follow
      * @param wires some of them, see {@link PersonClaim}
      */
     record Claims(long digest, List<byte[]> wires) implements Frame {
@@ -202,7 +203,7 @@ public sealed interface Frame {
         }
     }
 
-    /** Of a type that this version does not know. */
+    /** A frame of a type that this version does not know. */
     record Unknown(int type) implements Frame {
         @Override
         public Kind kind() {

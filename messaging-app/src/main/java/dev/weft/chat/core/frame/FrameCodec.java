@@ -50,7 +50,7 @@ public final class FrameCodec {
         return bytes;
     }
 
-    /** Reads a frame; one of an unknown type is not looked into. */
+    /** Decodes a frame. The body of an unknown type is not parsed. */
     public static Received decode(byte[] bytes) throws MalformedException {
         if (bytes.length == 0 || bytes.length > ChatLimits.MAX_FRAME_BYTES) {
             throw new MalformedException("frame of " + bytes.length + " bytes");
@@ -114,7 +114,7 @@ public final class FrameCodec {
         writer.end();
     }
 
-    /** The start number of the sender included. */
+    /** The number of fields, including the sender's start number. */
     private static int fields(Frame.Kind kind) {
         return switch (kind) {
             case HAVE, CLAIMS -> 3;
@@ -209,7 +209,7 @@ public final class FrameCodec {
             for (int j = 0; j < ranges; j++) {
                 reader.array(2);
                 long first = reader.number(base, ChatLimits.MAX_SEQUENCE);
-                // Ranges that overlap or are out of order come out of the set otherwise than they went in: refused.
+                // Overlapping or unordered ranges re-encode differently, so the frame is rejected.
                 held.add(first, reader.number(first, ChatLimits.MAX_SEQUENCE));
                 reader.end();
             }

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Seals frames between two chats: a relay between their machines can read what it carries. Each frame has a key of its
- * own, derived from what X25519 gives for both keys and from 16 random bytes, which stand before the ciphertext.
+ * Seals frames between two chats, because a relay between their machines can read the traffic it carries. Each frame
+ * has its own key, derived from the X25519 shared secret and 16 random bytes, which precede the ciphertext.
  */
 public final class PairSealing {
     private static final byte[] DOMAIN = "weft-chat-pair-1\0".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NONCE = new byte[Crypto.NONCE_BYTES];
     private static final int SALT_BYTES = MessageId.Direct.BYTES;
-    /** Beside what is sealed. */
+    /** The overhead of sealing. */
     static final int MORE_BYTES = SALT_BYTES + Crypto.TAG_BYTES;
 
     private final Crypto crypto;
@@ -34,7 +34,7 @@ public final class PairSealing {
         this.fromPeer = context(peer, self);
     }
 
-    /** Empty when the peer's key is no key. */
+    /** Empty when the peer's key is invalid. */
     public static Optional<PairSealing> between(
             Crypto crypto, ChatIdentity identity, NodeId peer, PublicKey32 peerSeal) {
         byte[] secret = crypto.agree(identity.sealing(), peerSeal);

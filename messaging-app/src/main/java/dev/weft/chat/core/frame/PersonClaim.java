@@ -15,11 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a machine's chat signed about who uses it: {@code [key, time, name, [other machine …], signature]}. Its newest
- * claim replaces those before.
+ * A chat's signed claim about its user: {@code [key, time, name, [other machine …], signature]}. A machine's newest
+ * claim replaces its earlier ones.
  *
  * @param time hybrid time
- * @param name what the person is called; empty when the machine speaks for nobody any more
+ * @param name the person's name; empty when the machine has withdrawn its claim
  * @param machines chat ids of other machines that the person uses
  */
 public record PersonClaim(PublicKey32 key, long time, String name, List<NodeId> machines, byte[] signature) {
@@ -47,12 +47,12 @@ public record PersonClaim(PublicKey32 key, long time, String name, List<NodeId> 
         return SignedBytes.of(DOMAIN, network, new PersonClaim(key, time, name, machines, NONE).encode());
     }
 
-    /** The machine that says it. */
+    /** The machine that makes the claim. */
     public NodeId by() {
         return NodeId.of(key);
     }
 
-    /** Whether it takes the place of another one of the same machine: the same one everywhere. */
+    /** Whether this claim supersedes another by the same machine. All nodes pick the same winner. */
     public boolean replaces(PersonClaim other) {
         return time != other.time ? time > other.time : hash().compareTo(other.hash()) > 0;
     }
@@ -77,7 +77,7 @@ public record PersonClaim(PublicKey32 key, long time, String name, List<NodeId> 
         reader.array(5);
         PublicKey32 key = PublicKey32.fromBytes(reader.bytes(PublicKey32.BYTES));
         long time = reader.number(1, ChatLimits.MAX_TIME);
-        // A character of UTF-16 is half of the longest one in Unicode.
+        // A code point takes up to two UTF-16 chars.
         String name = reader.text(2 * ChatLimits.MAX_PERSON_NAME_CHARACTERS);
         int size = reader.array(0, ChatLimits.MAX_MACHINES_NAMED);
         List<NodeId> machines = new ArrayList<>(size);

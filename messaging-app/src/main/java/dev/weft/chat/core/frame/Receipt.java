@@ -15,12 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The receiver's word that a direct message is on its disk: {@code [id, hash of the message, from, to, stored at,
- * signature]}.
+ * The receiver's signed confirmation that a direct message is on its disk: {@code [id, hash of the message, from, to,
+ * stored at, signature]}.
  *
  * @param hash SHA-256 of the direct message's wire form
- * @param from who wrote the message
- * @param to who stored it, and signs this
+ * @param from the message's sender
+ * @param to the message's receiver, which signs the receipt
  * @param storedAtMillis by the receiver's clock
  */
 public record Receipt(MessageId.Direct id, byte[] hash, NodeId from, NodeId to, long storedAtMillis, byte[] signature) {

@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a member signed about who is in a room: {@code [kind, room, key, time, written at, name, [member …],
- * signature]}. Of the one that makes the room, the hash is the room's id.
+ * A signed change to a room: {@code [kind, room, key, time, written at, name, [member …], signature]}. The room's id is
+ * the hash of the change that creates it.
  *
- * @param key of who signs it, so that it can be checked also where nobody knows its signer any more
- * @param time hybrid time: changes count in this order
- * @param name of a room that is made, or renamed; whom a member removes; else empty
- * @param members who is in it from then on; empty when the signer leaves
+ * @param key the signer's key, included so that nodes that no longer know the signer can verify the change
+ * @param time hybrid time; changes apply in this order
+ * @param name the room's name for a creation or rename; the member for a removal; otherwise empty
+ * @param members the members that this change adds; empty when the signer leaves
  */
 public record RoomChange(
         Room.Kind kind,
@@ -37,19 +37,19 @@ public record RoomChange(
     public static final int MAX_BYTES = 2_048;
 
     private static final byte[] DOMAIN = "weft-chat-room-1\0".getBytes(StandardCharsets.US_ASCII);
-    /** No name of a room begins so. */
+    /** No room name starts with this prefix. */
     private static final String REMOVED = "\n";
 
     private static final byte[] NONE = {};
     private static final NodeId UNMADE = new NodeId(0, 0);
-    /** A character of UTF-16 is half of the longest one in Unicode. */
+    /** A code point takes up to two UTF-16 chars. */
     private static final int MAX_NAME_LENGTH = 2 * ChatLimits.MAX_ROOM_NAME_CHARACTERS;
 
     public RoomChange {
         members = List.copyOf(members);
     }
 
-    /** @param room the one that is changed; anything for one that is made */
+    /** @param room the room to change; ignored when creating one */
     public static RoomChange sign(
             Crypto crypto,
             ChatIdentity identity,
@@ -66,7 +66,7 @@ public record RoomChange(
         return new RoomChange(kind, unsigned.room, identity.key(), time, writtenAtMillis, name, members, signature);
     }
 
-    /** Whether its signer signed it for this network, and it is of the room that it names. */
+    /** Whether the change is validly signed for this network and belongs to the room it names. */
     public boolean isGenuine(Crypto crypto, NetworkId network) {
         return named(network).room.equals(room) && crypto.verify(key, signedBytes(network), signature);
     }
@@ -86,19 +86,19 @@ public record RoomChange(
                 DOMAIN, network, new RoomChange(kind, room, key, time, writtenAtMillis, name, members, NONE).encode());
     }
 
-    /** What stands in the name when a member is removed. */
+    /** The value of the name field that encodes a member's removal. */
     public static String removal(NodeId member) {
         return REMOVED + member;
     }
 
-    /** What it does: an addition of nobody that has a name is something else. */
+    /** The effective kind: an addition with a name but no members encodes a removal or a rename. */
     public Room.Kind effect() {
         return kind != Room.Kind.ADDED || !members.isEmpty() || name.isEmpty()
                 ? kind
                 : name.startsWith(REMOVED) ? Room.Kind.REMOVED : Room.Kind.RENAMED;
     }
 
-    /** Whom it removes. */
+    /** The member that this change removes, if any. */
     public Optional<NodeId> removed() {
         try {
             return effect() == Room.Kind.REMOVED
@@ -113,7 +113,7 @@ public record RoomChange(
         return NodeId.of(key);
     }
 
-    /** Names this change among those of its room. */
+    /** Identifies this change within its room. */
     public NodeId hash() {
         return NodeId.fromBytes(Hashes.sha256(encode()));
     }

@@ -7,10 +7,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What two members say to each other about rooms. {@link RoomFrameCodec} has the form, {@link PairSealing} seals it.
+ * A protocol message about rooms between two members. {@link RoomFrameCodec} encodes it and {@link PairSealing} seals
+ * it.
  */
 public sealed interface RoomFrame {
-    /** The kinds, with the numbers that stand in them. */
+    /** The kinds of frame, each with its number on the wire. */
     enum Kind {
         STATE(0),
         CHANGES(1),
@@ -32,11 +33,11 @@ public sealed interface RoomFrame {
     Kind kind();
 
     /**
-     * How far the sender has come with a room, so that both can compare.
+     * A summary of the sender's state of a room, for comparison.
      *
-     * @param changes hashes of the changes that it knows, as far as the receiver may
+     * @param changes hashes of the changes that the sender knows and the receiver may see
      * @param messages a hash over the ids of all messages that both may read
-     * @param isAnswer whether it answers another one, and so wants none back
+     * @param isAnswer whether this responds to another summary, and so needs no response
      */
     record State(NodeId room, List<NodeId> changes, long messages, boolean isAnswer) implements RoomFrame {
         public State {
@@ -85,7 +86,7 @@ public sealed interface RoomFrame {
         }
     }
 
-    /** Messages, new ones or those that were asked for, each a {@link RoomMessage}. */
+    /** New or requested messages, each a {@link RoomMessage}. */
     record Messages(List<byte[]> wires) implements RoomFrame {
         public Messages {
             wires = List.copyOf(wires);

@@ -24,7 +24,7 @@ import java.util.Optional;
  * </table>
  */
 public final class RoomFrameCodec {
-    /** Changes, or messages, in one frame. */
+    /** The most changes or messages in one frame. */
     public static final int MAX_WIRES = 16;
 
     private RoomFrameCodec() {}
@@ -37,7 +37,7 @@ public final class RoomFrameCodec {
         return bytes;
     }
 
-    /** Reads a frame; one of a kind that this version does not know is empty. */
+    /** Decodes a frame; empty for a kind that this version does not know. */
     public static Optional<RoomFrame> decode(byte[] bytes) throws MalformedException {
         RoomFrame.Kind kind =
                 bytes.length == 0 ? null : RoomFrame.Kind.of(bytes[0]).orElse(null);

@@ -17,10 +17,10 @@ import java.nio.charset.StandardCharsets;
  * A message to a room, as its author signed it: {@code [id, room, key, number, time, time before, written at, text,
  * signature]}. Any member can pass it on to any other.
  *
- * @param id by chance, so that an author whose disk is an old copy uses none twice
- * @param number how many messages its author had written there with this one
- * @param timeBefore of its author's message before this one in the room, so that it is known when that is missing; 0
- *     for the first
+ * @param id random, so that an author restored from an old copy never reuses one
+ * @param number its sequence number among its author's messages in the room, from 1
+ * @param timeBefore the time of the author's previous message in the room, used to detect that it is missing; 0 for the
+ *     first
  */
 public record RoomMessage(
         MessageId.Direct id,
@@ -33,7 +33,7 @@ public record RoomMessage(
         String text,
         byte[] signature) {
     private static final byte[] DOMAIN = "weft-chat-room-message-1\0".getBytes(StandardCharsets.US_ASCII);
-    /** The signature while there is none. */
+    /** Placeholder signature for a message that is not signed yet. */
     public static final byte[] UNSIGNED = {};
 
     public RoomMessage signed(Crypto crypto, ChatIdentity identity, NetworkId network) {

@@ -15,9 +15,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Seals a text for one receiver: X25519 between an ephemeral key and the receiver's, HKDF over both keys, the ends and
- * the id, ChaCha20-Poly1305. Each message has a key of its own, so the nonce is nothing but zeros. Sealed form: the
- * ephemeral public key, then the ciphertext.
+ * Seals a text for one receiver: X25519 between an ephemeral key and the receiver's key; HKDF over both keys, the
+ * sender, the receiver and the message id; then ChaCha20-Poly1305. Each message has its own key, so the nonce is all
+ * zeros. The sealed form is the ephemeral public key followed by the ciphertext.
  */
 public final class Sealing {
     public static final int MIN_BYTES = PublicKey32.BYTES + Crypto.TAG_BYTES + 1;
@@ -32,7 +32,7 @@ public final class Sealing {
         this.crypto = crypto;
     }
 
-    /** Empty when the receiver's key is no key. */
+    /** Empty when the receiver's key is invalid. */
     public Optional<byte[]> seal(
             String text, MessageId.Direct id, NodeId from, NodeId to, PublicKey32 receiver, PrivateKey32 ephemeral) {
         PublicKey32 ephemeralPublic = crypto.agreementPublicKey(ephemeral);
@@ -49,7 +49,7 @@ public final class Sealing {
                 .array());
     }
 
-    /** The text; empty when it was not sealed for this key, these ends and this id, or is no text. */
+    /** The plaintext; empty when it was not sealed for this key, sender, receiver and id, or is not a valid text. */
     public Optional<String> open(DirectMessage message, PrivateKey32 receiver, PublicKey32 receiverPublic) {
         byte[] sealed = message.sealed();
         PublicKey32 ephemeral = PublicKey32.fromBytes(Arrays.copyOf(sealed, PublicKey32.BYTES));

@@ -3,7 +3,7 @@ package dev.weft.chat.core.frame;
 import dev.weft.controlplane.identity.NetworkId;
 import java.nio.ByteBuffer;
 
-/** What a signature is made over: what kind of thing it is, for which network, and the thing itself. */
+/** Builds the bytes that a signature covers: a domain string, the network id and the payload. */
 final class SignedBytes {
     private SignedBytes() {}
 

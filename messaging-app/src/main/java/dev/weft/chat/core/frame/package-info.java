@@ -1,4 +1,4 @@
-/** What chats say to each other, in bytes, signed and sealed. */
+/** The wire protocol between chats: frames and their encoding, signing and sealing. */
 @NullMarked
 package dev.weft.chat.core.frame;
 

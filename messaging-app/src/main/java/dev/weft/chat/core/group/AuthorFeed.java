@@ -6,30 +6,30 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of one author's group messages. */
+/** The local state of one author's group messages. */
 final class AuthorFeed {
     final NodeId author;
     final Ranges held;
-    /** Lower numbers were dropped, and are not taken again. */
+    /** Entries with lower numbers were pruned and are not accepted again. */
     long base;
 
     boolean isForked;
 
-    /** Numbers of entries that were found and do not fit what is here. They are not asked for again. */
+    /** The numbers of received entries that conflict with stored ones. They are not requested again. */
     final Ranges misfits = new Ranges();
 
-    /** The highest number that somebody else's entry builds on. */
+    /** The highest number that another author's entry references as a parent. */
     long named;
 
-    /** Where that entry stands. */
+    /** The position of the referencing entry. */
     @Nullable
     Position namedAt;
 
-    /** The entry with the highest number; read when it is wanted. */
+    /** The entry with the highest number; loaded lazily. */
     @Nullable
     Entry head;
 
-    /** Of the own feed: the last entry that others have and that does not fit what was written here since. */
+    /** For this node's feed only: the last entry held by peers that conflicts with the entries written here since. */
     @Nullable
     Entry lostTip;
 
@@ -44,7 +44,7 @@ final class AuthorFeed {
         return Math.max(held.last(), named);
     }
 
-    /** Which of these numbers are wanted here: not held, not dropped, and not known to be unfit. */
+    /** The offered numbers that are wanted here: not held, not pruned, and not known to conflict. */
     Ranges missingOf(Ranges offered) {
         if (offered.isEmpty() || held.containsAll(offered.first(), offered.last())) {
             return new Ranges();

@@ -13,15 +13,15 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Which peers say to have which of the own group messages on their disks. */
+/** Tracks which of this node's group messages each peer reports as stored. */
 public final class DeliveryMarks {
-    /** What is said after a mark waits so long, and is marked together. */
+    /** After marks are written, further reports are batched for this long. */
     public static final long MARK_MILLIS = 50;
 
     private final CoreContext context;
     private final Feeds feeds;
     private final NavigableMap<NodeId, Ranges> held = new TreeMap<>();
-    /** Who said something new; at most one each that is or just was connected. */
+    /** Connections with unprocessed reports; at most one element per open or just closed connection. */
     private final Set<Connection> news = new LinkedHashSet<>();
 
     private long markedAtMillis = Long.MIN_VALUE / 2;
@@ -32,14 +32,14 @@ public final class DeliveryMarks {
         state.heldElsewhere().forEach((peer, ranges) -> held.put(peer, ranges.copy()));
     }
 
-    /** The other side of a connection said what it has. */
+    /** The peer has reported which entries it has. */
     public void said(Connection from) {
         if (!fresh(from).isEmpty()) {
             news.add(from);
         }
     }
 
-    /** Marks what was said, unless something was marked just now: each time is a wait for the disk. */
+    /** Writes marks for the pending reports, unless marks were just written: each write waits for the disk. */
     public void look(Moment now) {
         if (now.millis() < nextWakeMillis()) {
             return;
@@ -60,9 +60,9 @@ public final class DeliveryMarks {
         return news.isEmpty() ? Long.MAX_VALUE : markedAtMillis + MARK_MILLIS;
     }
 
-    /** What it has, as it says, and is not marked. */
+    /** The entries that the peer reports and that are not marked yet. */
     private Ranges fresh(Connection from) {
-        // Nobody has what was never written; and what was dropped here needs no mark.
+        // No peer can have entries that were never written, and pruned entries need no mark.
         Ranges fresh = from.heldOf(context.self).and(feeds.of(context.self).held);
         fresh.removeAll(marked(from.peer));
         return fresh;

@@ -15,21 +15,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** All group messages that are here: numbers in memory, entries in the store. */
+/** All local group messages: their numbers in memory, their entries in the store. */
 public final class Feeds {
     /**
-     * Each new message names those that its author saw last: they are looked at again and again. When many write at
-     * once, some hundred lie between.
+     * Each new message references the ones its author saw last, so recent entries are read repeatedly. When many
+     * members write at once, a parent can be a few hundred entries back.
      */
     private static final int MAX_RECENT = 384;
 
     private final ChatStore store;
     private final NavigableMap<NodeId, AuthorFeed> byAuthor = new TreeMap<>();
 
-    /** Entries of this step: the store does not have them yet. */
+    /** Entries from the current step, which are not in the store yet. */
     private final NavigableMap<EntryRef, Entry> fresh = new TreeMap<>();
 
-    /** The last ones that came, also when the store has them. */
+    /** A cache of the most recently added entries, including stored ones. */
     private final Map<EntryRef, Entry> recent = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
@@ -51,7 +51,7 @@ public final class Feeds {
         }
     }
 
-    /** The step was taken: what was fresh is in the store from now on. */
+    /** Called when the step is taken; its entries are in the store from then on. */
     public void settle() {
         fresh.clear();
     }

@@ -22,11 +22,12 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What is missing, and why. That a message exists is known from a later one of its author, or from one that builds on
- * it: both are signed. What peers merely say to have makes no gap, but it decides what may become of one.
+ * Determines which messages are missing, and why. A message is known to exist only from signed evidence: a later
+ * message by its author, or one that references it. A peer's mere report never creates a gap, but it does affect a
+ * gap's state.
  */
 public final class Gaps {
-    /** Whoever is a member and has not been connected for so long counts as not reachable. */
+    /** A member that has been disconnected for this long counts as unreachable. */
     private static final long PATIENCE_MILLIS = 60_000;
 
     private final CoreContext context;
@@ -34,7 +35,7 @@ public final class Gaps {
     private final Peers peers;
     private final Connections connections;
 
-    /** What is known of one missing number. */
+    /** The outlook for one missing message. */
     private record Prospect(Gap.State state, String reason) {}
 
     public Gaps(CoreContext context, Feeds feeds, Peers peers, Connections connections) {
@@ -44,7 +45,7 @@ public final class Gaps {
         this.connections = connections;
     }
 
-    /** All gaps, in the order of the conversation. */
+    /** All gaps, in conversation order. */
     public List<Gap> all(Moment now) {
         List<Gap> gaps = new ArrayList<>();
         for (AuthorFeed feed : feeds.all()) {
@@ -59,8 +60,8 @@ public final class Gaps {
     }
 
     /**
-     * The highest number that exists. What somebody else's message builds on does not count beyond what the author
-     * itself says to have written, when it is here to be asked.
+     * The highest number known to exist. If the author is connected, references by others count only up to the last
+     * number that the author itself reports.
      */
     private long existing(AuthorFeed feed) {
         if (feed.named <= feed.held.last()) {
@@ -98,7 +99,7 @@ public final class Gaps {
         return new Gap(Scope.GROUP, author, first, last, prospect.state, prospect.reason, position);
     }
 
-    /** Right before what comes after it: the next message of its author, or the one that builds on it. */
+    /** Places a gap just before its author's next message, or before the message that references it. */
     private Position position(AuthorFeed feed, Ranges.Range hole) {
         Optional<Position> next = feeds.get(feed.author, hole.last() + 1).map(ConversationItem.Group::positionOf);
         Position named = feed.namedAt;
@@ -108,7 +109,7 @@ public final class Gaps {
         return new Position(named.time(), new NodeId(0, 0), 0);
     }
 
-    /** Numbers of the hole at which what is known may change. */
+    /** The numbers within the hole at which the outlook may change. */
     private NavigableSet<Long> starts(NodeId author, Ranges.Range hole) {
         NavigableSet<Long> starts = new TreeSet<>();
         starts.add(hole.first());
@@ -156,12 +157,15 @@ public final class Gaps {
         if (isDropped && apart.isEmpty()) {
             return new Prospect(Gap.State.EXPIRED, "nobody keeps them any more, not even their author");
         }
-        // Who cannot be asked may keep more than the author does.
+        // Unreachable members may keep more than the author does.
         String away = apart.isEmpty() ? "nobody has them" : "not reachable: " + String.join(", ", apart);
         return new Prospect(Gap.State.UNAVAILABLE, isDropped ? "their author no longer keeps them; " + away : away);
     }
 
-    /** Members with a chat that are not connected: those that may be at any moment, or the others. */
+    /**
+     * Disconnected members with a chat: those expected at any moment if {@code isSoon}, otherwise the rest that may
+     * return.
+     */
     private List<String> apart(boolean isSoon, Moment now) {
         List<String> names = new ArrayList<>();
         for (StoreWrite.MemberKnown member : peers.members()) {

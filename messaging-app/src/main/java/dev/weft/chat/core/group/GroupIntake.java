@@ -18,8 +18,8 @@ import dev.weft.controlplane.time.Moment;
 import java.util.Optional;
 
 /**
- * Decides what becomes of a group message that came: stored, known already, refused. Whoever brought it, it proves
- * itself by its author's signature; a message is taken with a gap before it, and what is missing is shown.
+ * Decides whether an incoming group message is stored, already known, or rejected. The author's signature authenticates
+ * it, whichever peer delivered it. A message is accepted even if earlier ones are missing; the gap is then shown.
  */
 public final class GroupIntake {
     private final CoreContext context;
@@ -28,16 +28,16 @@ public final class GroupIntake {
     private final Parents parents;
     private final Signatures signatures;
 
-    /** What became of an entry. */
+    /** The outcome for an entry. */
     public enum Verdict {
         STORED,
-        /** It is here, or was dropped long ago. */
+        /** Already stored, or pruned earlier. */
         KNOWN,
-        /** It is signed by its author, and does not fit. */
+        /** Signed by its author, but in conflict with stored entries. */
         MISFIT,
-        /** Nobody here knows its author. */
+        /** Its author is unknown here. */
         NOBODYS,
-        /** It is not what its author signed, or no message at all. */
+        /** Its signature is invalid, or it is malformed. */
         FORGED
     }
 
@@ -49,7 +49,7 @@ public final class GroupIntake {
         this.signatures = signatures;
     }
 
-    /** Looks at an entry that came over a connection; it is stored when it is good. */
+    /** Validates an entry received over a connection, and stores it if it passes. */
     public Verdict take(Entry entry, Connection from, Origin origin, Moment now) {
         AuthorFeed feed = peers.isAuthor(entry.author()) ? feeds.of(entry.author()) : null;
         if (feed == null) {
@@ -81,7 +81,7 @@ public final class GroupIntake {
     }
 
     /**
-     * The own disk was an old copy, and this is of the life that it does not know: what is written next goes on after
+     * This node was restored from an old copy, and the entry is from the history it lost. New entries continue after
      * it.
      */
     private void keepTip(AuthorFeed feed, Entry entry) {
@@ -111,7 +111,7 @@ public final class GroupIntake {
     }
 
     /**
-     * Later than what is here before it and earlier than what is here after it; else the order would contradict the
+     * Whether the entry's time lies between those of its stored neighbours; otherwise the order would contradict the
      * numbers.
      */
     private boolean fitsNeighbours(Entry entry, AuthorFeed feed, Moment now) {
@@ -133,7 +133,8 @@ public final class GroupIntake {
     }
 
     /**
-     * The author has signed two histories: its machine was cloned or rolled back, or it lies. The first one seen stays.
+     * Records that the author has signed two histories: it was cloned or rolled back, or is lying. The first one seen
+     * is kept.
      */
     private void prove(AuthorFeed feed, Entry other, Moment now) {
         if (feed.isForked) {
@@ -175,7 +176,7 @@ public final class GroupIntake {
         context.outbox.notice(new Notice.ItemAdded(item));
     }
 
-    /** Reads an entry; empty when it is none. */
+    /** Decodes an entry; empty when it is malformed. */
     public static Optional<Entry> read(byte[] wire) {
         try {
             return Optional.of(Entry.decode(wire, ChatLimits.MAX_ENTRY_BYTES));

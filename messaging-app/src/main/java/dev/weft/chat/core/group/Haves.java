@@ -13,17 +13,17 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Tells peers what is here: all of it when a connection begins and now and then, and what changed in between. A step's
- * writes are on the disk before it sends, so whatever is said to be here is on the disk.
+ * Reports to peers which entries are stored here: a full report on connecting and periodically, and changes in between.
+ * A step's writes reach the disk before its frames are sent, so every reported entry is on disk.
  */
 public final class Haves {
-    /** An author hears of its own messages at once, and of more that follow after so long, together. */
+    /** An author's first message is acknowledged immediately; further ones are batched for this long. */
     public static final long TELL_AUTHOR_MILLIS = 200;
 
-    /** The others hear of what came after so long. */
+    /** The delay before other peers are told about new entries. */
     private static final long TELL_MILLIS = 500;
 
-    /** Of one frame, as far as it is counted. */
+    /** The limit on a frame's estimated size. */
     private static final int MAX_COUNTED_BYTES = 100_000;
 
     private static final int BYTES_PER_AUTHOR = 32;
@@ -32,7 +32,7 @@ public final class Haves {
     private final CoreContext context;
     private final Feeds feeds;
     private final Connections connections;
-    /** When authors were told last of what changed: all at one time, because each time is a wait for the disk. */
+    /** When changes were last reported to authors. All are told together, because each report waits for the disk. */
     private long toldAtMillis = Long.MIN_VALUE / 2;
 
     public Haves(CoreContext context, Feeds feeds, Connections connections) {
@@ -41,7 +41,7 @@ public final class Haves {
         this.connections = connections;
     }
 
-    /** Something of this author came, from a peer that has it too; or some of it was dropped. */
+    /** Schedules a report after entries by this author were received or pruned. */
     public void changed(NodeId author, Moment now) {
         for (Connection connection : connections.all()) {
             connection.untold.add(author);
@@ -52,7 +52,7 @@ public final class Haves {
         }
     }
 
-    /** Tells what is due. */
+    /** Sends the reports that are due. */
     public void tell(Moment now) {
         for (Connection connection : connections.all()) {
             if (now.millis() >= connection.tellAllAtMillis) {

@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes the own group messages. After a start nothing is written before the peers have said what they hold of the own
- * feed: the disk may be an old copy, and two messages with one number would be taken for two histories.
+ * Writes this node's group messages. After a start, it waits for peers to report how much of this node's feed they
+ * hold: the store may be an old copy, and two messages with the same number would look like a fork.
  */
 public final class OwnFeed {
-    /** Claims to hold more of the own feed are followed for so many times the usual wait. */
+    /** While peers claim to hold more of this node's feed, it waits up to this multiple of the usual time. */
     private static final int MAX_WAITS = 6;
 
-    /** Whoever claims what it does not give makes this node wait only so often. */
+    /** A peer that claims entries it never delivers can stall this node only once per period. */
     private static final long DOUBT_PERIOD_MILLIS = 300_000;
 
     private final CoreContext context;
@@ -34,7 +34,7 @@ public final class OwnFeed {
     private final Peers peers;
     private final Connections connections;
     private long askingSince;
-    /** Before that no claim of peers makes this node wait again. */
+    /** Until this time, claims by peers cannot make this node wait again. */
     private long doubtAt = Long.MIN_VALUE;
 
     private boolean isSettled;
@@ -59,12 +59,12 @@ public final class OwnFeed {
         return isSettled;
     }
 
-    /** When it is to be looked again whether it is settled. */
+    /** When to check again whether the feed is settled. */
     public long nextWakeMillis(Moment now) {
         return isSettled ? Long.MAX_VALUE : Math.max(askingSince + context.config.settleMillis(), now.millis() + 200);
     }
 
-    /** Looks whether everybody has been heard, or has had the time for it. */
+    /** Checks whether all peers have reported, or have had enough time to. */
     public void look(Moment now) {
         boolean isMissing = isOwnMissing();
         if (isSettled && isMissing && now.millis() >= doubtAt) {
@@ -72,7 +72,7 @@ public final class OwnFeed {
             askingSince = now.millis();
             context.outbox.viewChanged();
         }
-        // Somebody who was thought to be away came back while there was still time to ask.
+        // A peer that was thought to be offline came back within the waiting period.
         if (isSettled && now.millis() - askingSince < context.config.settleMillis() && !hasHeardAll()) {
             isSettled = false;
             context.outbox.viewChanged();
@@ -102,7 +102,7 @@ public final class OwnFeed {
                         .isPresent());
     }
 
-    /** Whether somebody who is connected says to have more of it. */
+    /** Whether a connected peer reports entries of this node's feed that are missing here. */
     private boolean isOwnMissing() {
         AuthorFeed own = feeds.of(context.self);
         for (Connection connection : connections.all()) {
@@ -113,9 +113,7 @@ public final class OwnFeed {
         return false;
     }
 
-    /**
-     * What the next entry comes after: also what only others have, so that it is no second entry with a number in use.
-     */
+    /** The predecessor of the next entry. It may be an entry that only peers hold, so that no number is reused. */
     private Optional<Entry> last(AuthorFeed own) {
         Entry lost = own.lostTip;
         return lost != null && lost.sequence() > own.held.last() ? Optional.of(lost) : feeds.head(own);

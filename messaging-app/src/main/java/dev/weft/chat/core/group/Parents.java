@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What builds on what: the parents that own messages name, and what the messages of others name. */
+/** Tracks causal references: chooses the parents of this node's messages, and checks those of incoming ones. */
 public final class Parents {
     private final CoreContext context;
     private final Feeds feeds;
     private final Peers peers;
 
-    /** The newest entries of others since the own last one. */
+    /** Each other author's newest entry since this node last wrote one. */
     private final Map<NodeId, Entry> unnamed = new LinkedHashMap<>();
 
     public Parents(CoreContext context, Feeds feeds, Peers peers) {
@@ -54,7 +54,7 @@ public final class Parents {
         return true;
     }
 
-    /** Remembers what a stored entry tells: a new head, and parents that are not here. */
+    /** Records the effects of a stored entry: a new head, and any parents that are missing here. */
     void stored(Entry entry, GroupBody body) {
         if (entry.author().equals(context.self)) {
             unnamed.clear();
@@ -77,7 +77,7 @@ public final class Parents {
         }
     }
 
-    /** What the next own entry names: the newest that were not named before. */
+    /** The parents for this node's next entry: the newest entries that it has not referenced yet. */
     List<GroupBody.Parent> next() {
         List<Entry> newest = new ArrayList<>(unnamed.values());
         newest.sort(Comparator.comparingLong(Entry::time).reversed());

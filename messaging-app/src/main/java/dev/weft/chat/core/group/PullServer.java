@@ -10,9 +10,9 @@ import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gives peers what they miss, of any author. */
+/** Serves peers' requests for missing entries by any author. */
 public final class PullServer {
-    /** Entries of one answer; the rest of the frame is for what is around them. */
+    /** The bytes of entries in one response; the rest of the frame is reserved for overhead. */
     private static final int MAX_ENTRY_BYTES = ChatLimits.MAX_FRAME_BYTES - 2_048;
 
     private final CoreContext context;

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets what is missing: asks whoever says to have it, a few ranges at a time from each, the newest of each author
- * first. What somebody turns out not to have is asked from others.
+ * Fetches missing entries from the peers that report them, a few ranges per peer at a time, each author's newest first.
+ * If a peer turns out not to have an entry, others are asked.
  */
 public final class Pulls {
     private static final int MAX_OPEN_PER_CONNECTION = 4;
@@ -33,20 +33,17 @@ public final class Pulls {
     private final Peers peers;
     private final Connections connections;
     private final NavigableMap<Long, Open> open = new TreeMap<>();
-    /** What is asked for now, by author. */
+    /** The ranges with outstanding requests, by author. */
     private final Map<NodeId, Ranges> asked = new HashMap<>();
-    /** Of which author something was asked last, so that all have their turn. */
+    /** The author of the last request, so that authors take turns. */
     private @Nullable NodeId lastAuthor;
 
     private long lastRequest;
 
-    /**
-     * Connections that had nothing to give. Looking costs a step for each author, so only news makes it worth
-     * repeating.
-     */
+    /** Connections that had nothing to offer. A scan visits every author, so it is repeated only after a change. */
     private final Set<Long> exhausted = new HashSet<>();
 
-    /** Something that was asked for. */
+    /** An outstanding request. */
     private record Open(long connection, NodeId author, long first, long last, long untilMillis) {}
 
     public Pulls(CoreContext context, Feeds feeds, Peers peers, Connections connections) {
@@ -56,7 +53,7 @@ public final class Pulls {
         this.connections = connections;
     }
 
-    /** Asks for what is missing, as far as may be asked at one time. */
+    /** Requests missing entries, up to the limit on outstanding requests. */
     public void ask(Moment now) {
         boolean hasAsked = true;
         while (hasAsked) {
@@ -94,19 +91,17 @@ public final class Pulls {
         return false;
     }
 
-    /** The other side has said what it has. */
+    /** The peer has reported which entries it has. */
     public void said(Connection connection) {
         exhausted.remove(connection.id);
     }
 
-    /** Authors may be known now that were not before. */
+    /** The roster may have introduced new authors. */
     public void rosterCame() {
         exhausted.clear();
     }
 
-    /**
-     * A part of what the other side has and is missing here: the newest while the newest is missing, else the oldest.
-     */
+    /** The next range to request from the peer: the newest if it lies beyond the local head, otherwise the oldest. */
     private Optional<Ranges.Range> next(Connection connection, NodeId author) {
         AuthorFeed feed = feeds.of(author);
         Ranges wanted = feed.missingOf(connection.heldOf(author));
@@ -129,7 +124,8 @@ public final class Pulls {
     }
 
     /**
-     * What is not to be asked for now. The own feed is asked for from all at once: until it is here nothing is written.
+     * The ranges not to request again now. This node's own feed is requested from all peers at once, because writing
+     * waits for it.
      */
     private Ranges asked(Connection connection, NodeId author) {
         if (!author.equals(context.self)) {
@@ -159,9 +155,9 @@ public final class Pulls {
     }
 
     /**
-     * An answer came.
+     * Handles a response.
      *
-     * @return the entries that were asked for; empty also when nobody asked
+     * @return the requested entries in it; empty for an unsolicited response
      */
     public List<Entry> answered(Connection connection, Frame.Entries answer) {
         Open pull = open.get(answer.request());
@@ -187,14 +183,14 @@ public final class Pulls {
         }
         long coveredTo = Math.max(pull.first, Math.min(answer.coveredTo(), pull.last));
         for (Ranges.Range hole : given.holes(pull.first, coveredTo)) {
-            // What was dropped there in the meantime was no false claim.
+            // Entries that the peer has pruned in the meantime do not count as a false claim.
             connection.hasNot(pull.author, hole.first(), hole.last(), hole.last() >= answer.base());
             context.counters.count("pulls.not-there", hole.size());
         }
         return entries;
     }
 
-    /** What was given is not good: nobody is asked for it there again, until it is said anew to be there. */
+    /** The peer supplied a bad entry; it is not requested from that peer again until the peer reports it again. */
     public void isNoGood(Connection connection, Entry entry) {
         connection.hasNot(entry.author(), entry.sequence(), entry.sequence(), true);
     }
@@ -222,7 +218,7 @@ public final class Pulls {
                 .forEach(pull -> close(pull.getKey()));
     }
 
-    /** Gives up what was not answered in time; somebody else may have it. */
+    /** Abandons requests that have timed out; another peer may have the entries. */
     public void giveUp(Moment now) {
         for (Map.Entry<Long, Open> pull : List.copyOf(open.entrySet())) {
             Open late = pull.getValue();

@@ -7,14 +7,16 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
 import java.util.List;
 
-/** Drops what is too old or too much; the newest message of each author stays. */
+/** Prunes messages by age and count, always keeping each author's newest. */
 public final class Retention {
-    /** What is dropped is dropped in parts of this share of what is kept, because each part costs a transaction. */
+    /**
+     * Pruning waits until the excess passes the limit divided by this number, because each batch costs a transaction.
+     */
     private static final int SLACK_SHARE = 10;
 
     /**
-     * Ids of direct messages are kept for so many times as long as the messages: whoever repeats one then is not
-     * tricked.
+     * Ids of direct messages are kept this many times longer than the messages, so that a late duplicate is still
+     * recognized.
      */
     private static final int ID_LIVES = 3;
 
@@ -33,7 +35,7 @@ public final class Retention {
         this.haves = haves;
     }
 
-    /** Something of this author was stored. */
+    /** Enforces the count limit after an entry by this author was stored. */
     public void stored(NodeId author, Moment now) {
         AuthorFeed feed = feeds.of(author);
         int kept = context.config.keptPerAuthor();
@@ -43,7 +45,7 @@ public final class Retention {
         }
     }
 
-    /** Now and then: what came too long ago. */
+    /** Called periodically to prune messages that were stored too long ago. */
     public void age(Moment now) {
         long oldest = now.wallMillis() - context.config.keptMillis();
         for (AuthorFeed feed : List.copyOf(feeds.all())) {

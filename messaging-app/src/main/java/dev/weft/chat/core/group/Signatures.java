@@ -10,14 +10,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether entries are what their authors signed. Each names the hash of the one before it, so whoever signed it signed
- * that one too: of a row of entries that came together only the last signature is checked.
+ * Verifies that entries are authentic. Each entry contains the hash of its predecessor, so its signature covers that
+ * one too. For a run of entries that arrive together, only the last signature is checked.
  */
 public final class Signatures {
     private final CoreContext context;
     private final Feeds feeds;
 
-    /** What came in this step, by author and number; the first of each. */
+    /** The entries received in this step, by author and number; the first one wins. */
     private final Map<EntryRef, Entry> came = new HashMap<>();
 
     private final Map<Entry, Boolean> verdicts = new HashMap<>();
@@ -27,7 +27,7 @@ public final class Signatures {
         this.feeds = feeds;
     }
 
-    /** It is in this step too: it may speak for the one before it. */
+    /** Registers an entry of this step, so that it can vouch for its predecessor. */
     public void came(Entry entry) {
         came.putIfAbsent(entry.ref(), entry);
     }
@@ -56,7 +56,10 @@ public final class Signatures {
         return next != null && next.follows(entry) ? next : null;
     }
 
-    /** One that was taken because of the next one has to be taken everywhere, also when it comes after that. */
+    /**
+     * An entry accepted because of its successor must be accepted on every node, even where it arrives after the
+     * successor.
+     */
     private boolean isGoodAlone(Entry entry) {
         context.counters.count("signatures.checked");
         return entry.hasValidSignature(context.crypto)

@@ -1,4 +1,4 @@
-/** Messages to all: who has which, and how those that are missing are fetched. */
+/** Group messages: which peers have which, and how missing ones are fetched. */
 @NullMarked
 package dev.weft.chat.core.group;
 
