@@ -17,18 +17,18 @@ import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.Optional;
 
 /**
- * The user that agents run as under systemd. What root makes in a network's folders has to be that user's, or the
- * service could not read it. Where there is no such user, or this process is not root, everything stays as it is.
+ * The user that agents run as under systemd. Files that root creates in a network's folders must belong to this user,
+ * or the service cannot read them. Ownership is left unchanged if the user does not exist or this process is not root.
  *
  * @param user owns the files
- * @param group may enter the folders of sockets
+ * @param group may enter the socket folders
  */
 public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
     private static final String NAME = "weft";
     private static final Path SELF = Path.of("/proc/self");
     private static final int ROOT = 0;
 
-    /** Empty when this process may give nothing away, or nobody is there to have it. */
+    /** Empty if this process is not root, or the user or group does not exist. */
     public static Optional<FolderOwner> find() {
         if (!isRoot()) {
             return Optional.empty();
@@ -44,7 +44,7 @@ public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
         }
     }
 
-    /** Whether this process is root's. */
+    /** Whether this process runs as root. */
     public static boolean isRoot() {
         try {
             return Integer.valueOf(ROOT).equals(Files.getAttribute(SELF, "unix:uid"));
@@ -53,7 +53,7 @@ public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
         }
     }
 
-    /** Gives the folder away with everything in it; a link's target stays whose it is. */
+    /** Recursively changes the folder's owner to this user, without following links. */
     public void take(Path folder) {
         try {
             Path unused = Files.walkFileTree(folder, new SimpleFileVisitor<>() {
@@ -69,7 +69,7 @@ public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
 
                 @Override
                 public FileVisitResult visitFileFailed(Path path, IOException e) throws IOException {
-                    if (e instanceof NoSuchFileException) { // SQLite takes its own away at any time
+                    if (e instanceof NoSuchFileException) { // SQLite may delete its files at any time
                         return FileVisitResult.CONTINUE;
                     }
                     throw e;
@@ -87,12 +87,12 @@ public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
             view.setOwner(user);
             view.setGroup(group);
         } catch (NoSuchFileException e) {
-            // Gone meanwhile.
+            // Deleted in the meantime.
         }
         return FileVisitResult.CONTINUE;
     }
 
-    /** Whether it is there and somebody else's. */
+    /** Whether the file exists and belongs to another user. */
     public boolean misses(Path file) {
         try {
             return !Files.getOwner(file).equals(user);
@@ -101,7 +101,7 @@ public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
         }
     }
 
-    /** Root keeps the folder, and the group may enter it: the networks' own folders lie in there. */
+    /** Lets the group enter the folder, which holds the per-network folders. Root remains its owner. */
     void letIn(Path folder) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(folder, PosixFileAttributeView.class);
         view.setGroup(group);

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Version 0.1 kept the keys and the ledger of the network without a name directly in the folder that holds the named
- * networks' folders. Here they are moved into a folder of their own.
+ * Moves the state of version 0.1 into its own folder. That version kept the unnamed network's keys and ledger directly
+ * in the parent of the named networks' folders.
  *
- * <p>Everything goes into a folder that no network can have, keys first, so that an old agent that is started in
- * between finds none and writes nothing; then that folder gets its name. Whatever a power cut leaves is finished by the
- * next call.
+ * <p>The files first move to a staging folder whose name no network can have. Keys go first, so that an old agent
+ * started midway finds none and writes nothing. The staging folder is then renamed. After a power cut, the next call
+ * finishes the move.
  *
  * @param base {@code /var/lib/weft}
  */
@@ -30,7 +30,7 @@ public record FormerState(Path base) {
     private static final String MEMBERSHIP = "network.json";
     private static final String LOCK = "lock";
     private static final String UNPACKED = "tmp";
-    /** In the order in which they are moved. What else lies there is somebody else's. */
+    /** The files to move, in order. Any other files there are not ours. */
     static final List<String> FILES = List.of(
             KEYS,
             "ledger.db",
@@ -43,21 +43,21 @@ public record FormerState(Path base) {
 
     static final String ON_THE_WAY = ".taking-over";
 
-    /** Whether there is something to take over; false, too, for who may not look. */
+    /** Whether there is state to migrate; also false if the caller lacks permission to check. */
     public boolean isThere() {
         return Files.exists(base.resolve(MEMBERSHIP)) || Files.exists(base.resolve(ON_THE_WAY));
     }
 
-    /** Whether this network's folder is free for it. */
+    /** Whether the target folder holds no network yet. */
     public boolean hasRoomIn(Path folder) {
         return !Files.exists(folder.resolve(MEMBERSHIP));
     }
 
     /**
-     * Moves it all.
+     * Moves all of the state.
      *
-     * @param folder where to, below {@link #base}
-     * @throws InstanceException when an agent works on it, or another network is in that folder
+     * @param folder the target, below {@link #base}
+     * @throws InstanceException if an agent is using the state, or the target holds another network
      */
     public void moveTo(Path folder, Optional<FolderOwner> owner) {
         if (!hasRoomIn(folder)) {
@@ -105,7 +105,7 @@ public record FormerState(Path base) {
         sync(base);
     }
 
-    /** Libraries that a killed process has left. */
+    /** Removes unpacked libraries left behind by a killed process. */
     private void removeUnpacked() throws IOException {
         Path unpacked = base.resolve(UNPACKED);
         if (!Files.isDirectory(unpacked)) {
@@ -117,11 +117,11 @@ public record FormerState(Path base) {
             }
             Files.delete(unpacked);
         } catch (DirectoryNotEmptyException e) {
-            // Not ours alone, then.
+            // The folder also holds files that are not ours.
         }
     }
 
-    /** A folder without a network is what the service manager has made, or an enrolment that was cut off has left. */
+    /** Frees the target path. A folder without a network comes from the service manager or an interrupted enrolment. */
     private static void makeRoom(Path folder) throws IOException {
         try {
             boolean unused = Files.deleteIfExists(folder);

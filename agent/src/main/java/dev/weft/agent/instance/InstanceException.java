@@ -1,6 +1,6 @@
 package dev.weft.agent.instance;
 
-/** The folders or the service of a network are not as they have to be; the message names the way out. */
+/** A network's folders or service are in the wrong state; the message says how to fix it. */
 public final class InstanceException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

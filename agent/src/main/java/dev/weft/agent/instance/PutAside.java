@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Gives a folder that is in the way another name, which no network can have and lists of the folders beside it leave
- * out. Nothing is deleted: there are keys in it.
+ * Renames a folder that is in the way. The new name is not a valid network name and is hidden from listings. Nothing is
+ * deleted, because the folder holds keys.
  */
 public final class PutAside {
     private static final int MAX_FOLDERS = 1_000;
 
     private PutAside() {}
 
-    /** Returns where it is now: {@code .NAME.old}, or {@code .NAME.old-2} and so on. */
+    /** Returns the new path: {@code .NAME.old}, or {@code .NAME.old-2} and so on. */
     public static Path move(Path folder) throws IOException {
         String name = "." + folder.getFileName() + ".old";
         Path target = folder.resolveSibling(name);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The systemd unit that runs the agent of one network, on a machine that has it. */
+/** The systemd unit that runs one network's agent, on machines where it is installed. */
 public final class Service {
     private static final Path BOOTED = Path.of("/run/systemd/system");
     private static final List<Path> UNIT_FOLDERS =
@@ -19,32 +19,32 @@ public final class Service {
     private static final String UNIT_FILE = "weft@.service";
     private static final long TIME_LIMIT_MILLIS = 90_000;
     private static final int LOG_LINES = 60;
-    /** How the program begins the line with which it fails. */
+    /** The prefix of the line that the program prints when it fails. */
     private static final String LAST_WORDS = "weft: ";
 
     private final String unit;
     private final CommandRunner runner;
 
-    /** @param runner what runs systemctl and journalctl */
+    /** @param runner runs systemctl and journalctl */
     public Service(String instance, CommandRunner runner) {
         this.unit = "weft@" + instance;
         this.runner = runner;
     }
 
     /**
-     * What systemd says of the unit.
+     * The unit's state as reported by systemd.
      *
      * @param active its ActiveState: active, activating, failed and so on
      * @param sub its SubState, such as running or auto-restart
-     * @param isPending whether something was asked for that has not begun yet
+     * @param isPending whether a job is pending for the unit
      */
     public record State(String active, String sub, boolean isPending) {
-        /** Ready, as the agent itself has said. */
+        /** Whether the agent has reported that it is ready. */
         public boolean isReady() {
             return active.equals("active");
         }
 
-        /** Off, or about to be tried again: whoever has just started it need not wait any longer. */
+        /** Whether the unit is stopped or waiting to restart, so a caller that just started it can stop waiting. */
         public boolean hasEnded() {
             return !isPending && (active.equals("failed") || active.equals("inactive") || isTriedAgain());
         }
@@ -54,7 +54,7 @@ public final class Service {
         }
     }
 
-    /** Empty where no systemd runs, or it has no unit for networks. */
+    /** Empty if systemd is not running or the unit is not installed. */
     public static Optional<Service> of(String instance) {
         boolean isInstalled = Files.isDirectory(BOOTED)
                 && UNIT_FOLDERS.stream().anyMatch(folder -> Files.exists(folder.resolve(UNIT_FILE)));
@@ -63,31 +63,31 @@ public final class Service {
                 : Optional.empty();
     }
 
-    /** Its name, as systemctl takes it. */
+    /** The unit name to pass to systemctl. */
     public String unit() {
         return unit;
     }
 
-    /** Lets it start with the machine, and starts it now unless it runs; comes back at once. */
+    /** Enables the unit at boot and starts it unless it is running; does not wait for the start. */
     public void start() {
         systemctl("enable", unit);
         if (state().isTriedAgain()) {
-            stop(); // or it would wait for its next turn
+            stop(); // otherwise it would wait out the restart delay
         }
         systemctl("start", "--no-block", unit);
     }
 
-    /** Ends it, and waits for that. Its interface stays. */
+    /** Stops the unit and waits until it has stopped. The interface stays up. */
     public void stop() {
         systemctl("stop", unit);
     }
 
-    /** Lets it stay off when the machine starts. */
+    /** Keeps the unit from starting at boot. */
     public void disable() {
         systemctl("disable", unit);
     }
 
-    /** How it is now. */
+    /** The unit's current state. */
     public State state() {
         Map<String, String> shown = new HashMap<>();
         systemctl("show", "--property=ActiveState,SubState,Job", unit).lines().forEach(line -> {
@@ -103,7 +103,7 @@ public final class Service {
                 !job.isEmpty() && !job.equals("0"));
     }
 
-    /** Why it ended, in the words of its log; empty when that does not tell. */
+    /** The log line that explains why the agent exited; empty if there is none. */
     public String lastWords() {
         try {
             List<String> lines = runner.run(List.of(

@@ -9,15 +9,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /**
- * Where agents listen. The service manager makes these folders and the link for its services; an agent in the
- * foreground makes what is missing, and leaves alone what is there.
+ * The location of the agents' sockets. The service manager creates the folders and the link for its services; a
+ * foreground agent creates only those that are missing.
  *
- * @param wellKnown leads programs that know of no names to the default instance's socket
- * @param ofDefault that socket
+ * @param wellKnown a link to the default instance's socket, for programs unaware of instance names
+ * @param ofDefault the default instance's socket
  */
 public record SocketPlace(Path wellKnown, Path ofDefault) {
 
-    /** Does what this process may; without the link only programs that name no socket miss something. */
+    /** Creates the folders and the link if permitted. A missing link only affects programs that specify no socket. */
     public void prepare(Path socket, Optional<FolderOwner> owner) {
         Path base = wellKnown.resolveSibling(".").normalize();
         Path folder = socket.toAbsolutePath().normalize().getParent();
@@ -35,7 +35,7 @@ public record SocketPlace(Path wellKnown, Path ofDefault) {
                 link(base);
             }
         } catch (IOException e) {
-            // Whoever binds the socket next says what is wrong there, if anything is.
+            // Binding the socket will report any real problem.
         }
     }
 
@@ -48,16 +48,16 @@ public record SocketPlace(Path wellKnown, Path ofDefault) {
         return true;
     }
 
-    /** Instead of the socket that an ended agent of version 0.1 left there. */
+    /** Creates the link, replacing a stale socket left by a version 0.1 agent. */
     private void link(Path base) throws IOException {
         if (Files.exists(wellKnown, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(wellKnown)) {
             Files.delete(wellKnown);
         }
         try {
-            // Relative, so that it leads there from outside of a container too.
+            // Relative, so that it also resolves from outside a container.
             Path unused = Files.createSymbolicLink(wellKnown, base.relativize(ofDefault));
         } catch (FileAlreadyExistsException e) {
-            // Somebody else's file.
+            // The file is not ours.
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The folders of the networks on this machine: whose they are, and what an earlier version left elsewhere. */
+/** The network folders on this machine: their ownership, and migration from an earlier version's layout. */
 @NullMarked
 package dev.weft.agent.instance;
 

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The agents of a lab: real processes, asked through their sockets. */
+/** The agents of a lab: real processes, queried through their sockets. */
 public final class Agents {
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final Duration FAILING_LIMIT = Duration.ofSeconds(2);
@@ -43,7 +43,7 @@ public final class Agents {
         this.launcher = launcher;
     }
 
-    /** Starts the agent of a node; it is not ready yet. */
+    /** Starts a node's agent without waiting for it to be ready. */
     ProcessMark start(LabState.Node node) {
         List<String> command = new java.util.ArrayList<>(List.of("setsid"));
         command.addAll(Namespaces.inNode(
@@ -70,7 +70,7 @@ public final class Agents {
         }
     }
 
-    /** An agent that has failed at its start, as on a full disk, answers until it has ended. */
+    /** An agent that fails at startup, for example on a full disk, keeps responding until it exits. */
     private boolean mayBeEnding(LabState.Node node) {
         return status(node)
                 .map(status -> !status.controlPlane().note().isEmpty()
@@ -93,7 +93,7 @@ public final class Agents {
         return agent != null && ProcessTable.runs(agent);
     }
 
-    /** Ends the agent and nothing else. */
+    /** Terminates only the node's agent. */
     void end(LabState.Node node, boolean forcibly) {
         ProcessMark agent = node.agent();
         if (agent == null || !ProcessTable.runs(agent)) {
@@ -125,7 +125,7 @@ public final class Agents {
         }
     }
 
-    /** What the node believes; nothing when its agent does not answer. */
+    /** The node's member list; empty if its agent does not respond. */
     public Optional<MembersJson> members(LabState.Node node) {
         try {
             return Optional.of(client(node).get("/v1/members", MembersJson.class));
@@ -134,7 +134,7 @@ public final class Agents {
         }
     }
 
-    /** Likewise, for who looks often: an agent that is busy is not waited for. */
+    /** Like {@link #members}, but with a short timeout, for frequent polling. */
     public Optional<MembersJson> glance(LabState.Node node) {
         try {
             return Optional.of(new AgentClient(folder.node(node.name()).socket(), GLANCE_LIMIT)
@@ -148,7 +148,7 @@ public final class Agents {
         return client(node).get("/v1/plane", PlaneJson.class);
     }
 
-    /** Lets another control plane lead all nodes, by the word of this one. */
+    /** Has this node switch all nodes to another control plane. */
     void usePlane(LabState.Node node, PlaneRequestJson plane) {
         PlaneJson unused = client(node).post("/v1/plane", plane, PlaneJson.class);
     }
@@ -157,7 +157,7 @@ public final class Agents {
         return client(node).get("/v1/plan", PlanJson.class);
     }
 
-    /** The token: a secret. */
+    /** Creates an invite and returns its token, which is secret. */
     String invite(LabState.Node node, int uses) {
         return client(node)
                 .post("/v1/invites", new InviteRequestJson(INVITE_LIMIT.toSeconds(), uses, false), InviteJson.class)

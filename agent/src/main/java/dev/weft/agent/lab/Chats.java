@@ -25,11 +25,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The chats of a lab: a daemon in each node, run by a user that has no privileges and may do no more than enter the
- * folder of the agent's socket. The lab knows the program by its commands only.
+ * The chats of a lab: one daemon per node, run by an unprivileged user whose only right is access to the agent's socket
+ * folder. The lab uses the chat only through its command line.
  */
 final class Chats {
-    /** No account of this machine; who it is does not matter, only that it is not root. */
+    /** A user id with no account on this machine. Any id but root's would do. */
     static final int USER = 64_117;
 
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
@@ -47,7 +47,7 @@ final class Chats {
         this.launcher = launcher;
     }
 
-    /** Starts the chat of a node; it is not ready yet. */
+    /** Starts a node's chat without waiting for it to be ready. */
     ProcessMark start(LabState.Node node) {
         ProcessMark host = Lab.usable(node.host(), node.name());
         NodeFolder own = folder.node(node.name());
@@ -71,9 +71,7 @@ final class Chats {
         return LabTool.background(command, environment, own.chatLog());
     }
 
-    /**
-     * Nobody on the machine but root gets past the lab's own folder; inside of the node these are as on a real machine.
-     */
+    /** Sets permissions as on a real machine. Outside the node, only root can get past the lab's own folder. */
     private static void prepare(NodeFolder own) {
         try {
             Files.deleteIfExists(own.chatState().resolve("daemon.json"));
@@ -97,7 +95,7 @@ final class Chats {
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
     }
 
-    /** A checkout may lie where only its owner looks, so the node sees it at a place of its own. */
+    /** A checkout may be accessible only to its owner, so it is bind-mounted into the node. */
     private String readableProgram(ProcessMark host, NodeFolder own) {
         Path program = launcher.chat();
         if (!program.endsWith(IN_SOURCE_TREE)) {
@@ -131,7 +129,7 @@ final class Chats {
         return chat != null && ProcessTable.runs(chat);
     }
 
-    /** Whether it should run and does not. */
+    /** Whether the chat should be running but is not. */
     boolean isDown(LabState.Node node) {
         return node.chat() != null && !runs(node);
     }
@@ -151,7 +149,7 @@ final class Chats {
         }
     }
 
-    /** Whether the chat of a node has connections to so many others. */
+    /** Whether a node's chat is connected to at least {@code others} peers. */
     boolean reachesOthers(LabState.Node node, int others) {
         LabTool.Outcome outcome = LabTool.attempt(
                 Namespaces.inNode(

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Keeps what is done to a lab, in the form of the nodes' own logs: its page tells it beside what follows from it. */
+/** Logs the actions taken on a lab in the nodes' log format, so the lab's page can show them next to their effects. */
 public final class DeedLog {
     public static final String EVENT = "deed";
 
@@ -19,7 +19,7 @@ public final class DeedLog {
         return folder.path().resolve("deeds.log");
     }
 
-    /** Notes a deed just before it is done. */
+    /** Logs an action just before it is performed. */
     static void add(LabFolder folder, String sentence) {
         Path file = file(folder);
         PrivateFiles.makeFile(file);

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A lab that is up, and what can be done to it. Each change is made under the lab's lock and recorded at once. */
+/** A running lab and its operations. Each change is made under the lab's lock and recorded immediately. */
 public final class Lab {
     private static final String INTERFACE = "wg0";
 
@@ -42,7 +42,7 @@ public final class Lab {
         this.launcher = launcher;
     }
 
-    /** The lab of that name; it must be up. */
+    /** Opens the lab in this folder; it must be up. */
     public static Lab open(LabFolder folder) {
         Lab lab = new Lab(folder, Launcher.find());
         lab.state();
@@ -122,7 +122,7 @@ public final class Lab {
         }
     }
 
-    /** Starts a chat in each of these nodes, which had none yet, and waits until all answer. */
+    /** Starts the first chat in each of these nodes and waits until all respond. */
     public void startChats(List<Integer> numbers) {
         change("The chat of " + names(numbers) + " starts", () -> {
             for (int number : numbers) {
@@ -133,14 +133,14 @@ public final class Lab {
         });
     }
 
-    /** Ends the chats: by SIGTERM or by SIGKILL. The agents go on. */
+    /** Terminates the chats with SIGTERM or SIGKILL. The agents keep running. */
     public void endChats(List<Integer> numbers, boolean forcibly) {
         change(
                 "The chat of %s %s".formatted(names(numbers), forcibly ? "is killed" : "stops"),
                 () -> numbers.forEach(number -> chats.end(node(number), forcibly)));
     }
 
-    /** Ends the agents: by SIGTERM, which they obey in good order, or by SIGKILL. Interfaces stay as they are. */
+    /** Terminates the agents with SIGTERM (a clean shutdown) or SIGKILL. Interfaces are left unchanged. */
     public void end(List<Integer> numbers, boolean forcibly) {
         change("The agent of %s %s".formatted(names(numbers), forcibly ? "is killed" : "stops"), () -> {
             for (int number : numbers) {
@@ -150,7 +150,9 @@ public final class Lab {
         });
     }
 
-    /** A power cut: all processes of the node end, its WireGuard interface and its {@code /run} are gone. */
+    /**
+     * Simulates a power cut: kills the node's processes, deletes its WireGuard interface and empties its {@code /run}.
+     */
     public void cutPower(int number) {
         change(LabState.nameOf(number) + " loses its power", () -> {
             LabState.Node node = node(number);
@@ -162,7 +164,7 @@ public final class Lab {
                     .toList();
             running.forEach(process -> ProcessTable.end(process, true));
             agents.awaitEnd(node, running);
-            // An interface of the kernel does not end with a process; one of wireguard-go is gone already.
+            // A kernel interface outlives the processes; a wireguard-go interface is already gone.
             LabTool.attempt(Namespaces.inNetwork(host, List.of("ip", "link", "delete", INTERFACE)), "");
             emptyRun(folder.node(node.name()));
             record(number, changed -> changed.withAgent(null));
@@ -181,7 +183,7 @@ public final class Lab {
         }
     }
 
-    /** The node leaves the network for good. */
+    /** Makes the node leave the network permanently. */
     public void leave(int number) {
         change(LabState.nameOf(number) + " leaves for good", () -> {
             LabState.Node node = node(number);
@@ -194,7 +196,7 @@ public final class Lab {
         });
     }
 
-    /** Replaces what is broken on purpose. */
+    /** Replaces the injected faults. */
     public void breakUp(UnaryOperator<Faults> wanted) {
         change("", () -> {
             LabState state = state();
@@ -210,17 +212,17 @@ public final class Lab {
         });
     }
 
-    /** Goes on as that command in a node, on this terminal; comes back only when that cannot be. */
+    /** Replaces this process with the command, run in a node on this terminal. Returns only on failure. */
     public LabException exec(int number, List<String> command) {
         return LabTool.handOver(inNode(number, commandHere(command)), environment());
     }
 
-    /** Runs a command in a node to its end. */
+    /** Runs a command in a node and waits for it to exit. */
     public LabTool.Outcome attempt(int number, List<String> command) {
         return LabTool.attempt(inNode(number, command), "", environment());
     }
 
-    /** The whole command that runs a command in a node. */
+    /** Wraps a command line so that it runs in a node. */
     public List<String> inNode(int number, List<String> command) {
         // 'env' looks the program up after the node's PATH was set.
         List<String> whole = new ArrayList<>(List.of("env"));
@@ -228,7 +230,7 @@ public final class Lab {
         return Namespaces.inNode(host(node(number)), whole);
     }
 
-    /** A node has its own /run, so a folder there is not the same folder. */
+    /** Keeps the working directory, unless it is under /run: each node has its own /run. */
     private static List<String> commandHere(List<String> command) {
         Path here = Path.of("").toAbsolutePath();
         if (here.startsWith("/run") || here.startsWith("/var/run")) {
@@ -252,9 +254,9 @@ public final class Lab {
     }
 
     /**
-     * Changes the lab as nobody else does at that time.
+     * Runs the action under the lab's lock.
      *
-     * @param deed a sentence for people; empty when the action itself tells it
+     * @param deed a human-readable sentence to log; empty if the action logs its own
      */
     private void change(String deed, Runnable action) {
         state();

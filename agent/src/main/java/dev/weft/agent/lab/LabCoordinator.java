@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The coordinator of a lab, and the change from and to it. */
+/** Runs a lab's coordinator and switches the nodes to and from it. */
 public final class LabCoordinator {
     private static final Duration LEAD_LIMIT = Duration.ofSeconds(60);
     private static final Pattern KEY = Pattern.compile("sha256//[A-Za-z0-9+/]{43}=");
@@ -27,7 +27,7 @@ public final class LabCoordinator {
         this.lab = lab;
     }
 
-    /** Starts it for the lab's network, and lets it lead all nodes. */
+    /** Starts the coordinator for the lab's network and switches all nodes to it. */
     void lead(Consumer<String> progress) {
         String network = lab.agents()
                 .status(lab.node(1))
@@ -41,7 +41,7 @@ public final class LabCoordinator {
                     "the coordinator cannot be set up: " + prepared.errors().strip());
         }
         lab.start(List.of(LabState.COORDINATOR));
-        // It listens a moment before it says so.
+        // The coordinator starts listening shortly before it logs its key.
         boolean unused = Deadline.of(LEAD_LIMIT).until(() -> KEY.matcher(log()).find());
         progress.accept("the coordinator answers at " + place());
         useAgain();
@@ -52,7 +52,7 @@ public final class LabCoordinator {
         return lab.node(LabState.COORDINATOR).address() + ":" + CoordinatorAddress.DEFAULT_PORT;
     }
 
-    /** It tells its key whenever it starts. */
+    /** The coordinator logs its key on every start. */
     private String key() {
         Matcher matcher = KEY.matcher(log());
         if (!matcher.find()) {
@@ -70,12 +70,12 @@ public final class LabCoordinator {
         }
     }
 
-    /** Lets this coordinator lead all nodes. */
+    /** Switches all nodes to this coordinator. */
     public void useAgain() {
         use("coordinator", place(), key());
     }
 
-    /** Lets another plane lead all nodes, by the word of node1; returns when it does. */
+    /** Has node1 switch all nodes to another plane; returns once they have switched. */
     public void use(String plane) {
         use(plane, null, null);
     }
@@ -85,7 +85,7 @@ public final class LabCoordinator {
         awaitLead(plane);
     }
 
-    /** Tells all nodes, by the word of node1, that another plane is to lead them; returns when it leads node1. */
+    /** Has node1 switch all nodes to another plane; returns once node1 has switched. */
     void order(String plane) {
         order(plane, null, null);
     }
@@ -94,7 +94,7 @@ public final class LabCoordinator {
         lab.agents().usePlane(lab.node(1), new PlaneRequestJson(plane, place, key, null, true));
     }
 
-    /** Waits until this plane leads all nodes whose agents run. */
+    /** Waits until this plane leads on every node with a running agent. */
     void awaitLead(String plane) {
         if (!Deadline.of(LEAD_LIMIT)
                 .until(() -> lab.state().nodes().stream()

@@ -3,11 +3,11 @@ package dev.weft.agent.lab;
 import dev.weft.agent.lab.process.LabFolder;
 import java.nio.file.Files;
 
-/** Takes a lab away, unless another command is busy with it. */
+/** Removes a lab, unless another command is changing it. */
 public final class LabDown {
     private LabDown() {}
 
-    /** Says whether there was anything. */
+    /** Returns whether there was anything to remove. */
     public static boolean run(LabFolder folder) {
         Removal removal = new Removal(folder);
         if (!Files.isDirectory(folder.path())) {

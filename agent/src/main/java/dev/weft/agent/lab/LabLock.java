@@ -55,7 +55,7 @@ final class LabLock implements AutoCloseable {
         }
     }
 
-    /** Acts while the lock is held. */
+    /** Runs the action while the lock is held. */
     void hold(Runnable action) {
         action.run();
     }

@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code weft lab status} tells.
+ * The output of {@code weft lab status}.
  *
  * @param name the lab's name
  * @param folder where all its files are
- * @param faults what is broken on purpose, in words; {@code none} when nothing is
- * @param nodes in the order of their numbers; then the coordinator, where there is one
+ * @param faults a description of the injected faults, or {@code none}
+ * @param nodes ordered by number, followed by the coordinator if there is one
  */
 public record LabReport(String name, String folder, String faults, List<NodeReport> nodes) {
     /**
@@ -24,7 +24,7 @@ public record LabReport(String name, String folder, String faults, List<NodeRepo
      * @param agent {@code running}, {@code ended} or {@code left}
      * @param agentPid null when the agent does not run
      * @param chat {@code running} or {@code ended}; null in a lab without chats
-     * @param alive how many members it holds for alive, itself included; 0 when its agent does not answer
+     * @param alive how many members it considers alive, itself included; 0 if its agent does not respond
      * @param members how many members it knows, in whatever state
      * @param meshIp4 its own mesh address; null when its agent does not answer
      * @param meshIp6 likewise

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 
-/** Keeps a lab's state in a file that is whole at every moment. */
+/** Stores a lab's state in a file that is replaced atomically. */
 final class LabStore {
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
@@ -23,9 +23,9 @@ final class LabStore {
     }
 
     /**
-     * The state, or nothing when there is no such lab.
+     * Loads the state; empty if there is no such lab.
      *
-     * @throws LabException when the file is there but cannot be used
+     * @throws LabException if the file exists but cannot be read
      */
     Optional<LabState> load() {
         try {

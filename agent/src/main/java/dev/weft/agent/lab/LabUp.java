@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** Builds a lab from nothing, or nothing at all: what was made is removed when a later step fails. */
+/** Builds a lab from scratch. If a step fails, everything created so far is removed. */
 public final class LabUp {
     public static final int MAX_NODES = 100;
 
@@ -53,7 +53,7 @@ public final class LabUp {
     /**
      * Builds the lab and waits until each node sees all others alive.
      *
-     * @param progress hears a line for each step
+     * @param progress receives one line per step
      */
     public static Lab run(LabFolder folder, int nodes, Consumer<String> progress) {
         return run(folder, nodes, false, progress);
@@ -62,17 +62,17 @@ public final class LabUp {
     /**
      * Builds the lab and waits until each node sees all others alive.
      *
-     * @param withChats whether a chat daemon runs in each node; then also until each has a connection to all others
-     * @param progress hears a line for each step
+     * @param withChats whether to run a chat daemon in each node and wait until all are connected to each other
+     * @param progress receives one line per step
      */
     public static Lab run(LabFolder folder, int nodes, boolean withChats, Consumer<String> progress) {
         return run(folder, nodes, withChats, false, progress);
     }
 
     /**
-     * Builds the lab likewise.
+     * Builds the lab, optionally with a coordinator.
      *
-     * @param withCoordinator whether a node of its own runs a coordinator, which leads all others in the end
+     * @param withCoordinator whether to run a coordinator on an extra node and then switch all nodes to it
      */
     public static Lab run(
             LabFolder folder, int nodes, boolean withChats, boolean withCoordinator, Consumer<String> progress) {
@@ -88,7 +88,7 @@ public final class LabUp {
         return lab;
     }
 
-    /** Hosts and cables alone: no agent runs in them. */
+    /** Builds only the hosts and their links, without agents. */
     public static Lab bareHosts(LabFolder folder, int nodes, Consumer<String> progress) {
         return run(folder, nodes, Inside.NOTHING, false, progress);
     }
@@ -116,8 +116,8 @@ public final class LabUp {
     }
 
     /**
-     * The process is asked to end in the middle of its work. The builder goes on beside this hook until it notices, so
-     * what it still makes is removed again until it has given up.
+     * Shutdown hook for an interrupted build. The builder keeps running until it notices the cancellation, so removal
+     * is repeated until the builder has stopped.
      */
     private void clearAway() {
         cancelled = true;
@@ -143,7 +143,7 @@ public final class LabUp {
         try {
             Runtime.getRuntime().removeShutdownHook(cleaner);
         } catch (IllegalStateException e) {
-            // The process is ending already, and the cleaner at work.
+            // The process is already shutting down, and the cleaner is running.
         }
     }
 
@@ -217,7 +217,7 @@ public final class LabUp {
         awaitReady(1);
     }
 
-    /** Few agents start at one time: each is a Java that wants a processor for a second. */
+    /** Starts only a few agents at a time: each is a JVM that occupies a core for a second. */
     private void join(int count) {
         String token = lab.agents().invite(node(1), count - 1);
         int atOnce = Math.max(2, Runtime.getRuntime().availableProcessors());

@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Looks at a lab's mesh from its nodes: what each believes, and whether packets really get through. */
+/** Inspects a lab's mesh from its nodes: each node's view, and whether packets really get through. */
 public final class Mesh {
     private final Lab lab;
 
@@ -35,22 +35,24 @@ public final class Mesh {
                         .findFirst());
     }
 
-    /** The state of a member as one node sees it; empty when it does not know it or does not answer. */
+    /**
+     * A member's status as the observer sees it; empty if the observer does not know the member or does not respond.
+     */
     public String status(int observer, int subject) {
         return member(observer, subject).map(MemberJson::status).orElse("");
     }
 
-    /** Whether all observers see the subject so. */
+    /** Whether all observers see the subject with this status. */
     public boolean allSee(List<Integer> observers, int subject, String status) {
         return observers.stream().allMatch(observer -> status(observer, subject).equals(status));
     }
 
-    /** Whether each of the nodes sees each of them alive. */
+    /** Whether these nodes all see each other alive. */
     public boolean allAlive(List<Integer> nodes) {
         return nodes.stream().allMatch(subject -> allSee(nodes, subject, "alive"));
     }
 
-    /** The view of a node in a form that is equal where views are: who, how, and as of which entry. */
+    /** A node's view in a comparable form: each member, its status, and as of which entry. */
     List<String> view(int observer) {
         return lab.agents()
                 .members(lab.node(observer))
@@ -72,14 +74,14 @@ public final class Mesh {
         return views.size() == 1 && !views.get(0).isEmpty();
     }
 
-    /** A node's own mesh addresses, IPv4 first, as it tells them. */
+    /** The mesh addresses that a node reports for itself, IPv4 first. */
     public List<String> addresses(int node) {
         MemberJson self =
                 member(node, node).orElseThrow(() -> new LabException("node%d does not know itself".formatted(node)));
         return self.meshIp4() == null ? List.of(self.meshIp6()) : List.of(self.meshIp4(), self.meshIp6());
     }
 
-    /** What WireGuard in a node says of its peers. */
+    /** A node's peers as reported by WireGuard. */
     public SortedMap<PublicKey32, PeerState> peers(int node) {
         LabTool.Outcome outcome = lab.attempt(node, List.of("wg", "show", "wg0", "dump"));
         if (outcome.exitCode() != 0) {
@@ -90,18 +92,18 @@ public final class Mesh {
         return state.peers();
     }
 
-    /** What WireGuard in a node says of the session with another. */
+    /** A node's session with another node, as reported by WireGuard. */
     PeerState session(int node, int other) {
         return Optional.ofNullable(peers(node).get(key(other)))
                 .orElseThrow(() -> new LabException("node%d has no peer node%d".formatted(node, other)));
     }
 
-    /** The WireGuard key of a node, as the ledger says. */
+    /** A node's WireGuard key according to the ledger. */
     public PublicKey32 key(int node) {
         return PublicKey32.parse(member(node, node).orElseThrow().wireguardKey());
     }
 
-    /** Whether WireGuard in the node has exactly these others for peers. */
+    /** Whether the node's WireGuard peers are exactly these nodes. */
     public boolean hasPeers(int node, List<Integer> others) {
         return peers(node)
                 .keySet()
@@ -120,12 +122,12 @@ public final class Mesh {
         }
     }
 
-    /** Lets each pair ping over all mesh addresses until it is answered or the time is over. */
+    /** Pings between all pairs over all mesh addresses, retrying until a reply or the timeout. */
     public List<Ping> pingAllPairs(List<Integer> nodes, Duration limit) {
         return pingPairs(nodes, limit, pair -> true);
     }
 
-    /** Likewise, only for the pairs that the node is part of. */
+    /** Like {@link #pingAllPairs}, but only for pairs that include {@code node}. */
     List<Ping> pingPairsOf(int node, List<Integer> nodes, Duration limit) {
         return pingPairs(nodes, limit, pair -> pair.from() == node || pair.to() == node);
     }

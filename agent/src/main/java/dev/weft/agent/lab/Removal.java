@@ -20,9 +20,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a lab away, whatever state it is in. Needs no record: a process is the lab's when it carries the lab's mark in
- * its environment, or when it is in a network where such a process is. Namespaces, interfaces and mounts end with their
- * last process.
+ * Removes a lab in any state, without relying on its state file. A process belongs to the lab if its environment has
+ * the lab's marker, or if it shares a network namespace with such a process. Namespaces, interfaces and mounts
+ * disappear with their last process.
  */
 public final class Removal {
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -33,7 +33,7 @@ public final class Removal {
         this.folder = folder;
     }
 
-    /** Ends all processes of the lab and deletes its folder. Does nothing where nothing is. */
+    /** Kills all of the lab's processes and deletes its folder. Does nothing if there is no lab. */
     public void run() {
         try (HeldNetworks networks = new HeldNetworks()) {
             Set<ProcessMark> killed = new HashSet<>();
@@ -47,14 +47,16 @@ public final class Removal {
         deleteFolder();
     }
 
-    /** The processes of the lab that run now. */
+    /** The lab's running processes. */
     List<ProcessMark> processes() {
         try (HeldNetworks networks = new HeldNetworks()) {
             return own(networks);
         }
     }
 
-    /** A process that is ending shows neither its environment nor its network any more, so it is remembered. */
+    /**
+     * Remembers killed processes, because an exiting process no longer exposes its environment or network namespace.
+     */
     private boolean killAll(HeldNetworks networks, Set<ProcessMark> killed) {
         List<ProcessMark> own = own(networks);
         own.forEach(process -> ProcessTable.end(process, true));
@@ -83,14 +85,14 @@ public final class Removal {
         try {
             Files.walkFileTree(folder.path(), new Deleter());
         } catch (NoSuchFileException e) {
-            // There was none.
+            // The folder did not exist.
         } catch (IOException e) {
             throw new LabException("cannot delete %s: %s".formatted(folder.path(), e.getMessage()), e);
         }
         try {
             Files.deleteIfExists(folder.base());
         } catch (IOException e) {
-            // Another lab is in it.
+            // The base folder still holds another lab.
         }
     }
 

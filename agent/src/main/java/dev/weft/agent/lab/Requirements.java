@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Says before anything is touched what the machine lacks for a lab. */
+/** Reports a lab's missing prerequisites before anything is changed. */
 public final class Requirements {
-    /** Program by the package of Debian and Ubuntu that has it. */
+    /** Maps each required program to its Debian and Ubuntu package. */
     private static final Map<String, String> PACKAGE_OF = new TreeMap<>(Map.of(
             "ip", "iproute2",
             "mount", "mount",

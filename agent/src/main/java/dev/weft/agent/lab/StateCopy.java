@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A backup of a node's state folder; its agent does not run while it is made or restored. */
+/** A backup of a node's state folder. The agent must be stopped during backup and restore. */
 public record StateCopy(Path folder, Path copy) {
     public void make() {
         copyContent(folder, copy);
@@ -36,7 +36,7 @@ public record StateCopy(Path folder, Path copy) {
             try {
                 Path target = to.resolve(from.relativize(file));
                 Files.createDirectories(to);
-                // With its mode: keys that others may read are refused.
+                // Keep the mode: the agent rejects keys that other users can read.
                 Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -3,7 +3,7 @@ package dev.weft.agent.metrics;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Counts values by size. Any thread may add and read. */
+/** Counts values in buckets. Thread-safe. */
 public final class Histogram {
     private final double[] bounds;
     private final long[] counts;
@@ -11,9 +11,9 @@ public final class Histogram {
     private double sum;
 
     /**
-     * What was counted.
+     * A snapshot of the counts.
      *
-     * @param bounds of the buckets, rising
+     * @param bounds the buckets' upper bounds, ascending
      * @param atMost how many values are not above each bound
      * @param count of all values
      * @param sum of all values
@@ -25,7 +25,7 @@ public final class Histogram {
         }
     }
 
-    /** Buckets up to each of these; one more for all above. */
+    /** Creates one bucket per upper bound, plus one for larger values. */
     public Histogram(double... bounds) {
         for (int index = 1; index < bounds.length; index++) {
             if (bounds[index] <= bounds[index - 1]) {

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The labels of one sample, in the order of their names. */
+/** The labels of one sample, sorted by name. */
 public record Labels(Map<String, String> values) {
     public static final Labels NONE = new Labels(Map.of());
 
@@ -25,14 +25,14 @@ public record Labels(Map<String, String> values) {
         return new Labels(Map.of(name, value));
     }
 
-    /** These and one more. */
+    /** Returns these labels plus one more. */
     public Labels and(String name, String value) {
         Map<String, String> more = new TreeMap<>(values);
         more.put(name, value);
         return new Labels(more);
     }
 
-    /** As it stands behind the name of a metric; empty without labels. */
+    /** The text that follows a metric's name; empty if there are no labels. */
     @Override
     public String toString() {
         if (values.isEmpty()) {

@@ -15,23 +15,23 @@ public final class MetricsText {
     private final StringBuilder text = new StringBuilder();
     private final Set<String> written = new HashSet<>();
 
-    /** One value that goes up and down. */
+    /** Writes a gauge without labels. */
     public void gauge(String name, String help, double value) {
         family(name, "gauge", help);
         sample(name, Labels.NONE, value);
     }
 
-    /** One value each; nothing when there are none. */
+    /** Writes one gauge sample per label set; nothing if the map is empty. */
     public void gauges(String name, String help, Map<Labels, ? extends Number> values) {
         all(name, "gauge", help, values);
     }
 
-    /** One value that only grows. */
+    /** Writes a counter without labels; its value must never decrease. */
     public void counter(String name, String help, double value) {
         counters(name, help, Map.of(Labels.NONE, value));
     }
 
-    /** One value each, none of which shrinks. */
+    /** Writes one counter sample per label set; the values must never decrease. */
     public void counters(String name, String help, Map<Labels, ? extends Number> values) {
         if (!name.endsWith("_total")) {
             throw new IllegalArgumentException("a counter's name ends with _total, unlike " + name);
@@ -47,7 +47,7 @@ public final class MetricsText {
         values.forEach((labels, value) -> sample(name, labels, value.doubleValue()));
     }
 
-    /** One histogram each; nothing when there are none. */
+    /** Writes one histogram per label set; nothing if the map is empty. */
     public void histograms(String name, String help, Map<Labels, Histogram> histograms) {
         if (histograms.isEmpty()) {
             return;

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** This process and its Java, under the names that are usual for them. */
+/** Process and JVM metrics, under their conventional names. */
 public final class ProcessMetrics {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
@@ -19,7 +19,7 @@ public final class ProcessMetrics {
 
     private ProcessMetrics() {}
 
-    /** Writes them all. What the kernel does not tell is left out. */
+    /** Writes the metrics, omitting any that the kernel does not report. */
     public static void write(MetricsText text) {
         ProcessHandle.Info self = ProcessHandle.current().info();
         self.totalCpuDuration()

@@ -1,6 +1,4 @@
-/**
- * Metrics in Prometheus' text format: how they are counted and how they are written. Knows nothing of what is measured.
- */
+/** Collects metrics and writes them in Prometheus' text format, independently of what is measured. */
 @NullMarked
 package dev.weft.agent.metrics;
 

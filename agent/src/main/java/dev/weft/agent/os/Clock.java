@@ -1,11 +1,11 @@
 package dev.weft.agent.os;
 
-/** The time, given to everything that needs it, so that tests can give their own. */
+/** The time source, injected so that tests can substitute their own. */
 public interface Clock {
     /** Milliseconds since some fixed moment; never jumps. */
     long monotonicMillis();
 
-    /** Seconds since 1970, as WireGuard tells handshakes; may jump. */
+    /** Seconds since 1970, the unit of WireGuard's handshake times; may jump. */
     long epochSeconds();
 
     /** The machine's clock. */

@@ -2,7 +2,7 @@ package dev.weft.agent.os;
 
 import java.util.List;
 
-/** A program ran and failed, or did not end in time. Holds its stderr, never its stdout: that may be a key. */
+/** A program failed or timed out. Holds its stderr but never its stdout, which may contain a key. */
 public final class CommandException extends MachineException {
     /** A command may name hundreds of peers. */
     private static final int MAX_COMMAND_SHOWN = 300;
@@ -19,12 +19,14 @@ public final class CommandException extends MachineException {
         return text.length() <= MAX_COMMAND_SHOWN ? text : text.substring(0, MAX_COMMAND_SHOWN) + "…";
     }
 
-    /** Whether a port that it wanted is taken: {@code wg} and {@code ip} give the kernel's own words. */
+    /**
+     * Whether the program failed because a port is taken; {@code wg} and {@code ip} print the kernel's error verbatim.
+     */
     public boolean isAddressInUse() {
         return errorOutput.contains("Address already in use") || errorOutput.contains("Address in use");
     }
 
-    /** What it wrote to stderr, without the white space around it. */
+    /** The program's stderr, without surrounding whitespace. */
     public String errorOutput() {
         return errorOutput;
     }

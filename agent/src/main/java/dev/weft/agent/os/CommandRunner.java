@@ -2,7 +2,7 @@ package dev.weft.agent.os;
 
 import java.util.List;
 
-/** Runs programs to their end. Never through a shell, and no secret is ever an argument. */
+/** Runs programs to completion, never through a shell. Secrets are never passed as arguments. */
 public interface CommandRunner {
 
     /**

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What the kernel calls this machine; no name server is asked. */
+/** This machine's host name according to the kernel, without a DNS lookup. */
 public final class HostName {
     private static final Path KERNEL = Path.of("/proc/sys/kernel/hostname");
     /** Linux allows 64 bytes. */
@@ -14,7 +14,7 @@ public final class HostName {
 
     private HostName() {}
 
-    /** The name, or an empty text. */
+    /** The name, or an empty string. */
     public static String read() {
         try {
             return Files.readString(KERNEL).strip();

@@ -7,8 +7,8 @@ import dev.weft.controlplane.identity.NativeLibraries;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few calls of the C library that Java does not offer. Each returns -1 when it fails, and {@link #errorNumber} then
- * tells why. Names and arguments are those of their manual pages.
+ * The few C library calls that Java does not offer. Each returns -1 on failure, with the cause in {@link #errorNumber}.
+ * Names and arguments follow the manual pages.
  */
 public final class LibC {
     static final int AF_UNIX = 1;
@@ -62,7 +62,7 @@ public final class LibC {
 
     static native int fcntl(int descriptor, int command, int argument);
 
-    /** @param set bits, as many as {@code sigset_t} has */
+    /** @param set a bit mask the size of {@code sigset_t} */
     static native int sigprocmask(int how, byte[] set, @Nullable Pointer before);
 
     static native int unshare(int flags);
@@ -72,10 +72,10 @@ public final class LibC {
 
     static native int madvise(Pointer address, NativeLong length, int advice);
 
-    /** Does not come back when it succeeds. */
+    /** Does not return on success. */
     static native int execvpe(String program, Pointer arguments, Pointer environment);
 
-    /** Of the last call of this thread. */
+    /** The {@code errno} of this thread's last call. */
     public static int errorNumber() {
         return Native.getLastError();
     }

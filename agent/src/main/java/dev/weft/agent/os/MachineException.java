@@ -1,6 +1,6 @@
 package dev.weft.agent.os;
 
-/** The machine does not let the agent do its work. The text names the cause and the way out, fit for users. */
+/** A problem with the machine keeps the agent from working. The message gives users the cause and the remedy. */
 public class MachineException extends RuntimeException {
     public MachineException(String message) {
         super(message);

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds out who holds a port of this machine. Programs of other users are known by their names to root alone. */
+/** Finds the program that holds a local port. Only root can see the names of other users' programs. */
 public final class PortHolder {
     static final String SOMEBODY = "another program (as root, 'ss -lunp' shows which)";
 
@@ -20,10 +20,10 @@ public final class PortHolder {
     }
 
     /**
-     * Who holds the UDP port, for people: {@code dnsmasq (process 4711)}, or the WireGuard interface that has it. Empty
-     * when nobody does.
+     * Describes the holder of a UDP port for users: {@code dnsmasq (process 4711)}, or a WireGuard interface. Empty if
+     * the port is free.
      *
-     * @param ownInterface a WireGuard interface that does not count
+     * @param ownInterface a WireGuard interface to ignore
      */
     public Optional<String> ofUdp(int port, String ownInterface) {
         String sockets = ask(List.of("ss", "-H", "-lunp", "sport = :" + port));
@@ -44,10 +44,10 @@ public final class PortHolder {
     }
 
     /**
-     * What to tell people.
+     * The error message for a UDP port that is taken.
      *
-     * @param holder as found here
-     * @param setting the key in the settings that chooses the port
+     * @param holder the result of {@link #ofUdp}
+     * @param setting the settings key that selects the port
      */
     public static String text(int port, Optional<String> holder, String setting) {
         return "UDP port " + port + " is taken by " + holder.orElse("another program")
@@ -74,7 +74,7 @@ public final class PortHolder {
                 .findFirst();
     }
 
-    /** It is only about a better text, so a failure is no answer. */
+    /** The output only improves a message, so a failure yields an empty string. */
     private String ask(List<String> command) {
         try {
             return runner.run(command);

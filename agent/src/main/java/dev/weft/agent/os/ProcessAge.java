@@ -8,13 +8,10 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * For how long this process has run. Java knows it, too, but loads all that it offers to programs that manage it before
- * it answers.
- */
+/** This process's uptime. Java can report it too, but only after loading all of its management support. */
 public final class ProcessAge {
     private static final Path STAT = Path.of("/proc/self/stat");
-    /** Counted behind the program's name, which is the second field and may hold blanks. */
+    /** Counted from after the program name, which is the second field and may contain spaces. */
     private static final int START_FIELD = 19;
     /** USER_HZ: the same on every architecture that Java runs on. */
     private static final long MILLIS_PER_TICK = 10;
@@ -31,7 +28,7 @@ public final class ProcessAge {
         }
     }
 
-    /** When the process began, since the machine did. */
+    /** The process's start time, measured from boot. */
     static long startMillis(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return Long.parseLong(fields[START_FIELD]) * MILLIS_PER_TICK;

@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 /** Starts real processes: argument lists, a time limit, bounded output. */
 public final class ProcessRunner implements CommandRunner {
     static final long DEFAULT_TIME_LIMIT_MILLIS = 10_000;
-    /** 10,000 peers of {@code wg show dump} fit. */
+    /** Enough for {@code wg show dump} with 10,000 peers. */
     static final int MAX_OUTPUT_BYTES = 4 << 20;
 
     static final int MAX_ERROR_BYTES = 8 << 10;
     /** Service users have no sbin in their PATH, and that is where {@code ip} may be. */
     private static final List<Path> MORE_FOLDERS = List.of(Path.of("/usr/sbin"), Path.of("/sbin"));
 
-    /** Moves the three streams of a child: threads that are there only while something runs. */
+    /** Pumps a child's three standard streams, on threads that are created on demand and expire when idle. */
     private static final ExecutorService STREAMS = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "process-stream");
         thread.setDaemon(true);
@@ -52,8 +52,8 @@ public final class ProcessRunner implements CommandRunner {
     }
 
     /**
-     * Lets another program take this process over, with its terminal: comes back only when that program cannot be
-     * started, with the number of the error.
+     * Replaces this process with another program, which inherits the terminal. Returns the error number if the program
+     * cannot be started, and otherwise never returns.
      */
     public static int become(List<String> command, Map<String, String> environment) {
         return Successor.become(command, environment);
@@ -71,7 +71,7 @@ public final class ProcessRunner implements CommandRunner {
         return new ProcessRunner(List.of(), folders, DEFAULT_TIME_LIMIT_MILLIS, null);
     }
 
-    /** Puts a command before every command, {@code nsenter -t 4711 -n} for example: acts inside of a namespace. */
+    /** Prefixes every command, for example with {@code nsenter -t 4711 -n} to run it inside a namespace. */
     public ProcessRunner withPrefix(List<String> newPrefix) {
         return new ProcessRunner(newPrefix, folders, timeLimitMillis, environment);
     }
@@ -85,7 +85,7 @@ public final class ProcessRunner implements CommandRunner {
         return new ProcessRunner(prefix, folders, newTimeLimitMillis, environment);
     }
 
-    /** Lets programs see this environment, and nothing of this process's own. */
+    /** Runs programs with this environment instead of inheriting this process's. */
     public ProcessRunner withEnvironment(Map<String, String> newEnvironment) {
         return new ProcessRunner(prefix, folders, timeLimitMillis, Map.copyOf(newEnvironment));
     }
@@ -169,7 +169,7 @@ public final class ProcessRunner implements CommandRunner {
                 kept.write(buffer, 0, Math.min(count, maximumBytes - kept.size()));
             }
         } catch (IOException e) {
-            // The stream of a process that was ended: what came until then is all there is.
+            // The process was killed; keep the output read so far.
         }
         return kept.toString(StandardCharsets.UTF_8);
     }
@@ -178,7 +178,7 @@ public final class ProcessRunner implements CommandRunner {
         try (stream) {
             stream.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // It ended without reading everything; its exit code tells whether that is an error.
+            // The process exited without reading everything; its exit code shows whether that is an error.
         }
     }
 
@@ -201,7 +201,7 @@ public final class ProcessRunner implements CommandRunner {
         }
         return folders.stream()
                 .map(folder -> folder.resolve(program).toFile())
-                // The same of a path costs an exception for each folder that does not have it.
+                // The same check on a Path costs an exception for every folder that lacks the file.
                 .filter(file -> file.isFile() && file.canExecute())
                 .map(File::toString)
                 .findFirst();

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Java's own code and its archives of classes, as this process has them mapped. A start touches most of their pages, an
- * agent at rest few. The others count as this process's memory until the machine runs short; given back, a page comes
- * in from the kernel's cache again when it is touched.
+ * This process's mappings of the JVM's code and class archives. Startup touches most of their pages, an idle agent only
+ * a few. The rest count towards this process's memory until the machine runs short. A released page is reloaded from
+ * the kernel's cache on the next access.
  */
 public final class ReadOnlyMappings {
 
@@ -26,28 +26,28 @@ public final class ReadOnlyMappings {
 
     private static final Pattern HEAD = Pattern.compile("([0-9a-f]+)-([0-9a-f]+) (\\S+) \\S+ \\S+ \\S+ *(.*)");
     private static final Pattern READ_ONLY = Pattern.compile("r-[-x][ps]");
-    /** All were mapped before the agent was ready, and none is ever mapped otherwise. */
+    /** All are mapped before the agent is ready, and none is ever remapped. */
     private static final Pattern FILES =
             Pattern.compile(".*(\\.jsa|/lib/modules|/lib(jvm|sqlitejdbc|stdc\\+\\+)\\.so[.\\d]*)");
 
-    /** Pages of this process that are not the file's any more: giving them back would lose what was written. */
+    /** Private pages that no longer match the file; releasing them would lose the changes. */
     private static final String OWN_PAGES = "Anonymous:";
 
-    /** The same, while they are swapped out; the kernel tells these after the others. */
+    /** Private pages that are swapped out; the kernel lists them after the anonymous pages. */
     private static final String SWAPPED_PAGES = "Swap:";
 
     private static final String NONE = " 0 kB";
 
     private ReadOnlyMappings() {}
 
-    /** A part of the address space; the end is not included. */
+    /** An address range; the end is exclusive. */
     record Range(long from, long to) {}
 
-    /** Gives back what can be read again from its file. */
+    /** Releases the pages that can be reloaded from their files. */
     public static void giveBack() {
-        // Line by line: all of them at once would make Java collect its whole heap, which touches most pages again.
+        // Read line by line: reading everything at once would trigger a full GC, which touches most pages again.
         try (BufferedReader smaps = Files.newBufferedReader(SELF, StandardCharsets.ISO_8859_1)) {
-            // Looked at anew each time: what was given back after somebody has written there would be lost.
+            // Check on every call: releasing a page that has since been written to would lose the write.
             for (Range range : unchanged(smaps)) {
                 NativeLong length = new NativeLong(range.to - range.from);
                 if (LibC.madvise(new Pointer(range.from), length, LibC.MADV_DONTNEED) != 0) {
@@ -59,7 +59,7 @@ public final class ReadOnlyMappings {
         }
     }
 
-    /** Those of the mappings in {@code /proc/self/smaps} that hold nothing but their file. */
+    /** The mappings in {@code /proc/self/smaps} that hold only unmodified file content. */
     static List<Range> unchanged(BufferedReader smaps) throws IOException {
         List<Range> unchanged = new ArrayList<>();
         Range current = null;

@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells systemd how the agent is, as sd_notify(3) says: one datagram to the socket that it named. Does nothing where
- * nobody asked for that, and a failure never is one of the agent.
+ * Reports the agent's state to systemd as in sd_notify(3): one datagram to the notification socket. Does nothing if no
+ * socket is set, and a failed notification never fails the agent.
  */
 public final class ServiceManager {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceManager.class);
-    /** sun_path of unix(7), with its end. */
+    /** The size of sun_path in unix(7), less the terminating NUL. */
     private static final int MAX_PATH_BYTES = 107;
 
     private final Optional<byte[]> address;
@@ -24,7 +24,7 @@ public final class ServiceManager {
         this.address = address;
     }
 
-    /** The one that started this process, if any. */
+    /** The service manager that started this process, if any. */
     public static ServiceManager of(Map<String, String> environment) {
         return new ServiceManager(address(environment.getOrDefault("NOTIFY_SOCKET", "")));
     }
@@ -34,12 +34,12 @@ public final class ServiceManager {
         tell("READY=1\nSTATUS=" + status.replace('\n', ' '));
     }
 
-    /** The event loop answered just now: the watchdog may wait anew. */
+    /** Resets the watchdog timer, because the event loop has just responded. */
     public void alive() {
         tell("WATCHDOG=1");
     }
 
-    /** The agent begins to end. */
+    /** The agent is shutting down. */
     public void stopping() {
         tell("STOPPING=1");
     }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Another program takes this process over, as {@code exec} in a shell does it. The terminal, its Ctrl-C and its Ctrl-Z
- * are then that program's alone, and whoever waits for this process gets that program's exit code.
+ * Replaces this process with another program, like {@code exec} in a shell. The program then has sole use of the
+ * terminal, including Ctrl-C and Ctrl-Z, and the parent process receives its exit code.
  */
 final class Successor {
     private static final int LAST_STANDARD_DESCRIPTOR = 2;
@@ -25,11 +25,11 @@ final class Successor {
         List<String> assignments = environment.entrySet().stream()
                 .map(each -> each.getKey() + "=" + each.getValue())
                 .toList();
-        // Java blocks a signal in its threads, and what is blocked would stay so.
+        // The JVM blocks a signal in its threads, and the program would inherit that mask.
         LibC.sigprocmask(LibC.SIG_SETMASK, new byte[BYTES_OF_A_SIGNAL_SET], null);
-        // Java's other threads open files at any time, and not all so that they are closed by 'exec'. From here on this
-        // thread has a list of open files of its own, and the program is given that one. Where the call is forbidden,
-        // only a file that is opened in the last moment is left.
+        // Other JVM threads may open files at any time, not always with close-on-exec. Give this thread its own
+        // descriptor table, which the program inherits. If the call is forbidden, only a file opened at the last moment
+        // can leak.
         LibC.unshare(LibC.CLONE_FILES);
         closeAtTheEnd();
         LibC.execvpe(command.get(0), strings(command), strings(assignments));
@@ -40,7 +40,7 @@ final class Successor {
         return new StringArray(all.toArray(String[]::new), StandardCharsets.UTF_8.name());
     }
 
-    /** Java's own files are nothing to the program. */
+    /** Marks the JVM's own files close-on-exec; the program has no use for them. */
     private static void closeAtTheEnd() {
         try (Stream<Path> open = Files.list(Path.of("/proc/thread-self/fd"))) {
             open.map(path -> Integer.parseInt(path.getFileName().toString()))

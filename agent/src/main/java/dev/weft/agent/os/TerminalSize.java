@@ -5,14 +5,14 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
 
-/** How large a terminal is, in characters. */
+/** The size of a terminal, in characters. */
 public record TerminalSize(int columns, int lines) {
     private static final int STANDARD_OUTPUT = 1;
     private static final NativeLong TIOCGWINSZ = new NativeLong(0x5413);
-    /** {@code struct winsize}: lines, columns, and both in dots; each of 16 bits. */
+    /** {@code struct winsize}: lines, columns, and both dimensions in pixels; 16 bits each. */
     private static final int BYTES = 8;
 
-    /** Of standard output at this moment; empty when that is no terminal, or one that does not say. */
+    /** The current size of standard output; empty if it is not a terminal or reports no size. */
     public static Optional<TerminalSize> now() {
         byte[] answer = new byte[BYTES];
         try {
@@ -20,7 +20,7 @@ public record TerminalSize(int columns, int lines) {
                 return Optional.empty();
             }
         } catch (LinkageError e) {
-            // No place to unpack JNA's library to: nothing worse than a size that is not known.
+            // JNA has nowhere to unpack its library; treat the size as unknown.
             return Optional.empty();
         }
         ByteBuffer fields = ByteBuffer.wrap(answer).order(ByteOrder.nativeOrder());

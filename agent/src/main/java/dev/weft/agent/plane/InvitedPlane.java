@@ -14,14 +14,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joining with an invite, which may name the coordinator that is to lead this machine. Settings that name a control
- * plane overrule it, and so does what an admin tells all machines.
+ * Joins with an invite, which may name a coordinator for this machine. A control plane in the settings overrides it, as
+ * does an admin's network-wide order.
  */
 public final class InvitedPlane {
     private InvitedPlane() {}
 
     /**
-     * Makes this machine a member, to be led as the invite says from its agent's first start on.
+     * Makes this machine a member; its agent uses the invite's control plane from the first start.
      *
      * @throws ControlPlaneException when the token cannot be used, or the folder holds a membership
      */

@@ -4,14 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What another control plane would change.
+ * The changes that switching to another control plane would cause.
  *
- * @param plane which one
- * @param source the coordinator's place, or the members file; null for {@code gossip}
- * @param asOf RFC 3339, how old a members file is; else null
- * @param members of how many it knows
+ * @param plane the kind of plane
+ * @param source the coordinator's address, or the members file; null for {@code gossip}
+ * @param asOf the members file's timestamp (RFC 3339); otherwise null
+ * @param members how many members the plane knows
  * @param changes usually none
- * @param lacks members that it does not know and this machine does; with any, it cannot be used
+ * @param lacks members known to this machine but not to the plane, which cannot be used if there are any
  */
 public record PlaneCheckJson(
         String plane,
@@ -21,11 +21,11 @@ public record PlaneCheckJson(
         List<ChangeJson> changes,
         List<String> lacks) {
     /**
-     * A change of one member.
+     * A change to one member.
      *
      * @param id 26 characters
-     * @param name what people call it
-     * @param text what would change, for people
+     * @param name the member's name
+     * @param text a human-readable description of the change
      */
     public record ChangeJson(String id, String name, String text) {}
 }

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets this machine follow an admin's word to all, each machine at a time of its own: so a coordinator is not asked by
- * all at once, and what goes wrong is seen on a few first. What cannot be done now is tried again.
+ * Follows an admin's network-wide plane order. Each machine waits a different time, so that a coordinator is not hit by
+ * all at once and failures show up on a few machines first. A failed switch is retried.
  */
 public final class PlaneFollower implements AutoCloseable {
     static final long SPREAD_MILLIS = 5_000;
@@ -20,7 +20,7 @@ public final class PlaneFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PlaneFollower.class);
 
     private final PlaneKeeper keeper;
-    /** A change may take some seconds, and nothing else is to wait for it. */
+    /** A switch may take several seconds and must not block anything else. */
     private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "plane-follower");
         thread.setDaemon(true);
@@ -33,7 +33,7 @@ public final class PlaneFollower implements AutoCloseable {
         this.keeper = keeper;
     }
 
-    /** Looks for a word that this machine has not followed yet. Returns at once. */
+    /** Checks for an order that this machine has not followed yet. Returns immediately. */
     public synchronized void look(Snapshot snapshot) {
         if (!planned && open(snapshot).isPresent()) {
             plan(delayMillis(snapshot.self()));
@@ -44,7 +44,7 @@ public final class PlaneFollower implements AutoCloseable {
         return PlaneOrder.latest(snapshot.view()).filter(order -> order.atMillis() > keeper.followedMillis());
     }
 
-    /** The same machine always takes its turn at the same place. */
+    /** A given machine always gets the same delay. */
     static long delayMillis(NodeId self) {
         return Math.floorMod(self.hashCode(), SPREAD_MILLIS);
     }

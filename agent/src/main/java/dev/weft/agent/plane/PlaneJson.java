@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
  * Which control plane leads this machine.
  *
  * @param plane {@code gossip}, {@code coordinator} or {@code static}
- * @param source the coordinator's place, or the members file; null for {@code gossip}
- * @param since RFC 3339, when it began to
- * @param asOf RFC 3339, when its source was last heard; null for {@code gossip}, and before the first time
- * @param trouble why what it says may be old, or why a change failed; empty when all is well
+ * @param source the coordinator's address, or the members file; null for {@code gossip}
+ * @param since when it took over (RFC 3339)
+ * @param asOf when its source was last heard from (RFC 3339); null for {@code gossip}, and before the first contact
+ * @param trouble why its data may be stale, or why a switch failed; empty when all is well
  */
 public record PlaneJson(
         String plane,

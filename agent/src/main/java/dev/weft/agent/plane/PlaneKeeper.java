@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** Moves the switch between control planes, and remembers over restarts what was chosen. */
+/** Switches between control planes and persists the choice across restarts. */
 public final class PlaneKeeper implements PlaneControl {
     private final NodePlane node;
     private final PlaneSwitch planes;
@@ -32,13 +32,13 @@ public final class PlaneKeeper implements PlaneControl {
     private final Path stateFolder;
     private final InstantSource clock;
     private volatile PlaneNote note;
-    /** Why this machine does not follow an admin's word; empty when it does. */
+    /** Why this machine cannot follow an admin's order; otherwise empty. */
     private volatile String refusal = "";
 
     /**
-     * Of a node that does not run yet; the plane that was used last leads it.
+     * Creates the keeper for a node that is not running yet, starting with the last plane used.
      *
-     * @param settings what leads where nobody has chosen anything
+     * @param settings the default when no plane has been chosen
      */
     public PlaneKeeper(NodePlane node, PlaneSettings settings, Path stateFolder, InstantSource clock) {
         this.node = node;
@@ -53,7 +53,7 @@ public final class PlaneKeeper implements PlaneControl {
         return planes;
     }
 
-    /** What the announcement of this machine says of control planes; nothing where all is as usual. */
+    /** The control plane attributes for this machine's announcement; empty in the default case. */
     public Map<String, String> attributes() {
         PlaneKind kind = planes.state().choice().kind();
         Map<String, String> attributes = new TreeMap<>();
@@ -79,7 +79,7 @@ public final class PlaneKeeper implements PlaneControl {
                 trouble());
     }
 
-    /** What a person should know of the control plane; empty when all is well. */
+    /** Describes any control plane problem to the user; empty when all is well. */
     public String trouble() {
         PlaneState state = planes.state();
         String stale = state.freshness().trouble();
@@ -118,7 +118,7 @@ public final class PlaneKeeper implements PlaneControl {
                 comparison.lacks());
     }
 
-    /** What is not said is as in the settings. */
+    /** Fields missing from the request default to the settings. */
     private PlaneChoice choice(PlaneRequestJson request) {
         String coordinator = request.coordinator();
         String key = request.coordinatorKey();
@@ -145,7 +145,7 @@ public final class PlaneKeeper implements PlaneControl {
         if (all) {
             requireAdmin();
         }
-        // Who chooses here overrules what was said to all before; what is said later counts again.
+        // A local choice overrides earlier network-wide orders, but not later ones.
         change(choice, now, all ? PlaneOrder.of(choice, now) : note.order());
         return state();
     }
@@ -159,7 +159,7 @@ public final class PlaneKeeper implements PlaneControl {
         }
     }
 
-    /** Follows an admin's word; what goes wrong is told, and leaves the old plane in place. */
+    /** Follows an admin's order. A failure is reported and leaves the old plane in place. */
     boolean follow(PlaneOrder order) {
         try {
             change(order.choice(settings), order.atMillis(), note.order());
@@ -177,7 +177,7 @@ public final class PlaneKeeper implements PlaneControl {
 
     private synchronized void change(PlaneChoice choice, long followedMillis, @Nullable PlaneOrder order) {
         PlaneNote before = note;
-        // The announcement after the change tells the others.
+        // Other nodes learn of this from the announcement after the switch.
         note = PlaneNote.of(choice, settings, followedMillis, order);
         try {
             PlaneComparison unused = planes.use(choice);

@@ -20,15 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the state folder remembers of control planes over restarts.
+ * The control plane choice, persisted in the state folder.
  *
- * @param plane which one was chosen last
- * @param coordinator its place; null unless it is the coordinator's plane
- * @param coordinatorKey its key; likewise
- * @param membersFile what a static plane reads; null unless it is one
- * @param settings what the settings said then: when they say something else now, that is newer
- * @param followedMillis the time of the last order to all that this machine has followed, or that its people overruled
- * @param order what this machine itself has told all to use; null when nothing
+ * @param plane the last plane chosen
+ * @param coordinator the coordinator's address; null for other planes
+ * @param coordinatorKey the coordinator's key; null for other planes
+ * @param membersFile the static plane's file; null for other planes
+ * @param settings the settings at that time; if they have changed since, they take precedence
+ * @param followedMillis the time of the last network-wide order that this machine followed, or of a local override
+ * @param order the network-wide order that this machine issued; null if none
  */
 record PlaneNote(
         String plane,
@@ -56,7 +56,7 @@ record PlaneNote(
                 order);
     }
 
-    /** What was noted; what the settings say where nothing was, or they were changed since. */
+    /** Reads the stored choice. Falls back to the settings if there is none or they have changed since. */
     static PlaneNote read(Path stateFolder, PlaneSettings settings) {
         PlaneNote fresh = of(settings.choice(settings.plane()), settings, 0, null);
         try {

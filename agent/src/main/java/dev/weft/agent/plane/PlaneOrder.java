@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An admin's word to all machines which control plane to use: part of its signed announcement, in attributes of the
- * service {@code weft-mesh}, which agents that know nothing of it pass on and ignore.
+ * An admin's order for all machines to use a control plane. It travels in the admin's signed announcement, as
+ * attributes of the {@code weft-mesh} service; agents that do not know them forward and ignore them.
  *
- * @param plane which one
- * @param atMillis when it was said, by the admin's clock: the latest counts
- * @param coordinator its place; null unless it is the coordinator's plane
- * @param coordinatorKey its key; likewise
+ * @param plane the plane to use
+ * @param atMillis when it was issued, by the admin's clock; the latest order wins
+ * @param coordinator the coordinator's address; null for other planes
+ * @param coordinatorKey the coordinator's key; null for other planes
  */
 record PlaneOrder(
         String plane,
@@ -42,7 +42,7 @@ record PlaneOrder(
                 coordinator == null ? null : coordinator.key());
     }
 
-    /** The latest that an admin says who is a member now. */
+    /** The latest order from an admin that is still a member. */
     static Optional<PlaneOrder> latest(View view) {
         return view.members().stream()
                 .filter(member -> member.admin()
@@ -59,7 +59,7 @@ record PlaneOrder(
                 .findFirst();
     }
 
-    /** What {@link #attributes} has made; empty when there is none. */
+    /** Parses the output of {@link #attributes}; empty if it contains no order. */
     static Optional<PlaneOrder> of(Map<String, String> attributes) {
         String plane = attributes.get(PLANE);
         String at = attributes.get(AT);
@@ -79,7 +79,7 @@ record PlaneOrder(
     }
 
     /**
-     * What it means on this machine.
+     * Resolves the order against this machine's settings.
      *
      * @throws IllegalArgumentException when this agent does not understand it
      */

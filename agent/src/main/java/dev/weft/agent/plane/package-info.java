@@ -1,4 +1,4 @@
-/** Which control plane leads this machine: chosen by its settings, its people, or an admin for all. */
+/** Selects this machine's control plane: by its settings, a local user's choice, or an admin's network-wide order. */
 @NullMarked
 package dev.weft.agent.plane;
 

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets into this machine what the access rules say that bind it. Where that is not possible the machine stays in the
- * mesh and is open: it says so, and others are told.
+ * Enforces the access rules that bind this machine. If it cannot, the machine stays in the mesh unfiltered, and reports
+ * this both locally and to other members.
  */
 public final class AccessControl {
     static final long RETRY_MILLIS = 60_000;
@@ -41,7 +41,7 @@ public final class AccessControl {
     private @Nullable View writtenFor;
     private List<Word> writtenFrom = List.of();
     private int writtenUntracked;
-    /** What nft has not taken, and until when it is not tried again. */
+    /** The table that nft rejected, and when to retry it. */
     private String refused = "";
 
     private long retryAtMillis;
@@ -50,12 +50,12 @@ public final class AccessControl {
     private volatile OwnRules own = OwnRules.NONE;
     private volatile @Nullable NodeId self;
 
-    /** What this machine does about the rules that bind it. */
+    /** Whether this machine enforces the rules that bind it. */
     public enum State {
-        /** No rule binds it. */
+        /** No rules bind this machine. */
         FREE,
         ENFORCED,
-        /** Some do, and it cannot enforce them. */
+        /** Rules bind this machine, but it cannot enforce them. */
         OPEN
     }
 
@@ -67,7 +67,7 @@ public final class AccessControl {
         this.table = machine.filterTable(AccessTable.nameOf(interfaceName));
     }
 
-    /** What the settings of this machine let in. */
+    /** Sets the rules from this machine's own settings. */
     public void use(OwnRules ofSettings) {
         own = ofSettings;
     }
@@ -83,7 +83,7 @@ public final class AccessControl {
         return node == null ? signed : signed.with(own, now, node);
     }
 
-    /** How long a trial goes on, and what cannot be read. */
+    /** Tracks the time left on trials, and rules that cannot be read. */
     public RulesInForce inForce() {
         return inForce;
     }
@@ -111,7 +111,7 @@ public final class AccessControl {
         return state;
     }
 
-    /** Whether this machine has what it takes to enforce rules. */
+    /** Whether {@code nft}, which enforcing rules requires, is installed. */
     public boolean isPossible() {
         return table.isPossible();
     }
@@ -121,16 +121,16 @@ public final class AccessControl {
         return trouble;
     }
 
-    /** What is to stand in nftables. */
+    /** The desired nftables table. */
     synchronized AccessTable wanted(Snapshot snapshot) {
         View now = snapshot.view();
         self = snapshot.self();
         Rulebook rulebook = rulebook(now);
         List<Word> words = List.copyOf(rulebook.words());
-        // A firewall that lets in answers only has to see what the tunnel sends.
+        // A firewall that admits only replies needs to track the tunnel's outgoing packets.
         int untracked = !words.isEmpty() && table.isAlone() ? listenPort : 0;
         if (!now.equals(writtenFor) || !words.equals(writtenFrom) || untracked != writtenUntracked) {
-            // Asked at every look at the interface, and it takes long where there are many rules.
+            // Cached: needed on every check of the interface, and slow to build with many rules.
             written = AccessTable.of(rulebook.into(snapshot.self()), now, interfaceName, untracked);
             writtenUntracked = untracked;
             writtenFor = now;
@@ -165,12 +165,12 @@ public final class AccessControl {
         state = now;
     }
 
-    /** What stands there; what nft has refused counts as done for a while. */
+    /** The current table. A table that nft rejected counts as applied until the retry is due. */
     synchronized String read() {
         return refused.isEmpty() ? table.read() : refused;
     }
 
-    /** Puts it there. A failure keeps nothing else of the interface from being set up. */
+    /** Installs the table. A failure does not block the rest of the interface's setup. */
     synchronized void set(AccessTable wanted) {
         try {
             if (wanted.text().isEmpty()) {
@@ -191,7 +191,7 @@ public final class AccessControl {
         }
     }
 
-    /** The interface is gone, and nothing is to be left of it. */
+    /** Removes the table once the interface is gone. */
     synchronized void remove() {
         table.remove();
         is(State.FREE, "");

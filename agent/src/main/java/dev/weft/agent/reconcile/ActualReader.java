@@ -13,9 +13,9 @@ import dev.weft.agent.wireguard.WireGuardState;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the interface as it is. It starts {@code wg} only where WireGuard does not answer directly. */
+/** Reads the interface's actual state. Starts {@code wg} only if WireGuard does not respond directly. */
 final class ActualReader {
-    /** Not every change of a link shows by an event. */
+    /** Limits how long the link is cached, since not every change produces an event. */
     static final long LINK_KNOWN_MILLIS = 15_000;
 
     private final Machine machine;
@@ -25,7 +25,7 @@ final class ActualReader {
     private final UserSpaceAnswer userSpaceAnswer = new UserSpaceAnswer();
     private volatile int index;
     private volatile boolean carriesIpv6 = true;
-    /** Something about the link has happened since it was read last. */
+    /** Whether a link event has arrived since the last read. */
     private volatile boolean hasChanged = true;
 
     private @Nullable LinkState known;
@@ -43,30 +43,30 @@ final class ActualReader {
     }
 
     /**
-     * The same for those who look often: the link is read only when it may have changed, by what the kernel has told.
+     * Like {@link #read}, for frequent polling: rereads the link only if it may have changed, going by kernel events.
      */
     Actual readOften() {
         LinkState link = known;
         boolean isSame = link != null
                 && !hasChanged
-                // Of changes to these nobody tells.
+                // Changes to these produce no event.
                 && !link.forwards()
                 && link.rules().isEmpty()
                 && time.monotonicMillis() - knownSinceMillis < LINK_KNOWN_MILLIS;
         return link != null && isSame ? Actual.of(link, wireguard()) : read();
     }
 
-    /** The kernel has told that the link, its addresses or routes are changing. */
+    /** Called when the kernel reports a change to the link, its addresses or its routes. */
     void linkChanges() {
         hasChanged = true;
     }
 
-    /** Without WireGuard's half. */
+    /** Reads only the link, without the WireGuard state. */
     Actual readLink() {
         return link().map(state -> Actual.of(state, WireGuardState.empty())).orElse(Actual.absent());
     }
 
-    /** By which the kernel knew the interface when it was read last; 0 when there was none. */
+    /** The kernel's interface index at the last read; 0 if there was no interface. */
     int index() {
         return index;
     }
@@ -87,7 +87,7 @@ final class ActualReader {
         return link;
     }
 
-    /** WireGuard's half alone, for those who look often. Its handshakes are told by the steady clock. */
+    /** Reads only the WireGuard state, for frequent polling. Handshake times are converted to the steady clock. */
     WireGuardState wireguard() {
         WireGuardState told = told();
         return new WireGuardState(

@@ -19,7 +19,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out a plan: everything for WireGuard at once, everything else by one {@code ip -batch}. */
+/** Applies a plan: all WireGuard changes at once, everything else in one {@code ip -batch}. */
 final class Applier {
     private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
 
@@ -65,7 +65,7 @@ final class Applier {
     }
 
     /**
-     * Removes peers and adds them again, by one call: each begins a new handshake.
+     * Removes and re-adds peers in one call, so that each starts a new handshake.
      *
      * @param endpoints which endpoint each gets
      */
@@ -78,7 +78,7 @@ final class Applier {
         hand(set);
     }
 
-    /** Writes to each peer the endpoint that it has: WireGuard then chooses anew from which address it sends. */
+    /** Rewrites each peer's current endpoint, which makes WireGuard select the source address again. */
     void rewriteEndpoints(Collection<PeerState> peers) {
         WireGuardSet set = new WireGuardSet(config.name());
         peers.forEach(peer ->
@@ -188,7 +188,7 @@ final class Applier {
         };
     }
 
-    /** The route as the kernel makes it for an address, so that it goes away together with it. */
+    /** Adds the route as the kernel would for an address, so that it is removed along with the address. */
     private static String routeCommand(IpPrefix address, String device) {
         String route = "route add " + address.network() + device + " proto kernel";
         return address.isIpv4()

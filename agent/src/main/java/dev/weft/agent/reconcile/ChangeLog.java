@@ -24,8 +24,8 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Tells in the log what changed and what caused it: an entry, {@code drift} for what only puts back what somebody else
- * had changed, {@code local} for what follows from the settings or from how packets get through.
+ * Logs each change and its cause: an entry, {@code drift} for the repair of an external change, or {@code local} for
+ * the effects of settings or reachability.
  */
 final class ChangeLog {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
@@ -36,7 +36,7 @@ final class ChangeLog {
     private List<String> skipped = List.of();
     private SortedSet<NodeId> silent = new TreeSet<>();
     private String lastFailure = "";
-    /** What drift was found at the beginning of this pass. */
+    /** The drift found at the start of this pass. */
     private Plan drift = Plan.empty();
 
     ChangeLog(String interfaceName) {
@@ -44,9 +44,9 @@ final class ChangeLog {
     }
 
     /**
-     * Something was carried out.
+     * Logs an applied plan.
      *
-     * @param before the view of the pass before, null in the first one
+     * @param before the previous pass's view; null in the first pass
      */
     void applied(Plan plan, View view, @Nullable View before, long durationMillis, long epochSeconds) {
         StepCauses causes = new StepCauses(drift, view, before);
@@ -64,12 +64,12 @@ final class ChangeLog {
                 Instant.ofEpochSecond(epochSeconds));
     }
 
-    /** The same for people who ask about one member. */
+    /** The same changes by member, for user queries. */
     PeerHistory history() {
         return history;
     }
 
-    /** At the beginning of each pass: how what was found differs from what the last one left. */
+    /** Called at the start of each pass to log how the interface differs from the state the last pass left. */
     void drift(Plan plan, Actual found, View view) {
         drift = plan;
         if (plan.isEmpty()) {
@@ -80,7 +80,7 @@ final class ChangeLog {
                 .addKeyValue("cause", LOCAL)
                 .addKeyValue("found", shortened(DriftText.of(plan, found)))
                 .addKeyValue("repair", changes(plan))
-                // No entry made this drift; these say how it should be.
+                // No entry caused this drift; these entries define the state being restored.
                 .addKeyValue("restores", new StepCauses(Plan.empty(), view, null).of(plan.steps()))
                 .log("drift");
     }
@@ -97,7 +97,7 @@ final class ChangeLog {
         }
     }
 
-    /** Members whose agent is down: of whom nothing comes by the tunnel either. */
+    /** Logs changes to the set of members whose agent is down and whose tunnel is also silent. */
     void silent(SortedSet<NodeId> now, View view) {
         logAgentless(now, silent, view, "tunnel.silent", "its agent is down, and its tunnel no longer answers");
         logAgentless(silent, now, view, "tunnel.answers", "its tunnel answers again, or its agent is back");
@@ -139,7 +139,7 @@ final class ChangeLog {
         }
     }
 
-    /** The same failure again and again fills no log. */
+    /** Logs a failure; repeats go to debug level so they do not flood the log. */
     void failed(RuntimeException failure, long retryMillis) {
         String text = String.valueOf(failure.getMessage());
         boolean expected = failure instanceof MachineException;

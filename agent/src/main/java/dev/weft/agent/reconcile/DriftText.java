@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
-/** Says what somebody else changed on the interface: what was found, not how it is repaired. */
+/** Describes external changes to the interface: the state found, not the repair. */
 final class DriftText {
     private DriftText() {}
 
-    /** One text a step of the repair, in its order. */
+    /** One description per repair step, in order. */
     static List<String> of(Plan repair, Actual found) {
         if (!found.exists()) {
             return List.of("the interface is gone");

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * After another name was set for the mesh interface, the former one still holds the port and the mesh's routes. It is
- * taken away when it has this node's own key, which nobody else has; everything else is left alone.
+ * Removes the old mesh interface after its name was changed in the settings, since it still holds the port and the mesh
+ * routes. Only an interface with this node's own, unique key is removed.
  */
 final class FormerInterface {
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
@@ -24,17 +24,17 @@ final class FormerInterface {
     private final Machine machine;
     private final String name;
 
-    /** @param name of the interface as it is called now */
+    /** @param name the interface's current name */
     FormerInterface(Machine machine, String name) {
         this.machine = machine;
         this.name = name;
     }
 
     /**
-     * Looks for it and takes it away.
+     * Finds and removes the former interface.
      *
-     * @param routes all of this machine
-     * @param ranges of the mesh: whoever has a route to one of them may be it
+     * @param routes all routes of this machine
+     * @param ranges the mesh ranges; any interface with a route to one of them is a candidate
      * @return whether there was one
      */
     boolean remove(Collection<Route> routes, Collection<IpPrefix> ranges, PublicKey32 ownKey) {
@@ -66,7 +66,7 @@ final class FormerInterface {
                     .filter(ownKey::equals)
                     .isPresent();
         } catch (CommandException e) {
-            // No WireGuard interface, or nobody answers for it: not ours to touch.
+            // Not a WireGuard interface, or not responding: leave it alone.
             return false;
         }
     }

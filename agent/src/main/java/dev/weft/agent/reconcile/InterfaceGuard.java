@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the agent from taking over what is somebody else's, before it changes anything for the first time. */
+/** Checks, before the agent's first change, that it is not taking over a foreign interface or address range. */
 final class InterfaceGuard {
     private final Machine machine;
     private final InterfaceConfig config;
@@ -53,7 +53,7 @@ final class InterfaceGuard {
         }
     }
 
-    /** From now on whatever changes on the interface is drift, even its key. */
+    /** Marks the interface as ours: any later change to it is drift, even to its key. */
     void applied() {
         owned = true;
     }
@@ -63,9 +63,8 @@ final class InterfaceGuard {
     }
 
     /**
-     * An interface with our key; one that was made and not set up yet because the agent was killed in between; or one
-     * with the mesh address that this node's id gives to nobody else: then the agent was killed while it changed its
-     * key.
+     * An interface is ours if it has our key, is unconfigured (the agent was killed right after creating it), or has
+     * the unique mesh address derived from this node's id (the agent was killed during a key change).
      */
     boolean isOurs(@Nullable Snapshot lastKnown, Actual actual) {
         return owned
@@ -75,8 +74,8 @@ final class InterfaceGuard {
     }
 
     /**
-     * The peers as WireGuard has them; none of an interface that belongs to somebody else, such as a node that was here
-     * before: its sessions say nothing of this node's members.
+     * WireGuard's peers, or none if the interface has another owner, such as an earlier node on this machine. That
+     * owner's sessions say nothing about this node's members.
      */
     SortedMap<PublicKey32, PeerState> ownPeers(WireGuardState now) {
         boolean isOwn = owned || now.publicKey().map(ownKey::equals).orElse(true);

@@ -9,12 +9,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps what was derived last: most passes ask for the same again, and with hundreds of peers it takes long to derive.
- */
+/** Caches the last desired state. Most passes have the same inputs, and deriving it is slow with hundreds of peers. */
 final class LastDesired {
     private record Question(View view, NodeId self, InterfaceConfig config, Set<NodeId> silent, Paths paths) {
-        @SuppressWarnings("ReferenceEquality") // to compare what two views say would take as long as to derive anew
+        @SuppressWarnings("ReferenceEquality") // comparing views by content would cost as much as deriving again
         private boolean isSameAs(Question other) {
             return view == other.view
                     && self.equals(other.self)

@@ -5,7 +5,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the interface's key file holds already: the interface takes it when the membership says so too. */
+/** A new key that is already in the key file. The interface switches to it once it appears in the membership. */
 final class NextKey {
     private volatile @Nullable PublicKey32 key;
 
@@ -13,7 +13,7 @@ final class NextKey {
         key = next;
     }
 
-    /** Returns it once, when it is this member's key in the view. */
+    /** Returns the key once, as soon as the view shows it as this member's key. */
     Optional<PublicKey32> take(Snapshot snapshot) {
         PublicKey32 next = key;
         boolean isAnnounced = next != null

@@ -18,7 +18,7 @@ import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What this machine has done to its WireGuard peers, member by member, and why. It begins with the agent. */
+/** The changes made to each member's WireGuard peer since the agent started, with their causes. */
 public final class PeerHistory {
     static final int MAX_CHANGES = 8;
     static final int MAX_MEMBERS = 1_000;
@@ -27,7 +27,7 @@ public final class PeerHistory {
      * One change.
      *
      * @param cause as in the log: an entry in the short form, {@code drift} or {@code local}
-     * @param text a sentence for people; the member is {@code it}
+     * @param text a human-readable sentence that refers to the member as {@code it}
      */
     public record Change(Instant time, String cause, String text) {}
 
@@ -40,13 +40,13 @@ public final class PeerHistory {
         }
     };
 
-    /** The last ones, the oldest first. */
+    /** The most recent changes, oldest first. */
     public synchronized List<Change> of(NodeId member) {
         Deque<Change> known = changes.get(member);
         return known == null ? List.of() : List.copyOf(known);
     }
 
-    /** A plan was carried out. */
+    /** Records an applied plan. */
     synchronized void applied(
             Plan plan, Function<PublicKey32, Optional<NodeId>> owner, Function<Step, String> cause, Instant time) {
         Set<PublicKey32> removed =

@@ -32,9 +32,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What the reconciler's thread does, without the thread: one pass at a time. */
+/** The reconciler's logic, separate from its thread: one pass at a time. */
 public final class ReconcilePass {
-    /** One round is enough, unless the kernel took away more than was asked for, say an address with another one. */
+    /** One round suffices unless the kernel removed more than requested, such as a second address. */
     private static final int MAX_ROUNDS = 3;
 
     private final Machine machine;
@@ -46,7 +46,7 @@ public final class ReconcilePass {
     private final AccessControl access;
     private final ChangeLog log;
     private final AgentlessTunnels agentless = new AgentlessTunnels();
-    /** One of them is heard again, and waits for its addresses. */
+    /** Whether a silent peer is responding again and needs its addresses back. */
     private boolean isBack;
 
     private final HandshakeWatch watch;
@@ -59,13 +59,13 @@ public final class ReconcilePass {
     private final LastDesired lastDesired = new LastDesired();
     private @Nullable View lastView;
     private final NextKey nextKey = new NextKey();
-    /** The newest that was tried. */
+    /** The last desired state attempted. */
     private @Nullable Desired tried;
-    /** The newest that was reached: a difference to it is drift. */
+    /** The last desired state reached; any difference from it is drift. */
     private @Nullable Desired applied;
-    /** What the check before the first pass has read: nothing is read twice. */
+    /** The state read by the initial check, reused by the first pass. */
     private @Nullable Actual checked;
-    /** As the last pass left it; null when that is not known. */
+    /** The state after the last pass; null if unknown. */
     private @Nullable Actual settled;
 
     public ReconcilePass(Machine machine, InterfaceConfig config, SteadyTime clock) {
@@ -100,17 +100,17 @@ public final class ReconcilePass {
         return reader;
     }
 
-    /** Whom to tell of the ways to the others. */
+    /** Sets the listener for changes in the paths to peers. */
     void onPaths(Consumer<DataPath> listener) {
         reports.onChange(listener);
     }
 
-    /** The network beside the interface changed. */
+    /** Called when the network outside the interface changes. */
     void underlayChanged() {
         underlay.changed();
     }
 
-    /** Members that were left out of the last pass, and why, for people. */
+    /** Human-readable reasons why members were left out of the last pass. */
     synchronized List<String> skipped() {
         return tried == null ? List.of() : tried.skipped();
     }
@@ -123,14 +123,14 @@ public final class ReconcilePass {
         return machine.link(config.name()).isPresent();
     }
 
-    /** @throws MachineException when this machine does not let the agent begin */
+    /** @throws MachineException if this machine's state keeps the agent from starting */
     public synchronized void check(Snapshot snapshot) {
         Actual actual = read();
         guard.check(snapshot, actual);
         checked = actual;
     }
 
-    /** What a pass would do now. */
+    /** The plan that a pass would apply now. */
     synchronized Plan plan(Snapshot snapshot) {
         if (Desired.isUnknown(snapshot)) {
             return Plan.empty();
@@ -146,12 +146,12 @@ public final class ReconcilePass {
                         || !snapshot.reach().silent().isEmpty());
     }
 
-    /** Whether link, addresses or routes are not as the last pass left them; costs no process. */
+    /** Whether the link, addresses or routes changed since the last pass; starts no process. */
     synchronized boolean linkChanged() {
         return settled == null || !settled.hasSameLink(reader.readLink());
     }
 
-    /** Makes the interface as it should be, and makes sure that it is. */
+    /** Brings the interface to the desired state and verifies the result. */
     public synchronized void pass(Snapshot snapshot) {
         if (Desired.isUnknown(snapshot)) {
             return;
@@ -179,7 +179,7 @@ public final class ReconcilePass {
         tried = desired;
         Set<PublicKey32> added = new TreeSet<>();
         try {
-            // Mostly the same is desired as before, and with hundreds of peers it takes long to plan it twice.
+            // The desired state rarely changes, and planning twice is slow with hundreds of peers.
             Plan plan = back != null && anew.isEmpty() && desired.equals(applied)
                     ? back
                     : plan(desired, actual, view, anew);
@@ -199,18 +199,18 @@ public final class ReconcilePass {
         machine.nudge(agentless.questions(view, clock.monotonicMillis()));
     }
 
-    /** What the counters say of who is heard. */
+    /** Uses the traffic counters to update which peers are responding. */
     private void look(View view, SortedMap<PublicKey32, PeerState> peers) {
         long millis = clock.monotonicMillis();
         quiet.look(peers, millis);
         List<PublicKey32> heardAgain = agentless.look(view, peers, quiet, millis);
         isBack |= !heardAgain.isEmpty();
-        // After a cut both sides try at the same time, as new peers do.
+        // After a partition, both sides try at the same time, as new peers do.
         watch.added(heardAgain, millis);
         underlay.peersAt(peers.values());
     }
 
-    /** A pass has failed: what it did to the link until then is no news. */
+    /** Records the link after a failed pass, so that its partial changes do not count as new. */
     synchronized void failed() {
         try {
             settled = reader.readLink();
@@ -256,7 +256,7 @@ public final class ReconcilePass {
         return actual;
     }
 
-    /** Looks after the first handshakes of new peers; cheap, and done often while there are any. */
+    /** Monitors the first handshakes of new peers; cheap, and called often while any are pending. */
     synchronized void watchHandshakes() {
         Desired desired = tried;
         if (watch.isEmpty() || desired == null) {
@@ -277,7 +277,7 @@ public final class ReconcilePass {
         }
     }
 
-    /** When the next pass is to be although nothing else happens: at {@code pollMillis}, or at once. */
+    /** When the next pass is due without further events: at {@code pollMillis}, or immediately. */
     synchronized long nextPassMillis(long pollMillis) {
         return isBack ? clock.monotonicMillis() : pollMillis;
     }
@@ -287,8 +287,8 @@ public final class ReconcilePass {
     }
 
     /**
-     * Gives silent peers their addresses back, as nobody will be here to do so when they are heard again. Does nothing
-     * when there is none.
+     * Restores the addresses of silent peers, since no agent will be running to do so when they respond again. Does
+     * nothing if there are none.
      */
     synchronized void giveAddressesBack(Snapshot snapshot) {
         refused.clear();
@@ -317,11 +317,11 @@ public final class ReconcilePass {
         machine.deleteInterface(config.name());
         access.remove();
         refused.clear();
-        // With the interface goes everything but these.
+        // Routing rules are not deleted with the interface.
         machine.rules("del", List.copyOf(actual.forwarding().rules()));
     }
 
-    /** What it takes to get to where the last pass was: somebody else has changed that since. */
+    /** The plan that undoes external changes made since the last pass. */
     private @Nullable Plan backToApplied(Actual actual, View view) {
         Plan plan = applied == null ? null : plan(applied, actual, view, Set.of());
         log.drift(plan == null ? Plan.empty() : Planner.withoutEndpointHints(plan), actual, view);
@@ -345,9 +345,8 @@ public final class ReconcilePass {
     }
 
     /**
-     * Lets every peer hear from this machine at once, as it has another address now. wireguard-go 0.0.20220316 goes on
-     * to send from the former one, and nothing gets out (Linux 6.18), until an endpoint is written; it is the one that
-     * is there.
+     * Contacts every peer at once after this machine's address changed. wireguard-go 0.0.20220316 keeps sending from
+     * the old address, and nothing gets out (Linux 6.18), until an endpoint is set, so the current one is rewritten.
      */
     synchronized void addressChanged() {
         Desired desired = applied;
@@ -358,17 +357,17 @@ public final class ReconcilePass {
         starts.send(desired.peers().values().stream());
     }
 
-    /** What the interface was given last. */
+    /** The peers last applied to the interface. */
     synchronized Set<PublicKey32> peers() {
         return applied == null ? Set.of() : applied.peers().keySet();
     }
 
-    /** Peers of dead members that are still to show whether their tunnel answers. */
+    /** Peers of dead members whose tunnel state is still undetermined. */
     synchronized Set<PublicKey32> doubted(View view) {
         return agentless.doubted(view);
     }
 
-    /** Peers whose traffic goes by another one, and by which. */
+    /** Maps each relayed peer to its relay. */
     synchronized SortedMap<PublicKey32, PublicKey32> relays() {
         return applied == null ? new TreeMap<>() : applied.relays();
     }

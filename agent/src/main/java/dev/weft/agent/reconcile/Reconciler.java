@@ -24,16 +24,16 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the WireGuard interface as the membership says: on every new snapshot, and when somebody changed it by hand.
- * The kernel tells at once of links, addresses and routes; WireGuard tells nothing, so it is asked now and then. Only
- * the newest snapshot counts, so there is nothing to queue.
+ * Keeps the WireGuard interface in line with the membership, on every new snapshot and after manual changes. The kernel
+ * reports changes to links, addresses and routes immediately; WireGuard reports nothing, so it is polled. Only the
+ * newest snapshot matters, so nothing is queued.
  */
 public final class Reconciler implements AutoCloseable {
-    /** Drift is to be repaired within 2 s. */
+    /** Drift must be repaired within 2 s. */
     public static final long DEFAULT_POLL_MILLIS = 1_500;
 
     static final long FIRST_RETRY_MILLIS = 250;
-    /** What stands in the way may be gone at any time, and not all of it shows by an event. */
+    /** The cause of a failure may clear at any time, and not always with an event. */
     static final long MAX_RETRY_MILLIS = 5_000;
 
     private static final long CLOSE_WITHIN_MILLIS = 15_000;
@@ -52,7 +52,7 @@ public final class Reconciler implements AutoCloseable {
     private boolean closed;
     private volatile @Nullable String problem;
     private int failures;
-    /** Since the last pass, a look at young handshakes has failed: another one waits for the next pass. */
+    /** Whether a handshake check has failed since the last pass; further checks wait for the next pass. */
     private boolean blind;
 
     private final RepairPace pace = new RepairPace();
@@ -74,10 +74,10 @@ public final class Reconciler implements AutoCloseable {
     }
 
     /**
-     * Begins. When a snapshot was given before, the interface and the peers it names are there on return.
+     * Starts reconciling. If a snapshot was already supplied, the interface and its peers exist on return.
      *
-     * @throws MachineException when this machine does not let the agent work: a privilege or program is missing, the
-     *     interface belongs to somebody else, or the mesh range is in use
+     * @throws MachineException if the agent cannot work on this machine: a privilege or program is missing, the
+     *     interface has another owner, or the mesh range is in use
      */
     public void start() {
         machine.requireReady();
@@ -93,17 +93,19 @@ public final class Reconciler implements AutoCloseable {
         thread.start();
     }
 
-    /** Whom to tell that the network beside the mesh interface changed; it must return at once. */
+    /** Sets the listener for network changes outside the mesh interface; it must not block. */
     public void onUnderlayChange(Runnable listener) {
         underlayListener = listener;
     }
 
-    /** Whom to tell where WireGuard sees the others, and whom it does not reach; it must return at once. */
+    /**
+     * Sets the listener for the peer endpoints that WireGuard sees and the peers it cannot reach; it must not block.
+     */
     public void onPaths(Consumer<DataPath> listener) {
         reconcilePass.onPaths(listener);
     }
 
-    /** Sends something to every peer, so that each learns where this machine is now. */
+    /** Sends a packet to every peer, so that each learns this machine's new address. */
     public void addressChanged() {
         try {
             reconcilePass.addressChanged();
@@ -112,7 +114,7 @@ public final class Reconciler implements AutoCloseable {
         }
     }
 
-    /** Whom to tell how many milliseconds each pass took that did not fail. */
+    /** Sets the listener for the duration of each successful pass, in milliseconds. */
     public void onPass(LongConsumer listener) {
         passListener = listener;
     }
@@ -133,7 +135,7 @@ public final class Reconciler implements AutoCloseable {
         }
     }
 
-    /** Takes note of a snapshot; returns at once. */
+    /** Submits a snapshot; returns immediately. */
     public void view(Snapshot snapshot) {
         lock.lock();
         try {
@@ -146,35 +148,35 @@ public final class Reconciler implements AutoCloseable {
     }
 
     /**
-     * The key file holds another key from now on. The interface takes it in the moment when the membership says that it
-     * is this node's.
+     * Signals that the key file holds a new key. The interface switches to it as soon as the membership lists it for
+     * this node.
      */
     public void useKey(PublicKey32 key) {
         reconcilePass.useKey(key);
     }
 
-    /** What would be done now; reads the interface as it is. */
+    /** Reads the interface and returns the plan that would be applied now. */
     public Plan plan() {
         Snapshot snapshot = latest();
         return snapshot == null ? Plan.empty() : reconcilePass.plan(snapshot);
     }
 
-    /** The access rules that bind this machine, and what it does about them. */
+    /** The access rules that bind this machine, and their enforcement. */
     public AccessControl access() {
         return reconcilePass.access();
     }
 
-    /** What was done to the peers. */
+    /** The history of peer changes. */
     public PeerHistory history() {
         return reconcilePass.log().history();
     }
 
-    /** Members that have no peer because their record makes no sense, and why, for people. */
+    /** Human-readable reasons why members with invalid records have no peer. */
     public List<String> skipped() {
         return reconcilePass.skipped();
     }
 
-    /** The tunnels to the peers, as WireGuard has them at this moment; unknown while it does not answer. */
+    /** The current tunnel states according to WireGuard; unknown while it does not respond. */
     public Map<PublicKey32, TunnelState> tunnels() {
         Map<PublicKey32, TunnelState> tunnels = new TreeMap<>();
         try {
@@ -199,18 +201,20 @@ public final class Reconciler implements AutoCloseable {
         return tunnels;
     }
 
-    /** Why the interface is not as it should be; empty when it is. */
+    /** Why the interface is not in the desired state; empty when it is. */
     public Optional<String> problem() {
         return Optional.ofNullable(problem);
     }
 
-    /** Ends, and deletes the interface if it is ours: with it go its addresses, routes, peers and its wireguard-go. */
+    /**
+     * Stops, and deletes the interface if it is ours, along with its addresses, routes, peers and wireguard-go process.
+     */
     public void tearDown() {
         end();
         reconcilePass.tearDown(latest());
     }
 
-    /** Ends and leaves the interface so that it works without an agent. */
+    /** Stops, leaving the interface in a state that works without an agent. */
     @Override
     public void close() {
         end();
@@ -281,7 +285,7 @@ public final class Reconciler implements AutoCloseable {
         }
     }
 
-    /** What ended a wait. */
+    /** The reasons for a wake-up. */
     private record Wake(boolean news, boolean linkNews) {}
 
     private boolean isDue(Wake wake, Snapshot snapshot, long nowMillis) {
@@ -297,7 +301,7 @@ public final class Reconciler implements AutoCloseable {
         }
     }
 
-    /** Waits for news, the time of the next pass, or the next look at young handshakes. */
+    /** Waits for an event, the next pass, or the next check of pending handshakes. */
     private Wake await(long nextPassMillis) {
         long nextLookMillis =
                 blind ? Long.MAX_VALUE : reconcilePass.nextLookMillis().orElse(Long.MAX_VALUE);
@@ -355,7 +359,7 @@ public final class Reconciler implements AutoCloseable {
         try {
             reconcilePass.watchHandshakes();
         } catch (RuntimeException e) {
-            // The interface is gone or does not answer: the next pass says so and repairs it.
+            // The interface is gone or unresponsive; the next pass reports and repairs that.
             blind = true;
             reconcilePass.log().failed(e, untilNextPass());
         }

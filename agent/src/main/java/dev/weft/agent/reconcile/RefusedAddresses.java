@@ -17,9 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets programs fail at once that want to reach a silent member. The kernel's WireGuard refuses packets for an address
- * that no peer has; wireguard-go drops them without a word, so there a route of each such address says that it is
- * unreachable.
+ * Makes connections to a silent member fail immediately. The kernel's WireGuard rejects packets for an address that no
+ * peer has. wireguard-go drops them silently, so it needs an unreachable route for each such address.
  */
 final class RefusedAddresses {
     private static final Logger LOG = LoggerFactory.getLogger(RefusedAddresses.class);
@@ -34,7 +33,7 @@ final class RefusedAddresses {
         this.interfaceName = interfaceName;
     }
 
-    /** From now on the addresses of members whose peer has none are refused, and no others. */
+    /** Refuses exactly the addresses of silent members, whose peers have no allowed IPs. */
     void update(View view, Desired desired) {
         Set<IpPrefix> wanted = new TreeSet<>();
         view.members().stream()
@@ -43,7 +42,7 @@ final class RefusedAddresses {
                 .forEach(wanted::add);
         if (isFirst) {
             isFirst = false;
-            // An agent that was killed may have left some.
+            // A killed agent may have left unreachable routes behind.
             view.members().stream()
                     .filter(member -> desired.peers().containsKey(member.wireguardKey()))
                     .filter(member -> !machine.hasRouteTo(address(member)))
@@ -55,7 +54,7 @@ final class RefusedAddresses {
         change(isNeeded ? wanted : new TreeSet<>());
     }
 
-    /** Nobody will be here to notice when they are back. */
+    /** Removes the routes, since no agent will be running to notice when the members return. */
     void clear() {
         change(new TreeSet<>());
     }
@@ -76,7 +75,7 @@ final class RefusedAddresses {
         try {
             machine.ip(commands);
         } catch (MachineException e) {
-            // A machine without IPv6, or a route that somebody else took away; all others were carried out.
+            // The machine has no IPv6, or the route was removed externally; the other commands still ran.
             LOG.atDebug().addKeyValue("error", e.getMessage()).log("refusing.failed");
         }
     }

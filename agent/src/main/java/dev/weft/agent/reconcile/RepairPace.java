@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * How often drift is repaired at the moment it happens. Another program that undoes every repair would else keep both
- * busy; what is over the limit waits for the slow poll.
+ * Rate-limits immediate drift repairs. Otherwise a program that undoes every repair would keep itself and the agent
+ * busy. Repairs over the limit wait for the slow poll.
  */
 final class RepairPace {
     static final int MAX_AT_ONCE = 10;
@@ -13,7 +13,7 @@ final class RepairPace {
 
     private final Deque<Long> repairs = new ArrayDeque<>(MAX_AT_ONCE);
 
-    /** Whether one more may be made now; if so, it counts. */
+    /** Whether another repair is allowed now; if so, it is counted. */
     boolean allows(long nowMillis) {
         while (!repairs.isEmpty() && nowMillis - repairs.getFirst() >= WINDOW_MILLIS) {
             repairs.removeFirst();

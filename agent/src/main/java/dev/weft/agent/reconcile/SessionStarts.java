@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /** Sends the first packet into a tunnel, so that its session begins at once. */
 record SessionStarts(Machine machine, HandshakeWatch watch, SteadyTime clock) {
     /**
-     * The other side may have forgotten its session with us, or have no idea of us: whoever adds a peer or starts sends
-     * first, and then whichever side was later gets an answer. Otherwise the session hangs for 15 s.
+     * The peer may have forgotten our session, or may not know us yet. So each side sends when it starts or adds a
+     * peer, and the later one gets a response. Otherwise the session stalls for 15 s.
      */
     void begin(Desired desired, Set<PublicKey32> keys, Predicate<PublicKey32> hasNoSession) {
         if (keys.isEmpty()) {

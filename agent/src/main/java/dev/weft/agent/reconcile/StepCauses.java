@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whose peer a step of a plan concerns, and which entry has caused it. */
+/** Finds the member that a plan step concerns and the entry that caused the step. */
 final class StepCauses {
     static final String LOCAL = "local";
 
@@ -27,14 +27,15 @@ final class StepCauses {
     private final @Nullable View before;
     private final Set<Object> repairs = new HashSet<>();
 
-    /** Filled by the first question: most passes ask none, and some ask one for each member. */
+    /** Filled lazily: most passes need no lookup, and some need one per member. */
     private final Map<PublicKey32, Member> owners = new HashMap<>();
 
     /**
-     * For one pass.
+     * Creates the lookup for one pass.
      *
-     * @param drift what only puts back what somebody else has changed
-     * @param before the view of the pass before, null in the first one: it knows whose a peer was that nobody has now
+     * @param drift the steps that only repair external changes
+     * @param before the previous pass's view, which identifies the owners of keys no longer in use; null in the first
+     *     pass
      */
     StepCauses(Plan drift, View view, @Nullable View before) {
         this.view = view;
@@ -42,7 +43,7 @@ final class StepCauses {
         drift.steps().forEach(step -> repairs.add(subject(step)));
     }
 
-    /** A step of the drift may have been planned with another endpoint. */
+    /** Identifies a step regardless of its endpoint, which may differ in the drift plan. */
     private static Object subject(Step step) {
         return step instanceof Step.OfPeer peer ? Map.entry(step.kind(), peer.key()) : step;
     }
@@ -59,14 +60,15 @@ final class StepCauses {
         return Optional.ofNullable(owners.get(key));
     }
 
-    /** The name of its owner; empty when it has none. */
+    /** The name of the key's owner; empty if there is none. */
     String nameOf(PublicKey32 key) {
         return owner(key).map(Member::name).orElse("");
     }
 
     /**
-     * The entries of the members whose peers come, go, or get what they announce, and of this node for what is its own.
-     * What follows from the settings, or from how packets get through, has none, and neither has what repairs drift.
+     * The entries that caused these steps: a member's entry when its peer is added, removed or updated from its
+     * announcement, and this node's entry for its own key and addresses. Steps due to settings, reachability or drift
+     * have no entry.
      */
     String of(List<Step> steps) {
         String causes =

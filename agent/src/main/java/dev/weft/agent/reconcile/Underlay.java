@@ -13,16 +13,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What the network beside the interface is like: the size of packets that it allows, and which networks are on this
- * machine's own links. Looked at again after it has changed.
- */
+/** Properties of the network outside the interface: its MTU and the on-link networks. Refreshed after each change. */
 final class Underlay {
     private static final Logger LOG = LoggerFactory.getLogger(Underlay.class);
     /** A router's routes change all the time, and there may be very many. */
     static final long LOOK_AT_MOST_EVERY_MILLIS = 5_000;
 
-    /** Nobody tells of a way on which only smaller packets pass, so the kernel is asked what it has learnt. */
+    /** No event reports a smaller path MTU, so the kernel is polled for the values it has learned. */
     static final long ASK_WAYS_EVERY_MILLIS = 30_000;
 
     static final int MAX_WAYS = 32;
@@ -33,10 +30,13 @@ final class Underlay {
     private volatile boolean changed = true;
     private long lookedMillis = Long.MIN_VALUE / 2;
     private int mtu = UnderlayRoutes.mtu(List.of(), List.of(), "");
-    /** The smallest way to a peer since the network changed last: what was learnt on a way the kernel forgets again. */
+    /**
+     * The smallest path MTU to a peer since the last network change; kept here because the kernel forgets learned
+     * values.
+     */
     private int smallestWay = Integer.MAX_VALUE;
     /**
-     * The network has changed since; until there is an answer the former one counts, so that the interface is not
+     * Whether the path MTU predates a network change. It stays in effect until replaced, so the interface is not
      * changed twice.
      */
     private boolean waysAreOld;
@@ -59,10 +59,7 @@ final class Underlay {
         return Math.min(mtu, smallestWay);
     }
 
-    /**
-     * The peers are there: another tunnel below, a line with smaller packets or a route's own setting may be on the
-     * way.
-     */
+    /** Checks the path MTU to the peers, which an underlying tunnel, a small-MTU link or a route setting may lower. */
     void peersAt(Collection<PeerState> peers) {
         long now = clock.monotonicMillis();
         if (now - askedMillis < ASK_WAYS_EVERY_MILLIS || changed) {

@@ -1,4 +1,4 @@
-/** The loop that makes the WireGuard interface what the membership says. */
+/** The loop that keeps the WireGuard interface in line with the membership. */
 @NullMarked
 package dev.weft.agent.reconcile;
 

@@ -19,22 +19,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** What the interface shows and moves: one running agent. All methods may be called from any thread. */
+/** The running agent, as the HTTP interface queries and controls it. All methods may be called from any thread. */
 public interface AgentNode {
-    /** The service that says where a member's metrics are; it follows the settings. */
+    /** The service that advertises a member's metrics endpoint; derived from the settings. */
     String METRICS_SERVICE = "weft-metrics";
 
-    /** Services that follow the settings, and nobody announces otherwise. */
+    /** Services that are derived from the settings and cannot be announced any other way. */
     Set<String> FOLLOWING_SETTINGS = Set.of(METRICS_SERVICE, Service.RELAY, Service.MESH);
 
     String version();
 
-    /** How answers look to people. */
+    /** The formatter for human-readable responses. */
     AnswerText text();
 
     String interfaceName();
 
-    /** Why the interface is not as the membership says; empty when it is. */
+    /** Why the interface does not match the membership; empty when it does. */
     String interfaceProblem();
 
     ControlPlane controlPlane();
@@ -43,49 +43,49 @@ public interface AgentNode {
 
     RulesControl rules();
 
-    /** What the agent would do now. */
+    /** The changes that the agent would apply now. */
     PlanJson plan();
 
-    /** What WireGuard and probes inside the tunnels say, by the peer's public key. */
+    /** Tunnel states from WireGuard and the in-tunnel probes, by the peer's public key. */
     Map<PublicKey32, TunnelJson> tunnels();
 
-    /** What this machine has done to the WireGuard peer of a member since the agent began, the oldest first. */
+    /** The changes this machine has made to a member's WireGuard peer since the agent started, oldest first. */
     default List<ExplanationJson.PeerChangeJson> peerChanges(NodeId member) {
         return List.of();
     }
 
-    /** Draws another key for the WireGuard interface, and announces it; completes when that is stored. */
+    /** Generates and announces a new key for the WireGuard interface; completes once the change is stored. */
     CompletableFuture<RotationJson> rotateKey();
 
-    /** What this machine offers, without what follows from its settings. */
+    /** The services this machine offers, excluding those derived from its settings. */
     List<Service> services();
 
-    /** How many of these there can be. */
+    /** The maximum size of {@link #services()}. */
     default int maxServices() {
         return LocalFacts.MAX_SERVICES;
     }
 
     /**
-     * From now on this machine offers these; they stay until they are changed, also over restarts.
+     * Replaces the services this machine offers. They persist across restarts.
      *
-     * @return completes when they are announced, or fails and leaves what was announced before
+     * @return completes once they are announced; on failure, the previous announcement stays in effect
      */
     CompletableFuture<Snapshot> announceServices(List<Service> services);
 
-    /** What a person should look at: dead tunnels of members that are alive, shared names, and the like. */
+    /** Problems that need the user's attention, such as dead tunnels to live members or duplicate names. */
     default List<StatusJson.WarningJson> warnings() {
         return List.of();
     }
 
-    /** What of the agent has failed and does not recover by itself; empty when all works. */
+    /** Failures that the agent cannot recover from by itself; empty when everything works. */
     List<String> failures();
 
-    /** Adds what the agent measures itself. */
+    /** Adds the agent's own metrics. */
     default void writeMetrics(MetricsText text) {}
 
-    /** Takes away what the agent made; returns when that is done. */
+    /** Removes everything the agent set up, and blocks until done. */
     void down();
 
-    /** Asks the agent to end; called after the answer to who asked for it was written. */
+    /** Asks the agent to exit; called after the response to the request has been written. */
     void stop();
 }

@@ -3,14 +3,14 @@ package dev.weft.agent.http.view;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
 
-/** Lays answers out as the commands print them. */
+/** Formats responses the way the commands print them. */
 public interface AnswerText {
     /**
-     * @param width of the terminal in characters
-     * @param colour whether the terminal understands colours
+     * @param width terminal width in characters
+     * @param colour whether the terminal supports colour
      */
     String of(StatusJson status, int width, boolean colour);
 
-    /** Likewise. */
+    /** Formats the member list for a terminal of the given width. */
     String of(MembersJson members, int width, boolean colour);
 }

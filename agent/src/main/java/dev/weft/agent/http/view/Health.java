@@ -4,15 +4,15 @@ import dev.weft.controlplane.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What keeps an agent from doing its work, told apart by what a supervisor could do about it. */
+/** Problems that keep an agent from working, grouped by what a supervisor can do about them. */
 public final class Health {
     private Health() {}
 
-    /** What a restart of the agent might help against. */
+    /** Problems that restarting the agent might fix. */
     public static List<String> failures(AgentNode agent) {
         List<String> reasons = new ArrayList<>();
         String note = agent.controlPlane().status().note();
-        // A node that has joined has nothing to note but a failure.
+        // Once a node has joined, a note always means a failure.
         if (!isJoining(agent) && !note.isEmpty()) {
             reasons.add(note);
         }
@@ -20,7 +20,7 @@ public final class Health {
         return reasons;
     }
 
-    /** Why packets do not go through the mesh yet, or not as they should. */
+    /** The reasons why the mesh does not carry packets yet, or does not carry them correctly. */
     public static List<String> unreadiness(AgentNode agent) {
         List<String> reasons = new ArrayList<>(failures(agent));
         Snapshot.Standing standing = agent.controlPlane().snapshot().standing();

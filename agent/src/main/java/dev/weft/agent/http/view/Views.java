@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what the agent knows into what it shows. */
+/** Converts the agent's state to JSON responses. */
 public final class Views {
     private Views() {}
 
@@ -39,7 +39,7 @@ public final class Views {
                 tunnels.getOrDefault(member.wireguardKey(), TunnelJson.NONE));
     }
 
-    /** The member with this id, this name, or the first characters of its id. A name never hides another's id. */
+    /** Finds a member by id, name or short id. A name never shadows another member's full id. */
     public static Member find(Snapshot snapshot, String idOrName) {
         List<Member> members = snapshot.view().members();
         List<Member> found = matching(members, member -> member.id().toString().equals(idOrName));
@@ -99,7 +99,7 @@ public final class Views {
                 new StatusJson.LedgerJson(status.ledgerEntries(), status.ledgerDigest()));
     }
 
-    /** How many tunnels to members that are there have each state. */
+    /** Counts the tunnels to present members, by state. */
     public static Map<String, Long> tunnels(Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels) {
         Map<String, Long> counts = new LinkedHashMap<>();
         TunnelJson.STATES.forEach(state -> counts.put(state, 0L));

@@ -1,4 +1,4 @@
-/** What the HTTP interface needs to know of the running agent, and how that is shown. */
+/** The agent state that the HTTP interface needs, and its conversion to responses. */
 @NullMarked
 package dev.weft.agent.http.view;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Slows the cable of one node down. */
+/** Adds latency to one node's link. */
 @Command(
         name = "delay",
         description = "Let packets to a node take longer, until 'heal'. Needs netem in the kernel.",

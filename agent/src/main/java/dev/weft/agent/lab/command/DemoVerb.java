@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Option;
 
-/** Tells the story of a small mesh. */
+/** Runs the demo on a small mesh. */
 @Command(
         name = "demo",
         description =

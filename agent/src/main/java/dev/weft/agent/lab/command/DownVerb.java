@@ -5,7 +5,7 @@ import dev.weft.agent.lab.Requirements;
 import dev.weft.program.command.ExitCode;
 import picocli.CommandLine.Command;
 
-/** Takes a lab away. */
+/** Removes a lab. */
 @Command(
         name = "down",
         description = "Remove the lab: processes, networks, files. Also what a crashed 'up' left behind.",

@@ -4,7 +4,7 @@ import dev.weft.agent.lab.network.Faults;
 import dev.weft.program.command.ExitCode;
 import picocli.CommandLine.Command;
 
-/** Ends all faults. */
+/** Clears all faults. */
 @Command(
         name = "heal",
         description = "End all partitions, losses and delays. Agents that were killed stay so.",

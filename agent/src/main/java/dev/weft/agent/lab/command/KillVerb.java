@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Ends agents the hard way. */
+/** Kills agents with SIGKILL. */
 @Command(
         name = "kill",
         description = "Crash agents (SIGKILL). The node's interface stays as it is, except with --host.",

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
             "Needs root. Touches neither this machine's interfaces nor its own Weft.",
         },
         synopsisSubcommandLabel = "COMMAND",
-        // One line a command.
+        // One command per line.
         subcommands = {
             UpVerb.class,
             StatusVerb.class,

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** What the lab's verbs share. */
+/** Base class of the lab's verbs. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 abstract class LabVerb implements Callable<Integer> {
     @Spec
@@ -37,7 +37,7 @@ abstract class LabVerb implements Callable<Integer> {
         }
     }
 
-    /** What a person types to reach this very lab: with the name where it is not the default one. */
+    /** The command line to type for this lab, including its name unless that is the default. */
     static String commandFor(LabFolder folder, String verb) {
         return Launcher.find().labCommand() + " " + verb
                 + (folder.name().equals(LabFolder.DEFAULT_NAME) ? "" : " --name " + folder.name());

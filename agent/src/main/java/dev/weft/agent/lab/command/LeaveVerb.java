@@ -5,7 +5,7 @@ import dev.weft.program.command.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Lets a node leave. */
+/** Makes a node leave the network. */
 @Command(
         name = "leave",
         description = "Let a node leave the network for good, as 'weft leave' in that node does.",

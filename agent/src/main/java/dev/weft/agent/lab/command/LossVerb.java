@@ -6,7 +6,7 @@ import dev.weft.program.command.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Loses packets of one node. */
+/** Adds packet loss to one node's link. */
 @Command(
         name = "loss",
         description = "Drop that share of what a node sends and receives at random, until 'heal'.",

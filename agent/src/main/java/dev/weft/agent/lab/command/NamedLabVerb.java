@@ -4,7 +4,7 @@ import dev.weft.agent.lab.Lab;
 import dev.weft.agent.lab.process.LabFolder;
 import picocli.CommandLine.Option;
 
-/** A verb for the lab that the user means. */
+/** A verb that acts on the lab selected with {@code --name}. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 abstract class NamedLabVerb extends LabVerb {
     @Option(

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Reads what people call nodes: {@code node3} or {@code 3}. */
+/** Parses node names as users type them: {@code node3} or {@code 3}. */
 public final class NodeNames {
     private static final Pattern NAME = Pattern.compile("(?:node)?([1-9][0-9]{0,3})");
 
@@ -18,7 +18,7 @@ public final class NodeNames {
     private final boolean withCoordinator;
 
     /**
-     * Reads names of nodes of a lab.
+     * Creates a parser for a lab's node names.
      *
      * @param count how many nodes the lab has
      */
@@ -31,7 +31,7 @@ public final class NodeNames {
         this.withCoordinator = withCoordinator;
     }
 
-    /** Of all that are on the lab's bridge: its coordinator, too. */
+    /** Accepts every host on the lab's bridge, including the coordinator. */
     static NodeNames of(LabState state) {
         return new NodeNames(state.nodes().size(), state.coordinator() != null);
     }
@@ -57,7 +57,7 @@ public final class NodeNames {
         return names.stream().map(this::number).distinct().toList();
     }
 
-    /** Groups: {@code node1,node2/node3}. Nodes in none of them are one more group, so one group is enough. */
+    /** Parses groups such as {@code node1,node2/node3}. Unlisted nodes form an extra group, so one group is enough. */
     public List<List<Integer>> groups(String text) {
         Set<Integer> seen = new HashSet<>();
         List<List<Integer>> groups = new ArrayList<>();

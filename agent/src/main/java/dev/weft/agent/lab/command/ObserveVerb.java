@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Lets a mesh fail, and writes down what it did. */
+/** Injects failures into a mesh and records how it behaves. */
 @Command(
         name = "observe",
         description = {
@@ -89,7 +89,7 @@ final class ObserveVerb extends LabVerb {
         err().flush();
     }
 
-    /** Writes, prints or compares the page; false when it tells another story than the one that is there. */
+    /** Writes, prints or compares the page; returns false if its story differs from the existing file's. */
     private boolean report(String page, @Nullable Path file) {
         try {
             if (file == null) {

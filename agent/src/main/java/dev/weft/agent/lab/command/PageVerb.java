@@ -7,7 +7,7 @@ import dev.weft.program.command.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Says where the lab's page is. */
+/** Prints the URL of the lab's page. */
 @Command(
         name = "page",
         description = "Print the address of the lab's page; start the page first when it does not run.",

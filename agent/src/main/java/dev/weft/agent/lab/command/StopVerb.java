@@ -6,7 +6,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Ends agents in good order. */
+/** Stops agents cleanly. */
 @Command(
         name = "stop",
         description = "Stop agents cleanly (SIGTERM). The others see such a node fail until it is back.",

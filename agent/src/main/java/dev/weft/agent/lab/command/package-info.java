@@ -1,4 +1,4 @@
-/** The {@code weft lab} command, one class a verb. */
+/** The {@code weft lab} command, one class per verb. */
 @NullMarked
 package dev.weft.agent.lab.command;
 

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Somebody who goes on writing, to all and to one by turns, until told to stop. */
+/** Sends direct and group messages alternately in the background until stopped. */
 final class BackgroundChat {
     private static final int MAX_TURNS = 100;
 
@@ -36,22 +36,22 @@ final class BackgroundChat {
         }
     }
 
-    /** The ids of what was written to all, in its order. */
+    /** The ids of the group messages, in the order sent. */
     List<String> toAll() {
         return List.copyOf(toAll);
     }
 
-    /** The ids of what was written to one, in its order. */
+    /** The ids of the direct messages, in the order sent. */
     List<String> toOne() {
         return List.copyOf(toOne);
     }
 
-    /** Whether it has come to an end, which before {@link #stop} it only does when it failed. */
+    /** Whether sending has ended. Before {@link #stop}, that means it failed or reached the turn limit. */
     boolean isOver() {
         return writing.isDone();
     }
 
-    /** Lets the turn that has begun come to its end. */
+    /** Stops sending and waits for the current turn to finish. */
     void stop() {
         stopped = true;
         try {

@@ -15,20 +15,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The demo's chapter on the chat: what is said through a crash and a split, and what each node knows of it. */
+/** The chat part of the demo: sends messages during a crash and a partition, and checks what each node shows. */
 final class ChatDemo {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final List<Integer> PAIR = List.of(1, 2);
     private static final Duration SOON = Duration.ofSeconds(20);
-    /** Whoever was away is dialled when its member is seen again, and then asks for what it missed. */
+    /** A returning chat is dialled once its member is seen again, and then requests the messages it missed. */
     private static final Duration COMES_BACK = Duration.ofSeconds(30);
-    /** A connection is given up after 15 s of silence. */
+    /** A connection times out after 15 s of silence. */
     private static final Duration SILENCE_IS_NOTICED = Duration.ofSeconds(25);
 
     private final Lab lab;
     private final StepPrinter story;
     private final ChatLines chatLines;
-    /** The ids of what node1 wrote to node3 alone. */
+    /** The ids of node1's direct messages to node3. */
     private final List<String> toNode3 = new ArrayList<>();
 
     ChatDemo(Lab lab, StepPrinter story) {
@@ -37,7 +37,7 @@ final class ChatDemo {
         this.chatLines = new ChatLines(lab);
     }
 
-    /** Tells it; all three nodes must be up and see each other. Their chats stay up. */
+    /** Runs this part; all three nodes must be up and see each other. Their chats stay up. */
     void tell() {
         story.step("A chat starts on each node, without privileges", this::start);
         story.step("Each writes to all, and node1 to node2 alone", this::greet);
@@ -84,7 +84,7 @@ final class ChatDemo {
             awaitTurns(backgroundChat, 1);
             lab.endChats(List.of(3), true);
             lab.end(List.of(3), true);
-            // What was just being written may have been before the kill.
+            // The message in flight may have been sent before the kill.
             int allBefore = backgroundChat.toAll().size() + 1;
             int oneBefore = backgroundChat.toOne().size() + 1;
             awaitTurns(backgroundChat, allBefore + 1);
@@ -160,7 +160,7 @@ final class ChatDemo {
                 () -> backgroundChat.isOver() || backgroundChat.toAll().size() >= turns);
     }
 
-    /** Whether the chat of a node says that exactly these cannot be reached, and what that means. */
+    /** Whether a node's chat reports exactly these members as unreachable, with a banner if there are any. */
     private boolean lacks(int node, List<String> names) {
         JsonNode status = chatLines.status(node);
         List<String> told = new ArrayList<>();
@@ -171,11 +171,14 @@ final class ChatDemo {
                 && status.path("banner").asText().isEmpty() == names.isEmpty();
     }
 
-    /** Waits until all have exactly so many messages in one order, and node3 all that was for it, each once. */
+    /**
+     * Waits until all nodes have exactly this many messages in the same order, and node3 has each of its direct
+     * messages once.
+     */
     private Shown awaitOneHistory(int messages) {
         List<Shown> last = new ArrayList<>();
         within(COMES_BACK, "all have one history, and node1 and node3 show what node1 wrote to node3 alone", () -> {
-            // Each node is asked at a moment of its own: one may show already what another did not yet.
+            // The nodes are queried at different moments, so one may be ahead of another.
             last.clear();
             last.addAll(chatLines.shown(ALL));
             return isOneHistory(last, messages)

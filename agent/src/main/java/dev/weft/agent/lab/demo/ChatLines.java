@@ -9,7 +9,7 @@ import dev.weft.program.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is said in a lab's chats: everything through the commands that a person has, in the nodes. */
+/** Sends and reads a lab's chat messages, using only the ordinary user commands inside the nodes. */
 public final class ChatLines {
     private static final String MOST_ITEMS = "500";
 
@@ -19,12 +19,12 @@ public final class ChatLines {
         this.lab = lab;
     }
 
-    /** Writes to all, and returns the message's id. */
+    /** Sends a group message and returns its id. */
     public String send(int node, String text) {
         return run(node, "send", text).strip();
     }
 
-    /** Writes to one, and returns the message's id. */
+    /** Sends a direct message and returns its id. */
     public String direct(int from, int to, String text) {
         return run(from, "dm", lab.node(to).name(), text).strip();
     }
@@ -33,7 +33,7 @@ public final class ChatLines {
         return parse(run(node, "status", "--json"));
     }
 
-    /** What happened to a message, as one node knows it. */
+    /** The events that one node has recorded for a message. */
     List<String> whatHappened(int node, String message) {
         List<String> words = new ArrayList<>();
         parse(run(node, "explain", "--json", message))
@@ -42,7 +42,7 @@ public final class ChatLines {
         return words;
     }
 
-    /** What a node shows now. */
+    /** The conversation that a node currently shows. */
     public Shown shown(int node) {
         return new Shown(run(node, "log", "--json", "--limit", MOST_ITEMS)
                 .lines()
@@ -50,7 +50,7 @@ public final class ChatLines {
                 .toList());
     }
 
-    /** Likewise, several at once: a command wants a processor for a moment. */
+    /** Queries several nodes in parallel, since each command occupies a core for a moment. */
     public List<Shown> shown(List<Integer> nodes) {
         return nodes.parallelStream().map(this::shown).toList();
     }

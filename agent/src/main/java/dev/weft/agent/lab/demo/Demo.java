@@ -15,13 +15,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The story of three nodes, from the first join to the last leave. Every step is checked. */
+/** The three-node demo, from the first join to the last leave. Every step is checked. */
 public final class Demo {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final List<Integer> PAIR = List.of(1, 2);
     private static final Duration SOON = Duration.ofSeconds(10);
     private static final Duration SPLIT_LIMIT = Duration.ofSeconds(20);
-    /** Longer than it takes until a silent tunnel is given up. */
+    /** Longer than the timeout of a silent tunnel. */
     private static final Duration ABSENCE = Duration.ofSeconds(12);
 
     private final LabFolder folder;
@@ -33,7 +33,7 @@ public final class Demo {
         this.story = story;
     }
 
-    /** Tells it; the lab stays up. */
+    /** Runs the demo; the lab stays up. */
     public void tell() {
         story.step("Three nodes join one network by invite", this::join);
         Lab lab = Lab.open(folder);

@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The story of a network that changes its control plane, away from a central service and back, while people work in it.
- */
+/** A demo in which a network switches its control plane away from a coordinator and back while in use. */
 public final class PlanesDemo {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final List<Integer> PAIR = List.of(1, 2);
@@ -35,7 +33,7 @@ public final class PlanesDemo {
         this.story = story;
     }
 
-    /** Tells it; the lab stays up. */
+    /** Runs the demo; the lab stays up. */
     public void tell() {
         story.step("Three nodes with a chat, led by a coordinator", () -> {
             Deadline clock = Deadline.unlimited();
@@ -136,7 +134,7 @@ public final class PlanesDemo {
                 () -> backgroundChat.isOver() || backgroundChat.toAll().size() >= turns);
     }
 
-    /** All that was written is shown on every node that it was for. */
+    /** Waits until every message is shown on every node it was addressed to. */
     private static void awaitDelivery(ChatLines chatLines, BackgroundChat backgroundChat) {
         within(SOON, "every message has arrived", () -> {
             List<Shown> shown = chatLines.shown(ALL);

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A ping that goes on, ten times a second or as often as one likes, to see whether something disturbs a tunnel. */
+/** A continuous ping, ten per second by default, that reveals disruptions of a tunnel. */
 public final class RunningPing {
     private static final Pattern ANSWER = Pattern.compile("icmp_seq=([0-9]+) .*time=([0-9.]+)");
 
@@ -27,12 +27,13 @@ public final class RunningPing {
     }
 
     /**
-     * What came of it.
+     * The ping statistics.
      *
      * @param answered how many were answered
      * @param lost how many were not, although a later one was
-     * @param longestGap how many of those came one after the other
-     * @param slowestMillis WireGuard keeps some packets while it has no session: these come late
+     * @param longestGap the longest run of consecutive losses
+     * @param slowestMillis the longest round trip; WireGuard queues some packets while it has no session, so they
+     *     arrive late
      */
     public record Result(int answered, int lost, int longestGap, long slowestMillis) {}
 
@@ -40,7 +41,7 @@ public final class RunningPing {
         return start(lab, from, address, 100);
     }
 
-    /** The interval may be as short as one likes for root. */
+    /** Root may use an arbitrarily short interval. */
     public static RunningPing start(Lab lab, int from, String address, int intervalMillis) {
         Path log = lab.folder().node("node" + from).path().resolve("ping-%s.log".formatted(address.replace(':', '-')));
         try {

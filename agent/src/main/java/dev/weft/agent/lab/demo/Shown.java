@@ -20,12 +20,12 @@ public record Shown(List<JsonNode> items) {
         return each(items, "id").contains(id);
     }
 
-    /** The messages to all, in the order in which they are shown. */
+    /** The group messages, in display order. */
     public List<JsonNode> messages() {
         return ofKind("message");
     }
 
-    /** What was written to one alone, by this node or to it. */
+    /** The direct messages from or to this node. */
     List<JsonNode> directs() {
         return ofKind("direct");
     }
@@ -34,7 +34,7 @@ public record Shown(List<JsonNode> items) {
         return !ofKind("gap").isEmpty();
     }
 
-    /** The message with this id, which must be there. */
+    /** The message with this id, which must exist. */
     public JsonNode find(String id) {
         return items.stream()
                 .filter(item -> item.path("id").asText().equals(id))
@@ -42,7 +42,7 @@ public record Shown(List<JsonNode> items) {
                 .orElseThrow(() -> new LabException("there is no message " + id));
     }
 
-    /** How many others are said to have the newest message that this node wrote to all. */
+    /** How many other nodes are reported to have this node's newest group message. */
     int holdersOfNewestOwn() {
         List<JsonNode> own =
                 messages().stream().filter(item -> item.has("marks")).toList();
@@ -51,7 +51,7 @@ public record Shown(List<JsonNode> items) {
                 : own.get(own.size() - 1).path("marks").path("stored").asInt();
     }
 
-    /** One property of each. */
+    /** Extracts one property from each item. */
     public static List<String> each(List<JsonNode> items, String property) {
         return items.stream().map(item -> item.path(property).asText()).toList();
     }

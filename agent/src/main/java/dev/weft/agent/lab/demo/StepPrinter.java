@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import picocli.CommandLine.Help.Ansi;
 
-/** Tells the steps of a story as they happen, and keeps how long each took. */
+/** Prints a demo's steps as they run, and records how long each took. */
 public final class StepPrinter {
     private final PrintWriter out;
     private final Ansi ansi;
@@ -25,7 +25,7 @@ public final class StepPrinter {
         this.ansi = ansi;
     }
 
-    /** Why a story cannot go on. */
+    /** Thrown when a step fails and the demo cannot continue. */
     public static final class Failed extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -34,7 +34,7 @@ public final class StepPrinter {
         }
     }
 
-    /** Tells one step: its name, then what the action saw. */
+    /** Runs one step, printing its title and then the action's result. */
     void step(String title, Supplier<String> action) {
         step++;
         Deadline clock = Deadline.unlimited();
@@ -52,13 +52,13 @@ public final class StepPrinter {
         }
     }
 
-    /** Something worth a line within a step. */
+    /** Prints a note within a step. */
     void note(String text) {
         out.println(ansi.string("              @|faint %s|@".formatted(text)));
         out.flush();
     }
 
-    /** Waits for what must come true within the limit, and returns how long it took. */
+    /** Waits for a condition that must hold within the limit, and returns the elapsed milliseconds. */
     static long within(Duration limit, String what, BooleanSupplier condition) {
         Deadline clock = Deadline.of(limit);
         if (!clock.until(condition)) {

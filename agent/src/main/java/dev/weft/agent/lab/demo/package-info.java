@@ -1,4 +1,4 @@
-/** The stories that {@code ./run demo} tells, each step checked. */
+/** The scenarios of {@code ./run demo}, with every step checked. */
 @NullMarked
 package dev.weft.agent.lab.demo;
 

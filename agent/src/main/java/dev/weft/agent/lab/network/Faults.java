@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What is broken on purpose between the nodes, and the bridge rules that break it.
+ * The faults injected between the nodes, and the bridge rules that implement them.
  *
- * @param groups node numbers that reach each other but nobody else; nodes in no group reach each other too, so they are
- *     one more group; empty when there is no partition
- * @param lossPercents by node number: how much of what it sends and of what it is sent gets lost, each
- * @param delayMillis by node number: how much later it gets what it is sent, so by how much each round trip grows
+ * @param groups groups of node numbers that reach only each other; unlisted nodes form an extra group; empty if there
+ *     is no partition
+ * @param lossPercents packet loss by node number, applied to each direction separately
+ * @param delayMillis delay of incoming packets by node number, which is also the increase in round-trip time
  */
 public record Faults(
         List<List<Integer>> groups, SortedMap<Integer, Integer> lossPercents, SortedMap<Integer, Integer> delayMillis) {
@@ -23,22 +23,22 @@ public record Faults(
     public Faults {
         groups = groups.stream().map(List::copyOf).toList();
         lossPercents = Collections.unmodifiableSortedMap(new TreeMap<>(lossPercents));
-        // A lab that an earlier version has made tells none.
+        // Absent in the state of a lab created by an earlier version.
         delayMillis =
                 Collections.unmodifiableSortedMap(delayMillis == null ? new TreeMap<>() : new TreeMap<>(delayMillis));
     }
 
-    /** The partition, instead of an earlier one; losses stay. */
+    /** Replaces the partition; losses are kept. */
     public Faults withGroups(List<List<Integer>> newGroups) {
         return new Faults(newGroups, lossPercents, delayMillis);
     }
 
-    /** The loss at that node, instead of an earlier one; 0 ends it. */
+    /** Replaces the node's packet loss; 0 removes it. */
     public Faults withLoss(int node, int percent) {
         return new Faults(groups, with(lossPercents, node, percent), delayMillis);
     }
 
-    /** The delay of what these nodes are sent, instead of an earlier one; 0 ends it. */
+    /** Replaces the delay of these nodes' incoming packets; 0 removes it. */
     public Faults withDelay(List<Integer> nodes, int millis) {
         SortedMap<Integer, Integer> delays = delayMillis;
         for (int node : nodes) {
@@ -61,7 +61,7 @@ public record Faults(
         return groups.isEmpty() && lossPercents.isEmpty() && delayMillis.isEmpty();
     }
 
-    /** The whole rule set for {@code nft -f}: replaces the one before in one transaction. */
+    /** The complete rule set for {@code nft -f}, which replaces the previous one in a single transaction. */
     public String toRules() {
         StringBuilder rules = new StringBuilder("""
                 table bridge lab
@@ -83,7 +83,7 @@ public record Faults(
         return rules.append("  }\n}\n").toString();
     }
 
-    /** Lines for {@code tc -batch} that lead here from other faults; none when the delays are the same. */
+    /** The {@code tc -batch} lines that change the delays of {@code before} to these; empty if they are equal. */
     public String toDelays(Faults before) {
         StringBuilder lines = new StringBuilder();
         before.delayMillis.keySet().stream()
@@ -101,7 +101,7 @@ public record Faults(
         return group.stream().map(node -> "p" + node).collect(Collectors.joining(", ", "{ ", " }"));
     }
 
-    /** What is broken, for people who do not know the commands; empty when nothing is. */
+    /** Describes the faults for users who do not know the commands; empty if there are none. */
     public String sentence() {
         List<String> clauses = new ArrayList<>();
         if (groups.size() == 1) {
@@ -122,7 +122,7 @@ public record Faults(
         return nodes.stream().map(LabState::nameOf).collect(Collectors.joining(separator));
     }
 
-    /** One line for people. */
+    /** A human-readable one-line summary. */
     public String describe() {
         if (none()) {
             return "none";

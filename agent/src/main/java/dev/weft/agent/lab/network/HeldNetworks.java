@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The networks of a lab that is being taken away. They are held open, because the kernel gives the number of a network
- * that ended to the next one at once, and that may be another lab's.
+ * The network namespaces of a lab that is being removed. They are held open because the kernel immediately reuses a
+ * destroyed namespace's number, possibly for another lab.
  */
 public final class HeldNetworks implements AutoCloseable {
     private final Map<String, FileChannel> held = new HashMap<>();
@@ -18,7 +18,7 @@ public final class HeldNetworks implements AutoCloseable {
                     ProcessHandle.current().pid())
             .orElseThrow(() -> new LabException("cannot read /proc/self/ns/net"));
 
-    /** Remembers the network of a process, unless it is the machine's own or the process is gone. */
+    /** Holds a process's network namespace, unless it is the machine's own or the process is gone. */
     public void hold(long pid) {
         String name = ProcessTable.networkNamespace(pid).orElse(machine);
         if (name.equals(machine) || held.containsKey(name)) {
@@ -26,7 +26,7 @@ public final class HeldNetworks implements AutoCloseable {
         }
         try {
             FileChannel channel = FileChannel.open(Path.of("/proc/" + pid + "/ns/net"));
-            // The process may have moved between the two looks.
+            // The process may have changed namespaces between the two reads.
             if (ProcessTable.networkNamespace(pid).filter(name::equals).isPresent()) {
                 held.put(name, channel);
             } else {

@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that one lab command tells the next one.
+ * The state that persists between lab commands.
  *
- * @param phase whether {@code up} came to its end
+ * @param phase whether {@code up} has finished
  * @param switchHost holds the namespace of the bridge; null until it runs
- * @param nodes in the order of their numbers
- * @param faults what is broken on purpose now
+ * @param nodes ordered by number
+ * @param faults the currently injected faults
  * @param coordinator runs the service instead of an agent; null in a lab without one
  */
 public record LabState(
@@ -37,8 +37,8 @@ public record LabState(
      *
      * @param number 1, 2, …, or {@link #COORDINATOR}; the node's name, port and address follow from it
      * @param host holds the node's namespaces; null until it runs
-     * @param agent the agent that was started last; null before the first start and after a wanted end
-     * @param left whether it left the network for good
+     * @param agent the most recently started agent; null before the first start and after a deliberate stop
+     * @param left whether it left the network permanently
      * @param chat the chat daemon that was started last; null in a lab without chats
      */
     public record Node(
@@ -98,7 +98,7 @@ public record LabState(
                 withCoordinator ? new Node(COORDINATOR, null, null, false, null) : null);
     }
 
-    /** All that are on the bridge. */
+    /** All hosts on the bridge, including the coordinator. */
     public List<Node> hosts() {
         return Stream.concat(nodes.stream(), Stream.ofNullable(coordinator)).toList();
     }

@@ -17,20 +17,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes the hosts of a lab: each is a process that only sleeps and thereby holds namespaces of its own. They have no
- * name in {@code /run/netns} and no mount outside themselves, so nothing of them can outlive their processes.
+ * Creates a lab's hosts. Each is a sleeping process that keeps its own namespaces alive. The namespaces have no name in
+ * {@code /run/netns} and no outside mounts, so they cannot outlive their processes.
  */
 public final class Namespaces {
     private static final Duration HOST_START_LIMIT = Duration.ofSeconds(5);
 
     private Namespaces() {}
 
-    /** Starts the host of the bridge: a network of its own, nothing else. */
+    /** Starts the bridge's host, which has only a network namespace. */
     public static ProcessMark startSwitchHost(LabFolder folder) {
         return startHost(List.of("--net"), folder, folder.switchLog());
     }
 
-    /** Starts the host of a node: its own network, name, and own {@code /etc}, {@code /var/lib} and {@code /run}. */
+    /** Starts a node's host, with its own network, host name, {@code /etc}, {@code /var/lib} and {@code /run}. */
     public static ProcessMark startNodeHost(LabFolder folder, LabState.Node node) {
         NodeFolder own = folder.node(node.name());
         ProcessMark host =
@@ -58,8 +58,8 @@ public final class Namespaces {
     }
 
     /**
-     * The node sees the machine's {@code /etc} and {@code /var/lib} with its own changes laid over, in memory; its own
-     * {@code /etc/weft}, {@code /var/lib/weft}, {@code /var/lib/weft-chat} and {@code /run} are folders of the lab.
+     * Gives the node in-memory overlays of the machine's {@code /etc} and {@code /var/lib}. Its {@code /etc/weft},
+     * {@code /var/lib/weft}, {@code /var/lib/weft-chat} and {@code /run} are bind mounts of lab folders.
      */
     private static void mountOwnFolders(ProcessMark host, NodeFolder own, String nodeName) {
         Path scratch = own.scratch();
@@ -96,12 +96,12 @@ public final class Namespaces {
         LabTool.run(inNode(host, List.of("mount", "--all", "--fstab", table.toString())), "");
     }
 
-    /** The command, run inside the node. */
+    /** Wraps the command so that it runs inside the node. */
     public static List<String> inNode(ProcessMark host, List<String> command) {
         return enter(host, List.of("--net", "--uts", "--mount"), command);
     }
 
-    /** The command, run in the host's network only. */
+    /** Wraps the command so that it enters only the host's network namespace. */
     public static List<String> inNetwork(ProcessMark host, List<String> command) {
         return enter(host, List.of("--net"), command);
     }

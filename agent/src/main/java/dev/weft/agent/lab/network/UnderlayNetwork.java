@@ -5,7 +5,7 @@ import dev.weft.agent.lab.process.LabTool;
 import dev.weft.agent.lab.process.ProcessMark;
 import java.util.List;
 
-/** The underlay: one bridge in a network of its own, a cable from each node's {@code eth0} to it, and its faults. */
+/** The underlay: a bridge in its own network namespace, a link to each node's {@code eth0}, and the injected faults. */
 public final class UnderlayNetwork {
     private static final int PREFIX_LENGTH = 16;
 
@@ -35,7 +35,7 @@ public final class UnderlayNetwork {
                 """.formatted(node.address(), PREFIX_LENGTH));
     }
 
-    /** Replaces all faults by others; what this kernel cannot do leaves them as they are. */
+    /** Replaces all faults. If this kernel does not support the new ones, the old ones stay in place. */
     public void apply(Faults before, Faults faults) {
         delay(faults.toDelays(before));
         LabTool.run(Namespaces.inNetwork(switchHost, List.of("nft", "-f", "-")), faults.toRules());

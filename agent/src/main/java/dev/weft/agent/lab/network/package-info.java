@@ -1,4 +1,4 @@
-/** The network between a lab's nodes: namespaces, cables, and faults made on purpose. */
+/** The network between a lab's nodes: namespaces, links and injected faults. */
 @NullMarked
 package dev.weft.agent.lab.network;
 

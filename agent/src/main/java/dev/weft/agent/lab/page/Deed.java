@@ -9,35 +9,35 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody wants done to a lab.
+ * An action requested on a lab.
  *
- * @param kind what
- * @param nodes to whom, by their numbers; none for {@link Kind#HEAL}
- * @param amount milliseconds of {@link Kind#DELAY}, percent of {@link Kind#LOSS}; null for others
+ * @param kind the type of action
+ * @param nodes the numbers of the target nodes; none for {@link Kind#HEAL}
+ * @param amount milliseconds for {@link Kind#DELAY}, percent for {@link Kind#LOSS}; otherwise null
  */
 record Deed(
         Kind kind, @Nullable List<Integer> nodes, @Nullable Integer amount) {
     enum Kind {
-        /** Nothing gets through between these nodes and all others. */
+        /** Partitions these nodes from all others. */
         @JsonProperty("cut")
         CUT,
-        /** All cables are whole and fast again. */
+        /** Clears all network faults. */
         @JsonProperty("heal")
         HEAL,
-        /** Their agents crash. */
+        /** Kills the nodes' agents. */
         @JsonProperty("kill")
         KILL,
         @JsonProperty("start")
         START,
-        /** Whatever they send and are sent takes longer. */
+        /** Delays the nodes' incoming packets. */
         @JsonProperty("delay")
         DELAY,
-        /** Some of what they send and are sent is lost. */
+        /** Drops some of the nodes' packets in both directions. */
         @JsonProperty("loss")
         LOSS
     }
 
-    /** Does it; returns when it is done. */
+    /** Performs the action and blocks until it is done. */
     void doTo(Lab lab) {
         switch (required(kind, "kind")) {
             case CUT -> {
@@ -84,7 +84,7 @@ record Deed(
         return some;
     }
 
-    /** Those of them whose agent runs, or does not: the others are as wanted already. */
+    /** The target nodes whose agent is running, or stopped if {@code wanted} is false. The others need no change. */
     private List<Integer> running(Lab lab, boolean wanted) {
         List<Integer> found = some(lab).stream()
                 .filter(number -> lab.agents().runs(lab.node(number)) == wanted)

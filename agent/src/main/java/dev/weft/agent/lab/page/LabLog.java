@@ -16,11 +16,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was done to a lab and what its nodes made of it, from their logs. They are read only when somebody asks, and
- * those of an agent that was killed tell what it knew last.
+ * The actions taken on a lab and its nodes' reactions, gathered from their logs. The logs are read on demand; a killed
+ * agent's log shows its last known state.
  */
 final class LabLog {
-    /** The last ones are kept. */
+    /** Only the newest lines are kept. */
     static final int MAX_LINES = 3_000;
 
     private final LabFolder folder;
@@ -30,15 +30,15 @@ final class LabLog {
     private long lastNumber;
 
     /**
-     * One thing that happened.
+     * One event.
      *
-     * @param number grows by one; lines of one look stand in the order of their times
+     * @param number increases by one; lines from the same poll are ordered by time
      * @param time RFC 3339, by this machine's clock, which all nodes share
-     * @param node who did or found it; empty for what was done to the lab
+     * @param node the node that logged it; empty for actions on the lab
      * @param kind {@code deed}, {@code good}, {@code doubt}, {@code bad} or {@code plain}
      * @param text a sentence whose subject is the node
-     * @param entry what the node wrote in the ledger with it, in the short form; null when nothing
-     * @param cause the entry that it follows from; null when it follows from none
+     * @param entry the short form of the ledger entry that the node wrote for it; null if none
+     * @param cause the entry that caused it; null if none
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Line(
@@ -60,7 +60,7 @@ final class LabLog {
         this.folder = folder;
     }
 
-    /** All that came after the line of that number; 0 for all that is kept. */
+    /** The lines after the given line number; 0 returns all retained lines. */
     synchronized List<Line> after(long number, List<LabState.Node> nodes) {
         List<Found> found = new ArrayList<>(readOn("", DeedLog.file(folder)));
         for (LabState.Node node : nodes) {

@@ -23,19 +23,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the page of a lab is. It has a process of its own, which ends with the lab.
+ * The location of a lab's page. The page runs in its own process, which ends with the lab.
  *
- * @param url with the token that lets a browser in: a secret
+ * @param url a secret, since it includes the access token
  * @param server the process
  */
 public record LabPage(String url, ProcessMark server) {
-    /** What the command is called that a lab starts for its page. */
+    /** The option with which a lab starts its page server. */
     public static final String SERVE = "--serve";
 
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final int TOKEN_BYTES = 24;
 
-    /** Starts the page, unless it is there. */
+    /** Starts the page unless it is already running. */
     public static LabPage of(Lab lab) {
         LabFolder folder = lab.folder();
         return running(folder).orElseGet(() -> start(folder));
@@ -53,7 +53,7 @@ public record LabPage(String url, ProcessMark server) {
                 .orElseThrow(() -> new LabException("the lab's page does not start:\n" + LogTail.of(log)));
     }
 
-    /** Serves the page from this process, and says so to others. */
+    /** Serves the page from this process, and records its URL for other commands. */
     public static PageServer serve(Lab lab) {
         byte[] token = new byte[TOKEN_BYTES];
         Entropy.secure().nextBytes(token);

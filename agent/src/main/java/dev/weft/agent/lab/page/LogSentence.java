@@ -6,16 +6,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a node's log in words, with that node as the subject.
+ * A node's log line as a sentence, with that node as the subject.
  *
  * @param kind see {@link LabLog.Line}
- * @param entry what the node wrote in the ledger with it; null when nothing
+ * @param entry the ledger entry that the node wrote for it; null if none
  */
 record LogSentence(String kind, String text, @Nullable String entry) {
     /**
-     * Empty for lines that tell nothing about members.
+     * Empty for lines that are not about members.
      *
-     * @param names of the nodes, by the short form of their ids
+     * @param names node names by short id
      */
     static Optional<LogSentence> of(Map<String, String> fields, Map<String, String> names) {
         Words words = new Words(fields, names);

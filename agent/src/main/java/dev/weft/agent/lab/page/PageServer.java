@@ -23,7 +23,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The page of one lab, and what it asks for. Nothing is done while nobody asks. */
+/** Serves a lab's page and its API. Does no work between requests. */
 public final class PageServer implements AutoCloseable {
     static final List<String> ASSETS = List.of("controls.js", "lab.css", "lab.js", "story.js", "views.js");
     static final String HEADER = "X-Weft-Lab";
@@ -44,9 +44,9 @@ public final class PageServer implements AutoCloseable {
     }
 
     /**
-     * Listens from now on, on a port that is free.
+     * Starts listening on a free port.
      *
-     * @param token whoever asks has to know it
+     * @param token the secret that clients must present
      */
     public static PageServer start(Lab lab, String token) {
         PageServer server = new PageServer(lab, token);
@@ -105,7 +105,7 @@ public final class PageServer implements AutoCloseable {
         return LoopbackJetty.url(javalin);
     }
 
-    /** Returns when somebody ends the server. */
+    /** Blocks until the server stops. */
     public void await() {
         try {
             javalin.jettyServer().server().join();

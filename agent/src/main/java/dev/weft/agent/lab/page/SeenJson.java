@@ -12,22 +12,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lab at one moment.
+ * A snapshot of a lab.
  *
  * @param name of the lab
- * @param faults what is broken on purpose, a sentence; empty when nothing is
+ * @param faults a sentence describing the injected faults; empty if there are none
  * @param groups numbers of nodes that are cut off from all others; empty without a partition
- * @param nodes in the order of their numbers
- * @param log what has happened since the line that was asked for
+ * @param nodes ordered by number
+ * @param log the lines after the requested line number
  */
 record SeenJson(String name, String faults, List<List<Integer>> groups, List<NodeJson> nodes, List<LabLog.Line> log) {
     /**
      * One node.
      *
-     * @param agent {@code running}, {@code ended}, {@code left} or {@code silent}: runs, and does not answer
-     * @param lossPercent of what it sends and is sent
-     * @param delayMillis of what it sends and is sent
-     * @param sees the members, as it has them; null when its agent does not answer
+     * @param agent {@code running}, {@code ended}, {@code left} or {@code silent} (running but unresponsive)
+     * @param lossPercent packet loss in each direction
+     * @param delayMillis delay of incoming packets
+     * @param sees the members in its view; null if its agent does not respond
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record NodeJson(
@@ -39,10 +39,10 @@ record SeenJson(String name, String faults, List<List<Integer>> groups, List<Nod
             @Nullable List<SightJson> sees) {}
 
     /**
-     * One member, as one node has it.
+     * One member as one node sees it.
      *
-     * @param tunnel as in {@link TunnelJson}; null of the node itself
-     * @param relay through whom its traffic goes; null when it is not relayed
+     * @param tunnel as in {@link TunnelJson}; null for the node itself
+     * @param relay the member that relays its traffic; null if it is not relayed
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record SightJson(
@@ -64,7 +64,7 @@ record SeenJson(String name, String faults, List<List<Integer>> groups, List<Nod
         }
     }
 
-    /** Asks all nodes at once. */
+    /** Queries all nodes in parallel. */
     static SeenJson of(Lab lab, LabState state, List<LabLog.Line> log) {
         Faults faults = state.faults();
         List<NodeJson> nodes = state.nodes().parallelStream()

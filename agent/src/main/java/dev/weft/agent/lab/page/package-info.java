@@ -1,4 +1,4 @@
-/** The page of a lab: what each node sees, buttons that break things, and what follows from it. */
+/** A lab's web page: each node's view, buttons that inject faults, and their effects. */
 @NullMarked
 package dev.weft.agent.lab.page;
 

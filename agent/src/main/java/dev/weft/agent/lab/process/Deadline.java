@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waiting for a condition until a deadline: the lab's one clock. */
+/** Waits for a condition until a deadline. This is the lab's only clock. */
 public final class Deadline {
     private static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
 
@@ -27,12 +27,12 @@ public final class Deadline {
         return new Deadline(limit);
     }
 
-    /** A mere stopwatch. */
+    /** A stopwatch with no practical deadline. */
     public static Deadline unlimited() {
         return new Deadline(Duration.ofDays(365));
     }
 
-    /** Looks every few milliseconds until the condition holds or the time is over; says whether it held. */
+    /** Polls every few milliseconds until the condition holds or the deadline passes; returns whether it held. */
     public boolean until(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             if (isOver()) {
@@ -48,17 +48,17 @@ public final class Deadline {
                 || Thread.currentThread().isInterrupted();
     }
 
-    /** The pause between two looks. */
+    /** Pauses between two polls. */
     static void rest() {
         LockSupport.parkNanos(POLL_NANOS);
     }
 
-    /** The moment by the clock that all logs of a lab go by. */
+    /** The current time on the clock that all of a lab's logs use. */
     public static Instant now() {
         return Instant.now();
     }
 
-    /** The time of day for people, to the millisecond. */
+    /** The human-readable time of day, to the millisecond. */
     public static String timeOfDay() {
         return LocalTime.now(ZoneId.systemDefault()).format(TIME_OF_DAY);
     }

@@ -9,9 +9,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A log that others go on writing, read piece by piece. */
+/** Incrementally reads a log that another process appends to. */
 public final class GrowingLog {
-    /** At one look; the rest has its turn at the next. */
+    /** The limit per read; the rest is left for the next read. */
     static final int MAX_BYTES = 8 * 1024 * 1024;
 
     private final Path path;
@@ -21,13 +21,13 @@ public final class GrowingLog {
         this.path = path;
     }
 
-    /** What has been added since the last look, up to the last whole line; nothing while there is no such file. */
+    /** The complete lines added since the last call; empty while the file does not exist. */
     public List<String> news() {
         try (SeekableByteChannel channel = Files.newByteChannel(path)) {
             ByteBuffer news = ByteBuffer.allocate((int) Math.min(MAX_BYTES, channel.size() - read));
             channel.position(read);
             while (news.hasRemaining() && channel.read(news) >= 0) {
-                // Until all of it is there.
+                // Read until the buffer is full.
             }
             int end = news.position();
             while (end > 0 && news.get(end - 1) != '\n') {

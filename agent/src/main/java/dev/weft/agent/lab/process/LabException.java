@@ -1,6 +1,6 @@
 package dev.weft.agent.lab.process;
 
-/** Something the lab cannot do; the message names the cause and the way out. */
+/** A lab operation failed; the message gives the cause and the remedy. */
 public final class LabException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -20,7 +20,7 @@ public final class LabException extends RuntimeException {
         wrongUsage = false;
     }
 
-    /** What was asked for cannot be, whatever lab there is. */
+    /** For a request that would be invalid in any lab. */
     public static LabException wrongUsage(String message) {
         return new LabException(message, true);
     }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /**
- * Where one lab keeps its things. Everything of a lab lies below its folder, which only root may enter.
+ * The folder that holds all files of one lab. Only root may enter it.
  *
  * @param name lower-case letters, digits and dashes
  * @param path {@code /run/weft-lab/NAME}

@@ -22,15 +22,21 @@ public final class LabTool {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Path NOTHING = Path.of("/dev/null");
 
-    /** Which Java to use, and the mark by which a test run finds what it left behind. */
+    /**
+     * Variables passed on to children: which Java to use, and the marker by which a test run finds its leftover
+     * processes.
+     */
     private static final Set<String> KEPT = Set.of("WEFT_JAVA", "WEFT_TEST_RUN");
 
     private LabTool() {}
 
-    /** What a finished command left. */
+    /** The result of a finished command. */
     public record Outcome(int exitCode, String output, String errors) {}
 
-    /** Runs the command to its end and returns what it printed; failure names the command and its complaint. */
+    /**
+     * Runs the command to completion and returns its output. On failure, the exception includes the command and its
+     * error output.
+     */
     public static String run(List<String> command, String input) {
         Outcome outcome = attempt(command, input);
         if (outcome.exitCode() != 0) {
@@ -44,12 +50,12 @@ public final class LabTool {
         return text.isEmpty() ? "exit code " + outcome.exitCode() : text;
     }
 
-    /** Runs the command to its end, whatever its exit code. */
+    /** Runs the command to completion, accepting any exit code. */
     public static Outcome attempt(List<String> command, String input) {
         return attempt(command, input, Map.of());
     }
 
-    /** Runs the command with that environment to its end, whatever its exit code. */
+    /** Runs the command to completion with these environment variables, accepting any exit code. */
     public static Outcome attempt(List<String> command, String input, Map<String, String> environment) {
         ProcessBuilder builder = new ProcessBuilder(command);
         addTo(builder.environment(), environment);
@@ -73,7 +79,7 @@ public final class LabTool {
         }
     }
 
-    /** Starts a command that outlives this process, deaf to the terminal, with all it says appended to the log. */
+    /** Starts a command that outlives this process, with no terminal input and all output appended to the log. */
     public static ProcessMark background(List<String> command, Map<String, String> environment, Path log) {
         PrivateFiles.makeFile(log);
         ProcessBuilder builder = new ProcessBuilder(command)
@@ -88,8 +94,9 @@ public final class LabTool {
     }
 
     /**
-     * Hands this process and its terminal over to the command. As a child of this process it would lose the terminal at
-     * Ctrl-C, which reaches both: a program that goes on, such as the chat, could not even put the screen in order.
+     * Replaces this process with the command, which inherits the terminal. A child process would lose the terminal on
+     * Ctrl-C, which reaches both processes: a program that survives it, such as the chat, could not even restore the
+     * screen.
      */
     public static LabException handOver(List<String> command, Map<String, String> environment) {
         Map<String, String> whole = new HashMap<>(System.getenv());
@@ -117,7 +124,7 @@ public final class LabTool {
         try (OutputStream stream = process.getOutputStream()) {
             stream.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // The command did not want to read; its exit code and stderr say why.
+            // The command did not read its input; its exit code and stderr say why.
         }
     }
 

@@ -36,13 +36,14 @@ public record Launcher(Path program) {
     }
 
     /**
-     * What a person types for the lab: in the source tree its one entry, as nobody has {@code weft} in the PATH there.
+     * The command that users type for the lab. In the source tree it goes through {@code ./run}, since {@code weft} is
+     * not on the PATH there.
      */
     public String labCommand() {
         return program.equals(INSTALLED) ? "weft lab" : "./run lab";
     }
 
-    /** The {@code weft-chat} program that lies beside. */
+    /** The {@code weft-chat} program in the same folder. */
     public Path chat() {
         Path chat = program.resolveSibling("weft-chat");
         if (!Files.isExecutable(chat)) {
@@ -51,7 +52,9 @@ public record Launcher(Path program) {
         return chat;
     }
 
-    /** What a process in a node has in its environment: a plain {@code weft} is this one, and nothing lands in /tmp. */
+    /**
+     * The environment for processes in a node: {@code weft} resolves to this program, and nothing is written to /tmp.
+     */
     public Map<String, String> environment(LabFolder folder) {
         return Map.of(
                 LabFolder.MARKER_VARIABLE,

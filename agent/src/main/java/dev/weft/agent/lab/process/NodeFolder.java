@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What one node of a lab has instead of the machine's own folders.
+ * The folders that replace the machine's own inside one lab node.
  *
  * @param path below the lab's folder
  */
@@ -40,9 +40,7 @@ public record NodeFolder(Path path) {
         return run().resolve("weft/weft.sock");
     }
 
-    /**
-     * A file system in memory that only the node sees; holds what the node changes in {@code /etc}, {@code /var/lib}.
-     */
+    /** An in-memory file system, private to the node, that holds its changes to {@code /etc} and {@code /var/lib}. */
     public Path scratch() {
         return path.resolve("scratch");
     }

@@ -18,7 +18,7 @@ public final class PrivateFiles {
 
     private PrivateFiles() {}
 
-    /** Makes the folder and those above it; says whether it was not there before. */
+    /** Creates the folder and its parents; returns false if it already existed. */
     public static boolean makeFolder(Path folder) {
         try {
             Files.createDirectories(folder.resolve(".."), FOLDER);
@@ -31,18 +31,18 @@ public final class PrivateFiles {
         }
     }
 
-    /** Makes an empty file, unless it is there. */
+    /** Creates an empty file unless it exists. */
     public static void makeFile(Path file) {
         try {
             Files.createFile(file, FILE);
         } catch (java.nio.file.FileAlreadyExistsException e) {
-            // As wanted.
+            // Nothing to do.
         } catch (IOException e) {
             throw new LabException("cannot make " + file + ": " + e.getMessage(), e);
         }
     }
 
-    /** Writes the file so that it is whole at every moment. */
+    /** Writes the file atomically. */
     public static void write(Path file, byte[] content) {
         Path draft = file.resolveSibling(file.getFileName() + ".new");
         try {

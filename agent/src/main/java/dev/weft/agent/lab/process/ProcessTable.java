@@ -9,22 +9,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads {@code /proc}. A process may vanish at any moment, so a file that cannot be read means "not there".
+ * Reads {@code /proc}. A process may vanish at any moment, so an unreadable file means that it is gone.
  *
- * <p>Zombies count as gone: on a machine whose first process does not collect orphans they stay for ever.
+ * <p>Zombies count as gone: they stay forever on a machine whose init process does not reap orphans.
  */
 public final class ProcessTable {
     private static final Path PROC = Path.of("/proc");
 
     private ProcessTable() {}
 
-    /** The running process of that number. */
+    /** The running process with this PID. */
     public static Optional<ProcessMark> mark(long pid) {
         return read(pid, "stat").flatMap(stat -> mark(pid, stat));
     }
 
     static Optional<ProcessMark> mark(long pid, String stat) {
-        // The command in parentheses may itself hold blanks and parentheses.
+        // The command in parentheses may itself contain spaces and parentheses.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
         // The state is that of the first thread; files and ports stay open until the last one has ended.
         boolean gone = (fields[0].equals("Z") || fields[0].equals("X")) && Integer.parseInt(fields[17]) <= 1;
@@ -35,7 +35,7 @@ public final class ProcessTable {
         return mark(mark.pid()).filter(mark::equals).isPresent();
     }
 
-    /** What the process runs now: the first 15 characters of its program's name. */
+    /** The first 15 characters of the name of the process's current program. */
     public static String programName(long pid) {
         return read(pid, "comm").map(String::strip).orElse("");
     }
@@ -62,7 +62,7 @@ public final class ProcessTable {
         return read(pid, "cmdline").map(text -> List.of(text.split("\0"))).orElse(List.of());
     }
 
-    /** All processes that run now. */
+    /** All running processes. */
     public static List<ProcessMark> all() {
         try (Stream<Path> entries = Files.list(PROC)) {
             return entries.map(path -> path.getFileName().toString())
@@ -74,7 +74,7 @@ public final class ProcessTable {
         }
     }
 
-    /** Ends the process if it still is the one meant: by SIGKILL, or politely by SIGTERM. */
+    /** Sends SIGKILL or SIGTERM, unless the process has exited or its PID was reused. */
     public static void end(ProcessMark mark, boolean forcibly) {
         ProcessHandle.of(mark.pid()).filter(handle -> runs(mark)).ifPresent(handle -> {
             if (forcibly) {

@@ -28,8 +28,8 @@ public final class DatagramNudger implements Nudger {
         try {
             socket.send(new DatagramPacket(new byte[1], 1, address, DISCARD_PORT));
         } catch (IOException | RuntimeException e) {
-            // An address family that this machine lacks, a peer without an endpoint, or the answer to an earlier nudge.
-            // The next one gets its turn.
+            // An unsupported address family, a peer without an endpoint, or an error from an earlier nudge. Continue
+            // with the next address.
             LOG.atDebug()
                     .addKeyValue("address", address.getHostAddress())
                     .addKeyValue("error", e.getMessage())

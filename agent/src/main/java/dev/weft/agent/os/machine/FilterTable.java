@@ -8,33 +8,35 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One table of nftables that is this agent's own; those of others are never touched. As long as nobody has changed
- * anything in nftables, which the kernel tells by a number, reading costs no process.
+ * An nftables table owned by this agent; other tables are never touched. Reading it starts no process as long as the
+ * kernel's nftables generation number is unchanged.
  */
 public final class FilterTable {
-    /** There is a table that this run has not written, or somebody has changed it. */
+    /** Marks a table that this run did not write, or that was changed externally. */
     public static final String UNKNOWN = "?";
 
-    /** So begin the names of all tables of agents; a machine may have several. */
+    /** The name prefix of all agents' tables; a machine may have several. */
     public static final String OWN_PREFIX = "weft_";
 
-    /** The chain that ends a packet which is not to get in. */
+    /** The chain that refuses disallowed packets. */
     public static final String REFUSING_CHAIN = "refused";
 
-    /** Others may write to nftables at the same moment; after so many times the next look at the table decides. */
+    /** Other programs may write to nftables concurrently; after this many attempts, the next read decides. */
     private static final int MAX_ATTEMPTS = 3;
 
     private final CommandRunner runner;
     private final NetworkState network;
     private final String name;
-    /** What stands there; null until that was looked at. */
+    /** The table's content; null until first read. */
     private @Nullable String text;
-    /** How nft showed it after it was written; null until it was asked, which enforces nothing and takes a while. */
+    /**
+     * nft's listing of the table after the write. Null until first needed, since listing is slow and enforces nothing.
+     */
     private @Nullable String shown;
 
     private OptionalInt generation = OptionalInt.empty();
 
-    /** Whether there are tables of others, and at which number of changes that was so. */
+    /** Whether other programs have tables, and the generation at which that was checked. */
     private boolean othersFilter = true;
 
     private OptionalInt othersLookedAt = OptionalInt.empty();
@@ -45,12 +47,12 @@ public final class FilterTable {
         this.name = name;
     }
 
-    /** Whether this machine has what it takes. */
+    /** Whether {@code nft} is installed. */
     public boolean isPossible() {
         return runner.has("nft");
     }
 
-    /** Whether nobody else filters packets on this machine. Says no where that is not known for sure. */
+    /** Whether no other software filters packets on this machine; false if uncertain. */
     public boolean isAlone() {
         OptionalInt now = network.filterGeneration();
         if (now.isEmpty() || !isPossible() || network.mayHaveIptables()) {
@@ -73,7 +75,10 @@ public final class FilterTable {
         }
     }
 
-    /** What {@link #write} has written when it is still so; empty when there is no table, else {@link #UNKNOWN}. */
+    /**
+     * The table passed to {@link #write} if it is unchanged, empty if there is no table, and otherwise
+     * {@link #UNKNOWN}.
+     */
     public String read() {
         String known = text;
         if (known == null) {
@@ -95,7 +100,7 @@ public final class FilterTable {
         } else if (changed) {
             return present.equals(shown) ? known : UNKNOWN;
         }
-        // What somebody else has written while nft looked would count as right.
+        // An external change made while nft was listing must not become the baseline.
         shown = network.filterGeneration().equals(generation) ? present : null;
         return known;
     }
@@ -108,10 +113,10 @@ public final class FilterTable {
     }
 
     /**
-     * Puts a table in the place of the one that is there, in one step for all packets.
+     * Replaces the table atomically.
      *
      * @param table begins with {@code table inet NAME}
-     * @param elements further commands that belong to it, and are no part of what {@link #read} compares
+     * @param elements further commands for the table, which {@link #read} does not compare
      */
     public void write(String table, String elements) {
         if (text != null && !text.isEmpty()) {
@@ -123,8 +128,8 @@ public final class FilterTable {
             generation = network.filterGeneration();
             shown = generation.isEmpty() ? show() : null;
             text = table;
-            // Each change raises the number by one. Had somebody else changed the table since, that would count as
-            // right.
+            // Each change increments the generation. Without this check, a concurrent external change would pass as
+            // correct.
             if (before.isEmpty() || generation.isEmpty() || generation.getAsInt() == before.getAsInt() + 1) {
                 return;
             }
@@ -133,8 +138,8 @@ public final class FilterTable {
     }
 
     /**
-     * A packet that is judged while its table is replaced may find the maps empty already. Refused, it would end a
-     * connection that is allowed; dropped, it is sent again.
+     * A packet filtered while the table is being replaced may find the maps already empty. Rejecting it would end an
+     * allowed connection, whereas a dropped packet is retransmitted.
      */
     private void dropInSilence() {
         String chain = "chain inet " + name + " " + REFUSING_CHAIN;
@@ -144,17 +149,17 @@ public final class FilterTable {
                         + REFUSING_CHAIN + " drop\n");
     }
 
-    /** Deletes it when there is one. */
+    /** Deletes the table if it exists. */
     public void remove() {
         if (!read().isEmpty()) {
-            // Without rules nothing is looked up any more in what is deleted.
+            // Flush the rules first, so that none looks anything up in the objects being deleted.
             runner.run(List.of("nft", "-f", "-"), "table inet " + name + "\nflush table inet " + name + "\n");
             runner.run(List.of("nft", "-f", "-"), absent());
         }
         text = "";
     }
 
-    /** To delete what is not there would be an error. */
+    /** Declares the table before deleting it, because deleting a missing table is an error. */
     private String absent() {
         return "table inet " + name + "\ndelete table inet " + name + "\n";
     }

@@ -8,13 +8,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a WireGuard interface: in the kernel where it can, else by wireguard-go.
+ * Creates a WireGuard interface: in the kernel if possible, otherwise with wireguard-go.
  *
- * <p>wireguard-go goes into the background by itself, with /dev/null as its streams, but stays in the session of
- * whoever started it; {@code setsid} gives it one of its own. So it outlives the agent, whatever kills that, and an
- * agent that starts finds the interface as it was. When wireguard-go dies, the kernel takes its interface away: the
- * next pass sees that it is missing and makes it anew. A socket file that a killed one left behind is replaced by the
- * next. It opens its socket before it goes into the background, so nobody has to wait for that.
+ * <p>wireguard-go daemonizes itself, with /dev/null as its streams, but stays in its parent's session; {@code setsid}
+ * gives it its own. It therefore outlives the agent however that is killed, and a restarted agent finds the interface
+ * unchanged. When wireguard-go dies, the kernel removes its interface, and the next pass recreates it. A new
+ * wireguard-go replaces any stale socket file. It opens its socket before daemonizing, so callers need not wait for the
+ * socket.
  */
 final class InterfaceMaker {
     private static final Logger LOG = LoggerFactory.getLogger(InterfaceMaker.class);

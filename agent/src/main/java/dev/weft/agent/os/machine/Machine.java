@@ -43,7 +43,7 @@ public final class Machine {
 
     private final Function<String, Optional<WireGuardState>> kernel;
 
-    /** A machine whose kernel is asked about WireGuard by {@code wg} alone. */
+    /** Creates a machine that reads the kernel's WireGuard only through {@code wg}. */
     public Machine(CommandRunner runner, NetworkState network, Nudger nudger, UserSpaceWireGuard userSpace) {
         this(runner, network, nudger, userSpace, name -> Optional.empty());
     }
@@ -63,12 +63,12 @@ public final class Machine {
         this.sources = new SourceAddresses(network);
     }
 
-    /** This very machine. */
+    /** The local machine. */
     public static Machine local() {
         return local(ProcessRunner.local());
     }
 
-    /** This very machine, its programs run by somebody. */
+    /** The local machine, with programs run by {@code runner}. */
     public static Machine local(CommandRunner runner) {
         return new Machine(
                 runner, new Netlink(), new DatagramNudger(), UserSpaceWireGuard.local(), new KernelWireGuard()::read);
@@ -95,9 +95,9 @@ public final class Machine {
     }
 
     /**
-     * Under which addresses others may reach this machine, best first; see {@link LocalAddresses}.
+     * The addresses at which peers may reach this machine, best first; see {@link LocalAddresses}.
      *
-     * @param reached addresses of others that answer
+     * @param reached addresses of peers that respond
      * @param meshInterface the name of the mesh interface
      */
     public List<InetAddress> localAddresses(Collection<InetAddress> reached, String meshInterface) {
@@ -105,10 +105,7 @@ public final class Machine {
         return LocalAddresses.find(links, sources.find(links, reached), meshInterface);
     }
 
-    /**
-     * How large a packet to that address may be, as far as the kernel knows. Nothing is sent. Empty when there is no
-     * way.
-     */
+    /** The path MTU to the address, as far as the kernel knows; empty if there is no route. Nothing is sent. */
     public OptionalInt mtuTo(InetAddress address) {
         return network.mtuTo(address);
     }
@@ -118,7 +115,7 @@ public final class Machine {
         return network.sourceTo(address).isPresent();
     }
 
-    /** Whether the kernel passes on packets of IPv6; an interface's own flag says nothing of that. */
+    /** Whether the kernel forwards IPv6 packets; an interface's own flag does not indicate this. */
     public boolean passesIpv6() {
         return network.passesIpv6();
     }
@@ -128,32 +125,32 @@ public final class Machine {
         return network.link(name);
     }
 
-    /** Whether an interface may have IPv6 addresses; so it is of one that is not there yet. */
+    /** Whether an interface may have IPv6 addresses; true if it does not exist yet. */
     public boolean carriesIpv6(String name) {
         return network.link(name).map(state -> state.link().carriesIpv6()).orElse(true);
     }
 
-    /** Tells of every change of the network until it is closed. */
+    /** Reports every network change until the result is closed. */
     public AutoCloseable watch(Consumer<NetworkChange> listener) {
         return network.watch(listener);
     }
 
-    /** Creates a WireGuard interface by the kernel, or else by wireguard-go. */
+    /** Creates a WireGuard interface in the kernel, falling back to wireguard-go. */
     public void createInterface(String name) {
         maker.create(name);
     }
 
-    /** Deletes an interface; a wireguard-go behind it ends by itself. */
+    /** Deletes an interface; its wireguard-go process, if any, exits by itself. */
     public void deleteInterface(String name) {
         runner.run(List.of("ip", "link", "delete", "dev", name));
     }
 
-    /** Whether the kernel passes on IPv4 packets that come in by the interface. */
+    /** Sets whether the kernel forwards IPv4 packets that arrive on the interface. */
     public void setForwarding(String name, boolean on) {
         network.setForwarding(name, on);
     }
 
-    /** A table of nftables that is the agent's own. */
+    /** An nftables table owned by the agent. */
     public FilterTable filterTable(String name) {
         return new FilterTable(runner, network, name);
     }
@@ -163,13 +160,13 @@ public final class Machine {
         return OpenConnections.with(runner, networks);
     }
 
-    /** Who holds which port. */
+    /** Looks up which program holds a port. */
     public PortHolder ports() {
         return new PortHolder(runner);
     }
 
     /**
-     * Why a command about an interface has failed, for people: a port that is taken is named, with its holder and the
+     * Explains a failed interface command to the user: if the port is taken, names the port, its holder and the
      * setting.
      */
     public MachineException explain(CommandException failure, String name, int listenPort) {
@@ -179,14 +176,14 @@ public final class Machine {
                 : failure;
     }
 
-    /** Runs several {@code ip} commands by one process. When one fails, the others are still carried out. */
+    /** Runs several {@code ip} commands in one process. If one fails, the others still run. */
     public void ip(List<String> commands) {
         if (!commands.isEmpty()) {
             runner.run(List.of("ip", "-force", "-batch", "-"), String.join("\n", commands) + "\n");
         }
     }
 
-    /** Adds or removes routing rules; {@code ip} takes those of one family at a time. */
+    /** Adds or removes routing rules; {@code ip} handles one address family at a time. */
     public void rules(String verb, List<Rule> rules) {
         for (boolean ipv4 : new boolean[] {true, false}) {
             String commands = rules.stream()
@@ -200,16 +197,16 @@ public final class Machine {
     }
 
     /**
-     * What a WireGuard that is a process says of its interface; empty where none answers, and {@link #wireguardDump} is
-     * to be asked. A line of it holds the private key: parse it, never show it.
+     * The interface's state from userspace WireGuard; empty if none responds, in which case use {@link #wireguardDump}.
+     * One line holds the private key: parse it, never show it.
      */
     public Optional<String> userSpaceWireguard(String name) {
         return userSpace.read(name);
     }
 
     /**
-     * Gives a WireGuard interface its private key. No program has to read the file for it: a security profile may keep
-     * {@code wg} from all that is not in its own folder.
+     * Sets a WireGuard interface's private key without needing another program to read the file, since a security
+     * profile may confine {@code wg} to its own folder.
      */
     public void setPrivateKey(String name, Path keyFile) {
         PrivateKey32 key;
@@ -219,21 +216,21 @@ public final class Machine {
             throw new MachineException(String.valueOf(e.getMessage()), e);
         }
         if (!userSpace.setPrivateKey(name, key) && !network.setPrivateKey(name, key)) {
-            // It knows best what is wrong.
+            // wg gives the best error message.
             runner.run(List.of("wg", "set", name, "private-key", keyFile.toString()));
         }
     }
 
     /**
-     * Hands settings to a WireGuard that is a process, without starting another one.
+     * Applies settings to userspace WireGuard without starting a process.
      *
-     * @return false where none takes them: {@link #wireguard} then does, or says what is wrong
+     * @return false if they were not accepted; {@link #wireguard} then applies them or reports the error
      */
     public boolean setUserSpaceWireguard(String name, String lines) {
         return userSpace.set(name, lines);
     }
 
-    /** What the kernel's WireGuard says of an interface; empty where {@link #wireguardDump} is to be asked. */
+    /** The interface's state from the kernel's WireGuard; if empty, use {@link #wireguardDump}. */
     public Optional<WireGuardState> kernelWireguard(String name) {
         return kernel.apply(name);
     }

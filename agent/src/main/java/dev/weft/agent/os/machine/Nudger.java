@@ -3,7 +3,7 @@ package dev.weft.agent.os.machine;
 import java.net.InetAddress;
 import java.util.List;
 
-/** Sends a little something through the tunnel, so that WireGuard begins a handshake. */
+/** Sends a small packet through the tunnel to trigger a WireGuard handshake. */
 @FunctionalInterface
 public interface Nudger {
     /** Never fails and never blocks for long; whether it helped shows in the handshakes. */

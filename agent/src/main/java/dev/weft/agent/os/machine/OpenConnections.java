@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Asks {@code ss} for TCP connections. Who listens on a connection's port has not opened it. */
+/** Lists TCP connections with {@code ss}. A connection counts as incoming if its local port has a listener. */
 final class OpenConnections {
     static final int MAX = 10_000;
     private static final String IPV4_AS_IPV6 = "[::ffff:";
@@ -44,12 +44,12 @@ final class OpenConnections {
             }
             return found;
         } catch (MachineException | IllegalArgumentException e) {
-            // Without ss, connections that the kernel has not followed until now may end.
+            // Without ss, connections that the kernel has not been tracking may be cut.
             return List.of();
         }
     }
 
-    /** Without the interface of an address, and IPv4 as such. */
+    /** Returns the field without its interface suffix, and an IPv4-mapped address as plain IPv4. */
     private static String field(String line, int number) {
         String[] fields = line.strip().split("\\s+", -1);
         String field = number < fields.length ? fields[number].replaceAll("%[^]:]*", "") : "";

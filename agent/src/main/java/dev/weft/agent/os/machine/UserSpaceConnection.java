@@ -10,7 +10,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
-/** A connection to the socket of a wireguard-go. It serves many questions: to make one costs more than to ask. */
+/** A connection to a wireguard-go socket. It is reused, because connecting costs more than a request. */
 final class UserSpaceConnection implements Closeable {
     private static final int WAIT_MILLIS = 2_000;
 
@@ -39,7 +39,7 @@ final class UserSpaceConnection implements Closeable {
     void write(byte[] question) throws IOException {
         ByteBuffer rest = ByteBuffer.wrap(question);
         while (rest.hasRemaining()) {
-            // Hundreds of peers are more than a socket holds.
+            // A request with hundreds of peers exceeds the socket buffer.
             if (channel.write(rest) == 0 && !waitFor(SelectionKey.OP_WRITE)) {
                 throw new IOException("it does not read what it is asked");
             }
@@ -47,9 +47,9 @@ final class UserSpaceConnection implements Closeable {
     }
 
     /**
-     * Waits for the next part of an answer.
+     * Waits for the next part of a response.
      *
-     * @return false when none comes
+     * @return false on timeout
      */
     boolean read(ByteBuffer room) throws IOException {
         if (!waitFor(SelectionKey.OP_READ)) {

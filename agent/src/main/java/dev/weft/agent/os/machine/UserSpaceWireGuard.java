@@ -13,16 +13,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks a WireGuard that is a process (wireguard-go) over its socket, in the text form of WireGuard's cross-platform
- * interface: what {@code wg} does too, but without starting a process every time. Where nobody answers there,
- * {@code wg} has the say: it asks the kernel, and knows best what is wrong.
+ * Talks to userspace WireGuard (wireguard-go) over its socket, in the text protocol of WireGuard's cross-platform
+ * interface. {@code wg} does the same, but costs a process per call. If the socket does not respond, callers fall back
+ * to {@code wg}, which queries the kernel and gives the best error message.
  */
 public final class UserSpaceWireGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UserSpaceWireGuard.class);
-    /** Where each has a socket NAME.sock. */
+    /** Holds one socket per interface, NAME.sock. */
     private static final Path FOLDER = Path.of("/var/run/wireguard");
 
-    /** 20,000 peers fit. */
+    /** Enough for 20,000 peers. */
     static final int MAX_ANSWER_BYTES = 8 << 20;
 
     private static final int FIRST_BYTES = 16 << 10;
@@ -31,24 +31,24 @@ public final class UserSpaceWireGuard implements AutoCloseable {
 
     private final Path folder;
     private final Answer answer = new Answer();
-    /** Kept for the next question. */
+    /** Kept open for the next request. */
     private @Nullable UserSpaceConnection connection;
 
     public UserSpaceWireGuard(Path folder) {
         this.folder = folder;
     }
 
-    /** Those of this machine. */
+    /** A client for this machine's wireguard-go processes. */
     public static UserSpaceWireGuard local() {
         return new UserSpaceWireGuard(FOLDER);
     }
 
-    /** Where the one that carries an interface of this machine is asked. */
+    /** The socket of the wireguard-go process behind a local interface. */
     public static Path socket(String name) {
         return FOLDER.resolve(name + ".sock");
     }
 
-    /** What it says of an interface, its private key included; empty when there is none, or when it does not answer. */
+    /** The interface's state, including its private key; empty if wireguard-go is absent or does not respond. */
     synchronized Optional<String> read(String name) {
         return ask(name, QUESTION);
     }
@@ -78,7 +78,7 @@ public final class UserSpaceWireGuard implements AutoCloseable {
         }
     }
 
-    /** Ends the connection; the next question makes another. */
+    /** Closes the connection; the next request opens a new one. */
     @Override
     public synchronized void close() {
         UserSpaceConnection kept = connection;
@@ -92,7 +92,7 @@ public final class UserSpaceWireGuard implements AutoCloseable {
         }
     }
 
-    /** @return false when there is none, or when it does not take the key */
+    /** @return false if wireguard-go is absent or rejects the key */
     synchronized boolean setPrivateKey(String name, PrivateKey32 key) {
         return set(name, "private_key=" + HexFormat.of().formatHex(key.toBytes()) + "\n");
     }
@@ -100,8 +100,8 @@ public final class UserSpaceWireGuard implements AutoCloseable {
     /**
      * Changes settings.
      *
-     * @param lines in the same form as they are told
-     * @return false when there is none, or when it refuses one of them; those before that are set then
+     * @param lines in the format that {@link #read} returns
+     * @return false if wireguard-go is absent or rejects a line; the lines before it stay applied
      */
     synchronized boolean set(String name, String lines) {
         return ask(name, ("set=1\n" + lines + "\n").getBytes(StandardCharsets.US_ASCII))
@@ -116,14 +116,14 @@ public final class UserSpaceWireGuard implements AutoCloseable {
                 return answer.ifWell();
             }
         }
-        // What still comes would be taken for the next answer.
+        // Late data would be mistaken for the next response.
         close();
         return Optional.empty();
     }
 
     /**
-     * One answer ends with an empty line, in whatever parts it comes; the connection stays for more questions. The room
-     * for it is kept: the same is asked every other second, and an answer of hundreds of peers is long.
+     * Buffers a response, which may arrive in parts and ends with an empty line; the connection stays open. The buffer
+     * is reused, because the same request is made every other second and a response with hundreds of peers is long.
      */
     static final class Answer {
         private ByteBuffer all = ByteBuffer.allocate(FIRST_BYTES);
@@ -136,7 +136,7 @@ public final class UserSpaceWireGuard implements AutoCloseable {
             return all.position() >= MAX_ANSWER_BYTES;
         }
 
-        /** Where the next part belongs. */
+        /** The buffer to read the next part into. */
         ByteBuffer room() {
             if (!all.hasRemaining()) {
                 all = ByteBuffer.allocate(2 * all.capacity()).put(all.flip());
@@ -144,13 +144,13 @@ public final class UserSpaceWireGuard implements AutoCloseable {
             return all;
         }
 
-        /** Whether the last part that was put there was the last one of all. */
+        /** Whether the response is complete. */
         boolean isWhole() {
             int end = all.position();
             return end >= 2 && all.get(end - 1) == '\n' && all.get(end - 2) == '\n';
         }
 
-        /** All of it, unless it tells of an error. */
+        /** The whole response; empty if it reports an error. */
         Optional<String> ifWell() {
             return Optional.of(new String(all.array(), 0, all.position(), StandardCharsets.US_ASCII))
                     .filter(text -> text.endsWith(END));

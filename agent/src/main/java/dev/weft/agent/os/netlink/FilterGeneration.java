@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.OptionalInt;
 
-/** Asks nftables for the number that every change raises (NFT_MSG_GETGEN of nf_tables.h). */
+/** Reads the nftables generation number, which every change increments (NFT_MSG_GETGEN in nf_tables.h). */
 final class FilterGeneration {
     private static final int ANSWER_WITHIN_MILLIS = 2_000;
     private static final int REQUEST_AND_ACKNOWLEDGE = 0x5;
@@ -18,7 +18,7 @@ final class FilterGeneration {
 
     private FilterGeneration() {}
 
-    /** Empty when the kernel does not tell. */
+    /** Empty if the kernel does not report it. */
     static OptionalInt ask() {
         int length = NetlinkMessage.HEADER_BYTES + FILTER_HEADER_BYTES;
         byte[] request = ByteBuffer.allocate(length)

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kernel's WireGuard, asked by generic netlink as {@code wg} does. Reading this way starts no process. For the
- * private key {@code wg} wants a file, and a security profile may keep it from reading any but its own.
+ * Talks to the kernel's WireGuard over generic netlink, as {@code wg} does, but without starting a process. Also sets
+ * the private key, for which {@code wg} needs a file that a security profile may keep it from reading.
  */
 public final class KernelWireGuard implements AutoCloseable {
     private static final int ANSWER_WITHIN_MILLIS = 2_000;
@@ -39,19 +39,19 @@ public final class KernelWireGuard implements AutoCloseable {
 
     private @Nullable NetlinkSocket socket;
 
-    /** The number that WireGuard goes by; asked for with each new socket. */
+    /** WireGuard's generic netlink family id; looked up for each new socket. */
     private int family;
 
     private int sequence;
 
-    /** @return false when this kernel has no WireGuard, or the interface is not one of it */
+    /** @return false if this kernel has no WireGuard, or the interface is not a kernel WireGuard interface */
     synchronized boolean setPrivateKey(String name, PrivateKey32 key) {
         ByteBuffer request = request(REQUEST_AND_ACKNOWLEDGE, SET_DEVICE, INTERFACE_NAME, text(name));
         add(request, PRIVATE_KEY, key.toBytes());
         return ask(request).isPresent();
     }
 
-    /** An interface with its peers; empty when the kernel does not tell, for whatever reason. */
+    /** Reads an interface and its peers; empty on any failure. */
     public synchronized Optional<WireGuardState> read(String name) {
         return ask(request(REQUEST_AND_DUMP, GET_DEVICE, INTERFACE_NAME, text(name)))
                 .flatMap(WireGuardMessages::read);
@@ -70,12 +70,12 @@ public final class KernelWireGuard implements AutoCloseable {
             }
             return Optional.of(ask(open, family, request));
         } catch (MachineException | NetlinkSocket.OverrunException e) {
-            close(); // the rest of this answer would be taken for the next one
+            close(); // the rest of this response would be mistaken for the next one
             return Optional.empty();
         }
     }
 
-    /** Closes the socket; the next question opens another. */
+    /** Closes the socket; the next request opens a new one. */
     @Override
     public synchronized void close() {
         if (socket != null) {
@@ -94,7 +94,7 @@ public final class KernelWireGuard implements AutoCloseable {
         return Short.toUnsignedInt(id.getShort(0));
     }
 
-    /** The messages of the answer, without the one that ends it. */
+    /** Returns the response's messages, without the terminating one. */
     private List<NetlinkMessage> ask(NetlinkSocket socket, int type, ByteBuffer request)
             throws NetlinkSocket.OverrunException {
         sequence++;

@@ -26,9 +26,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The network of this machine, asked through netlink: no process is started, and an answer takes no millisecond. */
+/** Queries this machine's network through netlink. No process is started, and a response takes under a millisecond. */
 public final class Netlink implements NetworkState {
-    /** What is listed may change meanwhile; then the list is asked for again. */
+    /** A dump is retried if its content changes while it is being read. */
     private static final int MAX_TRIES = 5;
 
     private static final int ANSWER_WITHIN_MILLIS = 5_000;
@@ -58,7 +58,7 @@ public final class Netlink implements NetworkState {
             return list(() -> NetlinkRequest.routeTo(address), RouteMessage::source).stream()
                     .findFirst();
         } catch (NetlinkException e) {
-            // No way there, or none of that family.
+            // No route to the address, or none for its family.
             return Optional.empty();
         }
     }
@@ -112,7 +112,7 @@ public final class Netlink implements NetworkState {
                             forwards,
                             rules(name)));
         } catch (NetlinkException e) {
-            // It may go between two questions. The kernel says the latter of a name that no interface can have.
+            // The interface may vanish between two requests. The kernel returns ERANGE for an invalid interface name.
             if (e.errorNumber() == LibC.ENODEV || e.errorNumber() == LibC.ERANGE) {
                 return Optional.empty();
             }
@@ -175,7 +175,7 @@ public final class Netlink implements NetworkState {
     }
 
     private Stream<RouteMessage.OfRoute> routes(int index) {
-        // One family after the other: a kernel without IPv6 answers with the other family, which is left out.
+        // Query each family separately: a kernel without IPv6 responds with the other family, which is filtered out.
         return Stream.concat(
                         listOfFamily(() -> NetlinkRequest.routes(LibC.AF_INET, index)).stream()
                                 .filter(message -> isOfFamily(message, true)),
@@ -221,7 +221,7 @@ public final class Netlink implements NetworkState {
         return list(request, RouteMessage::read);
     }
 
-    /** The same of one address family; nothing where the kernel has none of it. */
+    /** Lists one address family; empty if the kernel does not support it. */
     private List<RouteMessage> listOfFamily(Supplier<NetlinkRequest> request) {
         try {
             return list(request);
@@ -233,7 +233,7 @@ public final class Netlink implements NetworkState {
         }
     }
 
-    /** Makes the request anew for each try: a list that changed while it was read is asked for again. */
+    /** Retries with a fresh request if the list changed while it was being read. */
     private <T> List<T> list(Supplier<NetlinkRequest> request, Function<NetlinkMessage, Optional<T>> reader) {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             try {

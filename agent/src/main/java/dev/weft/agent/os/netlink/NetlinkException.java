@@ -15,7 +15,7 @@ final class NetlinkException extends MachineException {
         this.errorNumber = errorNumber;
     }
 
-    /** One of errno(3). */
+    /** An errno(3) value. */
     int errorNumber() {
         return errorNumber;
     }

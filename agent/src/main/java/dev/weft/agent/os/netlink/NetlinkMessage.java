@@ -12,25 +12,25 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message of the kernel, as netlink(7) lays it out: a header, a struct that depends on the type, then attributes.
- * All numbers are in the machine's own byte order.
+ * One message from the kernel, in the layout of netlink(7): a header, a type-specific struct, then attributes. All
+ * numbers are in native byte order.
  *
- * @param type what it is about
+ * @param type the message type
  * @param flags see {@link #DUMP_INTERRUPTED}
  * @param sequence the number of the request that it answers
- * @param payload all after the header
+ * @param payload everything after the header
  */
 record NetlinkMessage(int type, int flags, int sequence, ByteBuffer payload) {
     static final int HEADER_BYTES = 16;
     static final int TYPE_ERROR = 2;
     static final int TYPE_DONE = 3;
-    /** What was listed changed meanwhile, so the list may be wrong. */
+    /** The data changed during the dump, so the result may be inconsistent. */
     static final int DUMP_INTERRUPTED = 0x10;
 
     private static final int ATTRIBUTE_HEADER_BYTES = 4;
     private static final int ATTRIBUTE_TYPE_MASK = 0x3fff;
 
-    /** The messages of one datagram. What is cut off at its end is left out. */
+    /** Splits a datagram into messages, dropping a truncated one at the end. */
     static List<NetlinkMessage> split(byte[] datagram, int length) {
         List<NetlinkMessage> messages = new ArrayList<>();
         ByteBuffer buffer = ByteBuffer.wrap(datagram, 0, length).slice().order(ByteOrder.nativeOrder());
@@ -51,10 +51,10 @@ record NetlinkMessage(int type, int flags, int sequence, ByteBuffer payload) {
     }
 
     /**
-     * Whether it is the last one of an answer.
+     * Whether this is the last message of a response.
      *
-     * @throws NetlinkException when it says that the request has failed; at the end of a list that means that the list
-     *     is not whole
+     * @throws NetlinkException if it reports that the request failed; at the end of a dump, this means the dump is
+     *     incomplete
      */
     boolean endsAnswer() {
         boolean isLast = type == TYPE_ERROR || type == TYPE_DONE;
@@ -64,12 +64,12 @@ record NetlinkMessage(int type, int flags, int sequence, ByteBuffer payload) {
         return isLast;
     }
 
-    /** The number of the error that a last message carries; 0 says that all went well. */
+    /** The error number in a final message; 0 means success. */
     private int errorNumber() {
         return payload.remaining() < Integer.BYTES ? 0 : -payload.getInt(0);
     }
 
-    /** The attributes behind a struct of that size, by their type. */
+    /** The attributes that follow a struct of the given size, by type. */
     Map<Integer, ByteBuffer> attributes(int structBytes) {
         return attributes(payload, aligned(structBytes));
     }
@@ -79,7 +79,7 @@ record NetlinkMessage(int type, int flags, int sequence, ByteBuffer payload) {
         return attributes(value, 0);
     }
 
-    /** The items of an attribute that is a list; none when it is missing. */
+    /** The items of a list attribute; empty if the attribute is missing. */
     static List<ByteBuffer> items(@Nullable ByteBuffer list) {
         List<ByteBuffer> items = new ArrayList<>();
         if (list != null) {
@@ -114,7 +114,7 @@ record NetlinkMessage(int type, int flags, int sequence, ByteBuffer payload) {
                 .map(value -> value.getInt(0));
     }
 
-    /** A text that ends with a zero byte. */
+    /** Reads a NUL-terminated string. */
     static Optional<String> text(Map<Integer, ByteBuffer> attributes, int type) {
         return Optional.ofNullable(attributes.get(type)).map(value -> {
             byte[] bytes = new byte[value.remaining()];

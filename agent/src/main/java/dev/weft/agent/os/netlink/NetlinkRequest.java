@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/** Writes one message to the kernel, as rtnetlink(7) lays it out. */
+/** Builds one request to the kernel, in the layout of rtnetlink(7). */
 final class NetlinkRequest {
     static final int NEW_LINK = 16;
     static final int GET_LINK = 18;
@@ -64,7 +64,7 @@ final class NetlinkRequest {
         return request;
     }
 
-    /** @param index of the interface they leave by, 0 for all */
+    /** @param index of the outgoing interface, 0 for all */
     static NetlinkRequest routes(int family, int index) {
         NetlinkRequest request = new NetlinkRequest(GET_ROUTE, DUMP);
         request.buffer.put((byte) family);
@@ -108,7 +108,7 @@ final class NetlinkRequest {
         return request;
     }
 
-    /** {@code net.ipv6.conf.all}, as far as the kernel tells it; struct netconfmsg has one byte. */
+    /** Requests the part of {@code net.ipv6.conf.all} that netlink exposes; struct netconfmsg is one byte. */
     static NetlinkRequest ipv6Settings() {
         NetlinkRequest request = new NetlinkRequest(GET_SETTINGS, ACKNOWLEDGE);
         request.buffer.put((byte) LibC.AF_INET6);
@@ -120,7 +120,9 @@ final class NetlinkRequest {
         return request;
     }
 
-    /** IPV4_DEVCONF_FORWARDING in IFLA_INET_CONF in AF_INET in IFLA_AF_SPEC: the only way to it without /proc/sys. */
+    /**
+     * IPV4_DEVCONF_FORWARDING in IFLA_INET_CONF in AF_INET in IFLA_AF_SPEC: the only way to set it without /proc/sys.
+     */
     static NetlinkRequest forwarding(int index, boolean on) {
         NetlinkRequest request = new NetlinkRequest(SET_LINK, ACKNOWLEDGE);
         request.skip(Integer.BYTES);

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 
-/** A socket to the kernel, mostly to its routing part (NETLINK_ROUTE). For one thread. */
+/** A netlink socket, usually to the routing subsystem (NETLINK_ROUTE). Not thread-safe. */
 final class NetlinkSocket implements AutoCloseable {
     /** Links, and IPv4 and IPv6 addresses and routes: the RTMGRP_* of rtnetlink.h. */
     static final int ALL_CHANGES = 0x1 | 0x10 | 0x40 | 0x100 | 0x400;
@@ -28,7 +28,7 @@ final class NetlinkSocket implements AutoCloseable {
     private static final int MAX_DATAGRAM_BYTES = 1 << 16;
 
     private final int descriptor;
-    /** Outside the heap: JNA would copy a whole array to and fro for every datagram. */
+    /** Off-heap, because JNA would copy a whole array in and out for every datagram. */
     private final Memory datagram = new Memory(MAX_DATAGRAM_BYTES);
 
     private final byte[] kernel = address(0);
@@ -38,22 +38,22 @@ final class NetlinkSocket implements AutoCloseable {
         this.descriptor = descriptor;
     }
 
-    /** More happened than the socket could hold; some of it is lost. */
+    /** The socket buffer overflowed and messages were lost. */
     static final class OverrunException extends Exception {
         private static final long serialVersionUID = 1L;
     }
 
-    /** @param groups which changes it hears of */
+    /** @param groups the change notifications to subscribe to */
     static NetlinkSocket open(int groups) {
         return open(NETLINK_ROUTE, groups);
     }
 
-    /** To the parts of the kernel that have no number of their own, WireGuard among them. */
+    /** Opens generic netlink, which serves subsystems without their own protocol number, such as WireGuard. */
     static NetlinkSocket openGeneric() {
         return open(NETLINK_GENERIC, NO_CHANGES);
     }
 
-    /** To the part that filters packets. */
+    /** Opens a socket to netfilter. */
     static NetlinkSocket openFilter() {
         return open(NETLINK_NETFILTER, NO_CHANGES);
     }
@@ -68,7 +68,7 @@ final class NetlinkSocket implements AutoCloseable {
             LibC.close(descriptor);
             throw failure("be bound", error);
         }
-        // Lets the kernel choose by interface; an older one lists everything, and the reader chooses again anyway.
+        // Lets the kernel filter by interface. Older kernels list everything, but the reader filters again anyway.
         LibC.setsockopt(descriptor, SOL_NETLINK, GET_STRICT_CHECK, number(1), Integer.BYTES);
         LibC.setsockopt(descriptor, SOL_SOCKET, SO_RCVBUF, number(RECEIVE_BUFFER_BYTES), Integer.BYTES);
         return new NetlinkSocket(descriptor);
@@ -82,7 +82,7 @@ final class NetlinkSocket implements AutoCloseable {
         }
     }
 
-    /** The messages of the next datagram; none when nothing came in time. */
+    /** The messages of the next datagram; empty on timeout. */
     List<NetlinkMessage> receive(int timeoutMillis) throws OverrunException {
         ByteBuffer poll = ByteBuffer.allocate(8).order(ByteOrder.nativeOrder());
         poll.putInt(0, descriptor).putShort(4, (short) LibC.POLLIN);

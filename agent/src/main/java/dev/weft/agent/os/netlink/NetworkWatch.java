@@ -5,10 +5,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hears of every change of links, addresses and routes at the moment it happens. */
+/** Receives every change to links, addresses and routes as it happens. */
 final class NetworkWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NetworkWatch.class);
-    /** How long an end may take; a look at a flag costs next to nothing. */
+    /** Bounds how long the thread outlives {@link #close}; checking the flag costs almost nothing. */
     private static final int LOOK_EVERY_MILLIS = 10_000;
 
     private final NetlinkSocket socket;
@@ -20,7 +20,7 @@ final class NetworkWatch implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** On return nothing is missed any more. */
+    /** Starts watching; no change is missed after this returns. */
     static NetworkWatch start(Consumer<NetworkChange> listener) {
         NetworkWatch watch = new NetworkWatch(NetlinkSocket.open(NetlinkSocket.ALL_CHANGES), listener);
         Thread thread = new Thread(watch::listen, "network-watch");
@@ -29,7 +29,7 @@ final class NetworkWatch implements AutoCloseable {
         return watch;
     }
 
-    /** Without it the slow poll still finds everything, so a failure here ends only this. */
+    /** A failure ends only the watch, since the slow poll still finds every change. */
     private void listen() {
         try (socket) {
             while (!closed) {

@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The tables of iptables from before nftables; a kernel that has loaded them names those in use. */
+/** Detects legacy iptables (not nftables). A kernel that has it loaded lists the tables in use. */
 final class OlderFilters {
-    /** Of this thread: each network namespace has its own. */
+    /** Per thread, because each network namespace has its own tables. */
     private static final Path FOLDER = Path.of("/proc/thread-self/net");
 
     private OlderFilters() {}
@@ -20,7 +20,7 @@ final class OlderFilters {
                     return true;
                 }
             } catch (IOException e) {
-                // Not for this user's eyes.
+                // This user may not read the file.
                 return true;
             }
         }

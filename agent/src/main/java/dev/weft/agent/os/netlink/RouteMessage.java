@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the kernel says about the network: that a link, an address or a route is there, or is there no more. Messages
- * that are of no concern here, or that make no sense, are none: the kernel may be newer than we.
+ * A kernel report that a link, address or route exists or was removed. Irrelevant or unrecognized messages are ignored,
+ * since the kernel may be newer than this code.
  */
 sealed interface RouteMessage {
     int LINK_NAME = 3;
@@ -31,7 +31,7 @@ sealed interface RouteMessage {
     /** The index of the interface; 0 when there is none, or several. */
     int index();
 
-    /** Whether it is gone. */
+    /** Whether the message reports a removal. */
     boolean removed();
 
     /** A link; {@code up} says whether it is switched on. */
@@ -46,10 +46,10 @@ sealed interface RouteMessage {
             LinkNature nature)
             implements RouteMessage {}
 
-    /** An address of an interface; {@code passing} as {@link LinkNature} has it. */
+    /** An interface address; see {@link LinkNature} for {@code passing}. */
     record OfAddress(boolean removed, int index, IpPrefix address, boolean passing) implements RouteMessage {}
 
-    /** A routing rule for what comes in by an interface. */
+    /** A routing rule for packets that arrive on an interface. */
     record OfRule(boolean removed, Rule rule) implements RouteMessage {
         @Override
         public int index() {
@@ -85,7 +85,7 @@ sealed interface RouteMessage {
         Map<Integer, ByteBuffer> attributes = message.attributes(16);
         int index = message.payload().getInt(4);
         int flags = message.payload().getInt(8);
-        // Bridges repeat what they say of their ports, in a family of their own.
+        // Bridges report their ports a second time, under their own address family.
         return message.payload().get(0) != 0
                 ? Optional.empty()
                 : NetlinkMessage.text(attributes, LINK_NAME)
@@ -114,14 +114,14 @@ sealed interface RouteMessage {
                 Set.of());
     }
 
-    /** A link without any settings of IPv6 has none of it. */
+    /** A link without IPv6 settings has no IPv6. */
     private static boolean carriesIpv6(Map<Integer, ByteBuffer> attributes) {
         return ipv6Setting(attributes, IPV6_DISABLED)
                 .filter(value -> value == 0)
                 .isPresent();
     }
 
-    /** Those of IPv6 are an array of numbers that begins with 0. */
+    /** The IPv6 settings are an int array, numbered from 0. */
     private static Optional<Integer> ipv6Setting(Map<Integer, ByteBuffer> attributes, int number) {
         return Optional.ofNullable(attributes.get(FAMILY_DETAILS))
                 .flatMap(details -> nested(details, LibC.AF_INET6))
@@ -130,7 +130,7 @@ sealed interface RouteMessage {
                 .map(settings -> settings.getInt(number * Integer.BYTES));
     }
 
-    /** The settings of IPv4 are an array of numbers, in the order of their own, which begins with 1. */
+    /** The IPv4 settings are an int array, numbered from 1. */
     private static boolean forwards(Map<Integer, ByteBuffer> attributes) {
         return Optional.ofNullable(attributes.get(FAMILY_DETAILS))
                 .flatMap(details -> nested(details, LibC.AF_INET))
@@ -168,12 +168,18 @@ sealed interface RouteMessage {
                                 isKernels(attributes.get(RULE_PROTOCOL)))));
     }
 
-    /** RTPROT_KERNEL; older kernels tell nothing of it, and there nothing can be done about it. */
+    /**
+     * Checks for RTPROT_KERNEL. Older kernels do not report the protocol; nothing can be done there, so the check
+     * passes.
+     */
     private static boolean isKernels(@org.jspecify.annotations.Nullable ByteBuffer protocol) {
         return protocol == null || protocol.remaining() == 0 || protocol.get(0) == 2;
     }
 
-    /** struct ifaddrmsg: family, prefix length, flags, scope, index. On a point-to-point link the local one counts. */
+    /**
+     * struct ifaddrmsg: family, prefix length, flags, scope, index. On a point-to-point link, the local address is
+     * used.
+     */
     private static Optional<RouteMessage> address(NetlinkMessage message) {
         Map<Integer, ByteBuffer> attributes = message.attributes(8);
         int index = message.payload().getInt(4);
@@ -183,7 +189,7 @@ sealed interface RouteMessage {
                 .map(prefix -> new OfAddress(isRemoval(message), index, prefix, isPassing(message, attributes)));
     }
 
-    /** IFA_F_TEMPORARY, _DADFAILED, _DEPRECATED and _TENTATIVE; the first means something else of an IPv4 address. */
+    /** IFA_F_TEMPORARY, _DADFAILED, _DEPRECATED and _TENTATIVE; the first means something else for IPv4. */
     private static boolean isPassing(NetlinkMessage message, Map<Integer, ByteBuffer> attributes) {
         int flags = NetlinkMessage.number(attributes, 8)
                 .orElse(Byte.toUnsignedInt(message.payload().get(2)));
@@ -191,7 +197,7 @@ sealed interface RouteMessage {
         return (flags & (isIpv6 ? 0x01 | 0x08 | 0x20 | 0x40 : 0x20)) != 0;
     }
 
-    /** From which address the packets of this route leave, when the kernel was asked for one route. */
+    /** The source address in the response to a single route lookup. */
     static Optional<InetAddress> source(NetlinkMessage message) {
         try {
             return message.type() == 24
@@ -203,7 +209,7 @@ sealed interface RouteMessage {
         }
     }
 
-    /** NETCONFA_FORWARDING in RTM_NEWNETCONF: whether the kernel passes on packets of a family. */
+    /** NETCONFA_FORWARDING in RTM_NEWNETCONF: whether the kernel forwards packets of an address family. */
     static Optional<Boolean> isForwarding(NetlinkMessage message) {
         try {
             return message.type() == 80
@@ -215,10 +221,10 @@ sealed interface RouteMessage {
     }
 
     /**
-     * Where a packet goes, when the kernel was asked for one route.
+     * The result of a single route lookup.
      *
      * @param index of the interface
-     * @param mtu that is known of this very way: set by somebody, or learnt on it; 0: the one of the interface
+     * @param mtu the configured or learned MTU of this path; 0 if the interface's MTU applies
      */
     record Way(int index, int mtu) {}
 

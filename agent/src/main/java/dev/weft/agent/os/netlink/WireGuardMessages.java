@@ -18,7 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Reads the kernel's answer to WG_CMD_GET_DEVICE, as linux/wireguard.h describes it. Secret keys are skipped. */
+/** Parses the kernel's response to WG_CMD_GET_DEVICE, as described in linux/wireguard.h. Secret keys are skipped. */
 final class WireGuardMessages {
     static final int GENERIC_HEADER_BYTES = 4;
 
@@ -39,7 +39,7 @@ final class WireGuardMessages {
 
     private WireGuardMessages() {}
 
-    /** Empty when the answer is not as described, or the peers changed while they were listed. */
+    /** Empty if the response is malformed or the peers changed during the dump. */
     static Optional<WireGuardState> read(List<NetlinkMessage> messages) {
         try {
             SortedMap<PublicKey32, PeerState> peers = new TreeMap<>();

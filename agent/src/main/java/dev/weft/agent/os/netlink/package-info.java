@@ -1,4 +1,4 @@
-/** The kernel, asked through netlink. */
+/** Access to the kernel through netlink. */
 @NullMarked
 package dev.weft.agent.os.netlink;
 

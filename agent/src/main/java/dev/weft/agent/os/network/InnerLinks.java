@@ -5,8 +5,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Which interfaces lead only to containers, virtual machines and other overlays of this machine: nobody outside reaches
- * their addresses. The kernel's kind of an interface tells more than its name, which anybody may choose.
+ * Identifies interfaces that lead only to this machine's containers, virtual machines and other overlays, whose
+ * addresses are unreachable from outside. The kernel's interface kind is more reliable than the name, which is
+ * arbitrary.
  */
 final class InnerLinks {
     private static final Set<String> INNER_KINDS = Set.of(
@@ -29,7 +30,7 @@ final class InnerLinks {
             "ifb",
             "openvswitch");
 
-    /** Drivers that do not say their kind, and what is known by its name alone. */
+    /** For drivers that do not report their kind, and interfaces recognizable only by name. */
     private static final Pattern INNER_NAMES = Pattern.compile(
             "(docker|veth|virbr|vnet|vmnet|vboxnet|lxc|lxd|incus|cni|podman|flannel|cilium|cali|weave|kube|tun|tap|wg"
                     + "|tailscale|zt).*");
@@ -43,7 +44,7 @@ final class InnerLinks {
     boolean isInner(Link link) {
         LinkNature nature = link.nature();
         return switch (nature.kind()) {
-            // One that hardware is plugged into is the machine's own way out, whatever its name.
+            // A bridge with a hardware port is the machine's uplink, whatever its name.
             case "bridge" -> all.stream().noneMatch(port -> port.nature().master() == link.index() && isHardware(port));
             case "veth" ->
                 nature.master() != 0

@@ -21,7 +21,7 @@ public record IpPrefix(InetAddress address, int prefixLength) implements Compara
     }
 
     /**
-     * Reads {@code 10.86.0.0/16}; an address alone stands for itself only.
+     * Parses {@code 10.86.0.0/16}; a bare address becomes a host prefix.
      *
      * @throws IllegalArgumentException when the text is not of that form
      */
@@ -31,7 +31,7 @@ public record IpPrefix(InetAddress address, int prefixLength) implements Compara
         return slash < 0 ? host(address) : new IpPrefix(address, Integer.parseInt(text.substring(slash + 1)));
     }
 
-    /** The range of this address alone: /32 or /128. */
+    /** The host prefix of this address: /32 or /128. */
     public static IpPrefix host(InetAddress address) {
         return new IpPrefix(address, address.getAddress().length * Byte.SIZE);
     }
@@ -40,7 +40,7 @@ public record IpPrefix(InetAddress address, int prefixLength) implements Compara
         return address instanceof Inet4Address;
     }
 
-    /** The range around it: {@code 10.86.0.0/16} of {@code 10.86.3.7/16}. */
+    /** The enclosing network: {@code 10.86.0.0/16} for {@code 10.86.3.7/16}. */
     public IpPrefix network() {
         byte[] bytes = address.getAddress();
         for (int bit = prefixLength; bit < bytes.length * Byte.SIZE; bit++) {

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A network interface.
  *
- * @param index by which the kernel knows it
+ * @param index the kernel's interface index
  * @param name like {@code eth0}
  * @param up whether it is switched on
  * @param loopback whether it is the loopback interface
@@ -19,12 +19,12 @@ public record Link(
         addresses = List.copyOf(addresses);
     }
 
-    /** A piece of hardware. */
+    /** Creates a hardware interface. */
     public Link(int index, String name, boolean up, boolean loopback, int mtu, List<IpPrefix> addresses) {
         this(index, name, up, loopback, mtu, addresses, LinkNature.HARDWARE);
     }
 
-    /** The kernel's word for what it is, like {@code bridge}; empty for hardware. */
+    /** The kernel's interface kind, such as {@code bridge}; empty for hardware. */
     public String kind() {
         return nature.kind();
     }

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Under which addresses others may reach this machine. */
+/** Finds the addresses at which peers may reach this machine. */
 public final class LocalAddresses {
     private final List<Link> links;
     private final List<InetAddress> sources;
@@ -17,13 +17,13 @@ public final class LocalAddresses {
         this.inner = inner;
     }
 
-    /** An address, and how good it is: 0 is best. */
+    /** An address and its rank; 0 is best. */
     private record Ranked(IpPrefix address, int rank) {}
 
     /**
-     * Chooses the addresses, best first: those by which this machine reaches others, whatever interface has them; then
-     * those of all interfaces that lead out of it. Within that IPv4 first, then by value. Addresses of inner interfaces
-     * count only when there is nothing else.
+     * Ranks the addresses, best first: the source addresses used to reach peers, on any interface, then those of all
+     * outward-facing interfaces. Ties are ordered IPv4 first, then by value. Addresses of inner interfaces are used
+     * only if there are no others.
      *
      * @param links all interfaces
      * @param sources which addresses this machine sends from, best first
@@ -55,7 +55,9 @@ public final class LocalAddresses {
                 .filter(ranked -> counts || ranked.rank() < sources.size());
     }
 
-    /** A machine likes to send from its temporary address: then the lasting one of the same network is as good. */
+    /**
+     * Machines prefer to send from a temporary address; the stable address in the same network then gets the same rank.
+     */
     private int rank(Link link, IpPrefix prefix) {
         for (int rank = 0; rank < sources.size(); rank++) {
             InetAddress source = sources.get(rank);

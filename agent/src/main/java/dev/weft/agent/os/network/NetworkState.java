@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
-/** The interfaces, addresses and routes of a machine, as its kernel has them. */
+/** A machine's interfaces, addresses and routes, as reported by its kernel. */
 public interface NetworkState {
     /** All interfaces. */
     List<Link> links();
@@ -15,20 +15,17 @@ public interface NetworkState {
     /** All unicast routes of all tables, IPv4 and IPv6. */
     List<Route> routes();
 
-    /** From which address this machine would send to that one. Nothing is sent. Empty when there is no way. */
+    /** The source address for packets to {@code address}; empty if there is no route. Nothing is sent. */
     default Optional<InetAddress> sourceTo(InetAddress address) {
         return Optional.empty();
     }
 
-    /**
-     * How large a packet to that address may be, as far as the kernel knows. Nothing is sent. Empty when there is no
-     * way.
-     */
+    /** The path MTU to the address, as far as the kernel knows; empty if there is no route. Nothing is sent. */
     default OptionalInt mtuTo(InetAddress address) {
         return OptionalInt.empty();
     }
 
-    /** Whether the kernel passes on packets of IPv6; an interface's own flag says nothing of that. */
+    /** Whether the kernel forwards IPv6 packets; an interface's own flag does not indicate this. */
     default boolean passesIpv6() {
         return false;
     }
@@ -37,34 +34,34 @@ public interface NetworkState {
     Optional<LinkState> link(String name);
 
     /**
-     * Lets the kernel make a WireGuard interface.
+     * Creates a kernel WireGuard interface.
      *
      * @return false when this kernel has no WireGuard
      */
     boolean createWireGuard(String name);
 
     /**
-     * Gives an interface of the kernel's WireGuard its private key.
+     * Sets the private key of a kernel WireGuard interface.
      *
-     * @return false when it is none of the kernel's
+     * @return false if it is not a kernel WireGuard interface
      */
     default boolean setPrivateKey(String name, PrivateKey32 key) {
         return false;
     }
 
-    /** Whether the kernel passes on IPv4 packets that come in by the interface. */
+    /** Sets whether the kernel forwards IPv4 packets that arrive on the interface. */
     void setForwarding(String name, boolean on);
 
-    /** A number that changes whenever anybody changes anything in nftables. Empty when the kernel does not tell it. */
+    /** A number that changes with every change to nftables; empty if the kernel does not report it. */
     default OptionalInt filterGeneration() {
         return OptionalInt.empty();
     }
 
-    /** Whether somebody may filter packets by the older iptables, which nftables does not show. */
+    /** Whether legacy iptables, which nftables does not show, may be filtering packets. */
     default boolean mayHaveIptables() {
         return true;
     }
 
-    /** From now on tells of every change, on a thread of its own, until it is closed. */
+    /** Reports every later change on a dedicated thread, until the result is closed. */
     AutoCloseable watch(Consumer<NetworkChange> listener);
 }

@@ -4,7 +4,7 @@ package dev.weft.agent.os.network;
  * A unicast route of any table.
  *
  * @param destination the range; prefix length 0 for a default route
- * @param device the interface it leaves by; empty when there are several
+ * @param device the outgoing interface; empty if there are several
  */
 public record Route(IpPrefix destination, String device) {
     /** {@code 10.86.0.0/24 dev eth0}. */

@@ -3,7 +3,7 @@ package dev.weft.agent.os.network;
 import dev.weft.agent.os.MachineException;
 import java.util.List;
 
-/** Refuses a mesh range that takes addresses which this machine reaches in another way. */
+/** Rejects a mesh range that overlaps another route of this machine. */
 public final class RouteOverlap {
     /** Tunnels that take all traffic split the default route into 0.0.0.0/1 and 128.0.0.0/1. */
     private static final int LONGEST_DEFAULT_PREFIX = 1;
@@ -11,7 +11,7 @@ public final class RouteOverlap {
     private RouteOverlap() {}
 
     /**
-     * Looks at every range.
+     * Checks every range.
      *
      * @param ranges the mesh ranges
      * @param routes all routes of this machine

@@ -4,26 +4,26 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A routing rule for what comes in by an interface.
+ * A routing rule for packets that arrive on an interface.
  *
- * @param priority the lowest is asked first
- * @param ipv4 whether it is one for IPv4, else for IPv6
+ * @param priority lower values are evaluated first
+ * @param ipv4 true for IPv4, false for IPv6
  * @param input the interface
- * @param destination what it is about; null: everything
- * @param prohibits whether that is refused, else the main table says the way
- * @param lasts whether it counts as the kernel's own; all others systemd-networkd takes away whenever it is reloaded
+ * @param destination the range to match; null matches everything
+ * @param prohibits whether matching packets are rejected instead of routed by the main table
+ * @param lasts whether the rule is marked as the kernel's own; systemd-networkd removes all others on every reload
  */
 public record Rule(
         int priority, boolean ipv4, String input, @Nullable IpPrefix destination, boolean prohibits, boolean lasts)
         implements Comparable<Rule> {
-    /** More words of {@code ip rule add}, for one that lasts. */
+    /** Extra arguments to {@code ip rule add} that mark a rule as the kernel's own. */
     public static final String OWNER = " protocol kernel";
 
     private static final Comparator<Rule> ORDER = Comparator.comparing((Rule rule) -> !rule.ipv4)
             .thenComparingInt(Rule::priority)
             .thenComparing(Rule::toString);
 
-    /** One that lasts. */
+    /** Creates a rule that is marked as the kernel's own. */
     public Rule(int priority, boolean ipv4, String input, @Nullable IpPrefix destination, boolean prohibits) {
         this(priority, ipv4, input, destination, prohibits, true);
     }
@@ -33,7 +33,7 @@ public record Rule(
         return ORDER.compare(this, other);
     }
 
-    /** The words of {@code ip rule del}, and of {@code add} without {@link #OWNER}. */
+    /** The arguments of {@code ip rule del}, and of {@code add} without {@link #OWNER}. */
     public String words() {
         return "pref " + priority + " iif " + input + (destination == null ? "" : " to " + destination)
                 + (prohibits ? " prohibit" : " lookup main");

@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * From which of its addresses this machine sends to others, as the kernel's routes have it. Nothing is sent to find
- * out. Who was reached once counts on, because a session that rests says nothing about the way.
+ * Finds the source addresses that the kernel's routes select for peers, without sending anything. An address that has
+ * once reached a peer is remembered, because an idle session says nothing about the path.
  */
 public final class SourceAddresses {
-    /** Others that are looked at in one round. */
+    /** The most peer addresses looked up per round. */
     static final int MAX_REACHED = 32;
 
-    /** Addresses for examples in documents: only a default route leads there. */
+    /** Addresses reserved for documentation, which only a default route matches. */
     private static final List<InetAddress> ANYWHERE =
             List.of(Endpoint.parseAddress("192.0.2.1"), Endpoint.parseAddress("2001:db8::1"));
 
@@ -32,7 +32,7 @@ public final class SourceAddresses {
      * The addresses, best first.
      *
      * @param links all interfaces of this machine
-     * @param reached addresses of others that answer
+     * @param reached addresses of peers that respond
      */
     public synchronized List<InetAddress> find(List<Link> links, Collection<InetAddress> reached) {
         reached.stream()

@@ -5,11 +5,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** How large a packet inside the mesh may be, so that it passes the machine's own network without being cut up. */
+/** Computes the mesh MTU at which packets cross the machine's own network without fragmentation. */
 public final class UnderlayRoutes {
-    /** IPv6 header 40, UDP 8, WireGuard 32: what wraps a packet. */
+    /** Encapsulation overhead: IPv6 header 40, UDP 8, WireGuard 32. */
     static final int OVERHEAD_BYTES = 80;
-    /** Every IPv6 link takes this. */
+    /** The minimum MTU of any IPv6 link. */
     static final int MIN_MTU = 1280;
 
     static final int MAX_MTU = 9_000;
@@ -18,9 +18,9 @@ public final class UnderlayRoutes {
     private UnderlayRoutes() {}
 
     /**
-     * The smallest interface with a default route decides; without such a route, the smallest one that is up. Tunnels
-     * and the like count only when they are the default: the interface of another mesh would have this one become
-     * smaller, and this one that.
+     * Uses the smallest MTU among the interfaces with a default route or, failing that, among those that are up.
+     * Tunnels and the like count only if they carry the default route; otherwise two meshes would keep shrinking each
+     * other's MTU.
      *
      * @param ownInterface the mesh interface, which does not count
      */
@@ -28,7 +28,7 @@ public final class UnderlayRoutes {
         return inside(underlay(links, routes, ownInterface));
     }
 
-    /** How large a packet inside the mesh may be where one outside may be so large. */
+    /** The mesh MTU for the given underlay MTU. */
     public static int inside(int underlay) {
         return Math.max(MIN_MTU, Math.min(MAX_MTU, underlay - OVERHEAD_BYTES));
     }

@@ -1,4 +1,4 @@
-/** Values of this machine's network: interfaces, addresses, routes and rules. */
+/** Value types for this machine's network: interfaces, addresses, routes and rules. */
 @NullMarked
 package dev.weft.agent.os.network;
 

@@ -16,14 +16,13 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * What the access rules let into this machine, as a table of nftables. It looks at what comes in by the mesh interface,
- * for the machine itself and for what is behind it, such as containers; what a relay passes on within the mesh its
- * receiver judges.
+ * This machine's access rules as an nftables table. It filters packets that arrive on the mesh interface for the
+ * machine itself or for hosts behind it, such as containers. Relayed mesh traffic is filtered by its receiver.
  *
- * @param text for {@code nft}; empty when nobody says anything about this machine: then there is no table
- * @param sources the entries that the rules are in, as people are told
- * @param named what gets in from addresses of which something is said
- * @param others what gets in from all others
+ * @param text input for {@code nft}; empty if no rules bind this machine, in which case there is no table
+ * @param sources the entries that contain the rules, as shown to users
+ * @param named the ports open to addresses that have their own rules
+ * @param others the ports open to all other addresses
  */
 public record AccessTable(String text, List<String> sources, Map<InetAddress, PortSet> named, PortSet others) {
     public static final AccessTable NONE = new AccessTable("", List.of(), Map.of(), PortSet.ALL);
@@ -33,17 +32,17 @@ public record AccessTable(String text, List<String> sources, Map<InetAddress, Po
         named = Map.copyOf(named);
     }
 
-    /** The table of an interface; nobody else uses that name. */
+    /** The name of an interface's table, which nothing else uses. */
     public static String nameOf(String interfaceName) {
         return FilterTable.OWN_PREFIX + interfaceName.replaceAll("[^A-Za-z0-9]", "_");
     }
 
-    /** Whether a connection from that address to that port may go on. */
+    /** Whether a connection from that address to that port is allowed. */
     public boolean admits(InetAddress sender, int port) {
         return named.getOrDefault(sender, others).contains(port);
     }
 
-    /** Commands that let connections go on, or end them, which were open before the table was there. */
+    /** Commands that keep or end the connections that were open before the table existed. */
     public String connections(List<Connection> open, String interfaceName) {
         return TableText.connections(
                 nameOf(interfaceName),
@@ -52,10 +51,10 @@ public record AccessTable(String text, List<String> sources, Map<InetAddress, Po
     }
 
     /**
-     * What gets into this node.
+     * Builds the table for this node's incoming traffic.
      *
-     * @param untrackedPort the port whose encrypted packets the kernel need not follow as connections, which it does
-     *     for all packets of the machine once a table asks about some; 0 when others may ask about these
+     * @param untrackedPort the port whose encrypted packets are exempt from connection tracking, which the kernel
+     *     applies to all packets once any table uses it; 0 if other firewalls may need them tracked
      */
     public static AccessTable of(Incoming incoming, View view, String interfaceName, int untrackedPort) {
         if (incoming.isFree()) {
@@ -94,7 +93,7 @@ public record AccessTable(String text, List<String> sources, Map<InetAddress, Po
         return word.signed() == null ? "in weft.toml" : word.signed().entry().shortText();
     }
 
-    /** Where other agents ask this one inside the tunnel, or 0: see {@code TunnelPaths}. */
+    /** The port on which other agents probe this one inside the tunnel, or 0; see {@code TunnelPaths}. */
     private static int controlPort(Incoming incoming, View view) {
         return view.member(incoming.receiver())
                 .map(Member::controlEndpoints)

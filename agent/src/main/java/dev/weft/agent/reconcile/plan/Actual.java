@@ -16,19 +16,19 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The interface as it is.
+ * The actual state of the interface.
  *
- * @param exists whether there is one; when not, everything else is empty
+ * @param exists whether the interface exists; if not, everything else is empty
  * @param up whether it is switched on
  * @param mtu in bytes
- * @param addresses without link-local ones: the kernel gives and takes those
- * @param routes destinations that leave by it, without link-local ones
- * @param publicKey empty as long as none was set
+ * @param addresses excluding link-local ones, which the kernel manages
+ * @param routes destinations routed through it, excluding link-local ones
+ * @param publicKey empty until a key is set
  * @param listenPort its UDP port
  * @param peers by key
- * @param forwarding what happens to packets that come in by it and are for others
+ * @param forwarding how incoming packets for other hosts are handled
  * @param access the text of this agent's table in nftables, see {@link AccessTable#text}
- * @param malformed what of it could not be read
+ * @param malformed the parts that could not be parsed
  */
 public record Actual(
         boolean exists,
@@ -56,7 +56,7 @@ public record Actual(
                         exists, up, mtu, addresses, routes, publicKey, listenPort, peers, forwarding, text, malformed);
     }
 
-    /** There is no such interface. */
+    /** The state of an interface that does not exist. */
     public static Actual absent() {
         return new Actual(
                 false,
@@ -72,7 +72,7 @@ public record Actual(
                 List.of());
     }
 
-    /** Whether all but WireGuard's part is the same. */
+    /** Whether the link, addresses, routes and forwarding are the same. */
     public boolean hasSameLink(Actual other) {
         return exists == other.exists
                 && up == other.up
@@ -87,7 +87,7 @@ public record Actual(
         return peer != null && peer.hasHandshake();
     }
 
-    /** Puts together what {@code ip} and {@code wg} say. */
+    /** Combines the link state and the WireGuard state. */
     public static Actual of(LinkState state, WireGuardState wireguard) {
         return new Actual(
                 true,

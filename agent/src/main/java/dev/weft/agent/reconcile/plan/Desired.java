@@ -14,15 +14,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The interface as the membership wants it, the settings, and the ways to the others.
+ * The desired state of the interface, derived from the membership, the settings and the paths to peers.
  *
- * @param config what this machine says
+ * @param config the local interface settings
  * @param addresses its mesh addresses with the prefix length of the range, so that one connected route covers the mesh
  * @param peers by key
- * @param relays peers whose traffic goes by another peer, and by which: theirs are the addresses that the other one has
- *     more
- * @param access what the access rules let into this machine
- * @param skipped members that were left out because their record makes no sense, and why, for people
+ * @param relays maps each relayed peer to its relay, which takes over that peer's addresses
+ * @param access the table that enforces the access rules
+ * @param skipped human-readable reasons why members with invalid records were left out
  */
 public record Desired(
         InterfaceConfig config,
@@ -52,39 +51,39 @@ public record Desired(
         return table.equals(access) ? this : new Desired(config, addresses, peers, relays, table, skipped);
     }
 
-    /** As much of it as a machine without IPv6 can have. */
+    /** The same state without IPv6 addresses, for a machine that lacks IPv6. */
     public Desired withoutIpv6() {
         SortedSet<IpPrefix> ipv4 = new TreeSet<>(addresses);
         ipv4.removeIf(address -> !address.isIpv4());
         return new Desired(config, ipv4, peers, relays, access, skipped);
     }
 
-    /** What is to happen to packets that come in by it and are for others. */
+    /** How incoming packets for other hosts should be handled. */
     Forwarding forwarding() {
         return config.relay() ? Forwarding.ofRelay(config.name(), addresses) : Forwarding.NONE;
     }
 
     /**
-     * Derives it from a view.
+     * Derives the desired state from a view.
      *
      * @param view the membership
      * @param self this node
-     * @param config what this machine says
-     * @param silent members whose agent is down and whose tunnel is, too, see {@code AgentlessTunnels}
-     * @param paths the ways to the others
+     * @param config the local interface settings
+     * @param silent members whose agent and tunnel are both down; see {@code AgentlessTunnels}
+     * @param paths the paths to peers
      */
     public static Desired of(View view, NodeId self, InterfaceConfig config, Set<NodeId> silent, Paths paths) {
         return new DesiredBuilder(view, self, config, silent, paths).build();
     }
 
-    /** Whether nothing can be asked for yet: while the genesis is unknown, the mesh range is too. */
+    /** Whether no desired state can be derived yet: without the genesis, the mesh range is unknown. */
     public static boolean isUnknown(Snapshot snapshot) {
         return snapshot.standing() == Snapshot.Standing.JOINING;
     }
 
     /**
-     * For a node that is in the network no more: no address and no peer. It may know that it was revoked before its
-     * ledger can say so.
+     * The state for a node that is no longer a member: no addresses and no peers. A node may learn of its revocation
+     * before its ledger shows it.
      */
     public static Desired nothing(InterfaceConfig config) {
         return new Desired(config, new TreeSet<>(), new TreeMap<>(), new TreeMap<>(), List.of());

@@ -23,12 +23,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One record that makes no sense must not take the overlay down: it is skipped with a reason, and the rest counts. Of
- * two members that claim one key or one address, the present one wins over the dead, then the lower id: the same
- * everywhere.
+ * Builds the desired state. One invalid record must not take the overlay down, so it is skipped with a reason. If two
+ * members claim the same key or address, a present member wins over a dead one, and then the lower id wins, so that all
+ * nodes agree.
  */
 public final class DesiredBuilder {
-    /** WireGuard then tries for 90 s, every 5 s. */
+    /** The keepalive interval for silent peers. After each keepalive, WireGuard retries every 5 s for 90 s. */
     static final int SEARCH_EVERY_SECONDS = 300;
 
     private static final PublicKey32 ZERO_KEY = PublicKey32.fromBytes(new byte[PublicKey32.BYTES]);
@@ -63,7 +63,7 @@ public final class DesiredBuilder {
             addresses.add(new IpPrefix(member.meshIp6(), Ipv6Range.PREFIX_LENGTH));
             taken.addAll(allowedIps(member));
         });
-        // Who left or was thrown out has no peers either.
+        // A node that left or was revoked has no peers either.
         if (own.isPresent()) {
             view.members().stream()
                     .filter(member -> !member.id().equals(self))
@@ -79,8 +79,8 @@ public final class DesiredBuilder {
     }
 
     /**
-     * The addresses of a member that is not reached directly are moved to its relay. Its own peer stays, without any
-     * address: so its endpoints are tried, and nothing that is on its way by the relay is disturbed.
+     * Moves the addresses of a member without a direct path to its relay. The member's own peer stays, without
+     * addresses, so its endpoints are still tried without disturbing relayed traffic.
      */
     private void relay(NodeId member, NodeId relay) {
         PublicKey32 key = keys.get(member);
@@ -98,8 +98,8 @@ public final class DesiredBuilder {
     }
 
     /**
-     * Without addresses nothing can be sent to it, so programs fail at once. Its peer stays and is looked for now and
-     * then; and when its machine is back, that one begins a handshake by itself as soon as it has something to send.
+     * Removes a silent member's addresses, so that programs fail immediately. Its peer stays and is probed
+     * occasionally. When its machine returns, it starts a handshake itself as soon as it has something to send.
      */
     private void silence(NodeId member) {
         PublicKey32 key = keys.get(member);
@@ -112,8 +112,8 @@ public final class DesiredBuilder {
     }
 
     /**
-     * Its agent is down, or cannot be reached; its tunnel may work all the same. Of this node itself others may believe
-     * so; it knows better, and says so soon.
+     * A dead member's agent is down or unreachable, but its tunnel may still work. This node may be declared dead too,
+     * and soon refutes that.
      */
     private static boolean isDead(Member member) {
         return member.status() == MemberStatus.DEAD;
@@ -123,7 +123,7 @@ public final class DesiredBuilder {
         SortedSet<IpPrefix> allowedIps = allowedIps(member);
         String objection = objection(member, allowedIps);
         if (objection != null) {
-            // Of a dead one people need not hear: nobody waits for it.
+            // Do not report dead members: nobody is waiting for them.
             if (member.status().isPresent()) {
                 skipped.add(labelOf(member) + ": " + objection);
             }
@@ -141,12 +141,15 @@ public final class DesiredBuilder {
                         keepaliveSeconds(member)));
     }
 
-    /** How people are told of a member that is left out. */
+    /** The label that identifies a skipped member to users. */
     public static String labelOf(Member member) {
         return member.name() + " (" + member.id().shortText() + ")";
     }
 
-    /** Where a NAT would forget this machine; and where there is no session, so that one is tried for. */
+    /**
+     * Keepalives are needed behind a NAT, to keep the mapping open, and for unreached peers, to keep trying a
+     * handshake.
+     */
     private int keepaliveSeconds(Member member) {
         boolean needed = paths.isBehindNat() || paths.unreached().contains(member.id());
         return config.keepaliveSeconds() != InterfaceConfig.KEEPALIVE_WHERE_NEEDED

@@ -13,12 +13,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer as the membership wants it.
+ * The desired state of a peer.
  *
  * @param key its WireGuard key
- * @param label its name, for people
+ * @param label its display name
  * @param allowedIps its mesh addresses, and those of the members that it relays; none when it is relayed itself
- * @param endpoints where it may be reached, best first: hints
+ * @param endpoints hints on where to reach it, best first
  * @param keepaliveSeconds 0 = off
  */
 public record DesiredPeer(
@@ -32,12 +32,14 @@ public record DesiredPeer(
         return new DesiredPeer(key, label, others, endpoints, keepaliveSeconds);
     }
 
-    /** The one that is tried first. */
+    /** The endpoint to try first. */
     public Optional<Endpoint> endpoint() {
         return endpoints.stream().findFirst();
     }
 
-    /** What somebody changed by hand is left to the next pass, which tells of it. */
+    /**
+     * Whether the peer still has the desired addresses. Manual changes are left to the next pass, which reports them.
+     */
     public boolean isUndisturbed(@Nullable PeerState present) {
         return present != null && present.allowedIps().equals(allowedIps);
     }

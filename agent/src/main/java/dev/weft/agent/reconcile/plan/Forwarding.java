@@ -9,13 +9,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What the kernel does with packets that come in by the interface and are for others. A relay lets it pass them on, by
- * two routing rules a family: what is for the mesh goes the usual way, which is by the interface again, and everything
- * else is refused, so that a relay is no way into its owner's network.
+ * How the kernel handles packets that arrive on the interface for other hosts. A relay forwards them, with two routing
+ * rules per address family: mesh traffic is routed normally, back out of the same interface, and everything else is
+ * rejected so that the relay does not expose its owner's network.
  *
- * @param on whether the kernel passes on IPv4 packets at all; IPv6 it passes on as {@code net.ipv6.conf.all.forwarding}
- *     says, which is none of the agent's business
- * @param rules for what comes in by the interface
+ * @param on whether the kernel forwards IPv4 packets; IPv6 follows {@code net.ipv6.conf.all.forwarding}, which the
+ *     agent leaves alone
+ * @param rules routing rules for packets that arrive on the interface
  */
 public record Forwarding(boolean on, SortedSet<Rule> rules) {
     public static final Forwarding NONE = new Forwarding(false, new TreeSet<>());
@@ -27,7 +27,7 @@ public record Forwarding(boolean on, SortedSet<Rule> rules) {
         rules = Collections.unmodifiableSortedSet(new TreeSet<>(rules));
     }
 
-    /** As a relay needs it. */
+    /** The configuration that a relay needs. */
     public static Forwarding ofRelay(String interfaceName, Collection<IpPrefix> meshAddresses) {
         SortedSet<Rule> rules = new TreeSet<>();
         for (IpPrefix address : meshAddresses) {
@@ -38,8 +38,8 @@ public record Forwarding(boolean on, SortedSet<Rule> rules) {
     }
 
     /**
-     * The steps from another state to this one: the rules are there before anything is passed on, and go after it.
-     * Whether an interface passes on that never was a relay's is somebody else's decision.
+     * The steps from {@code actual} to this state. Rules are added before forwarding is enabled and removed after it is
+     * disabled. Forwarding is left alone on an interface that was never a relay's.
      */
     public List<Step> stepsFrom(Forwarding actual, String interfaceName) {
         List<Step> steps = new java.util.ArrayList<>();

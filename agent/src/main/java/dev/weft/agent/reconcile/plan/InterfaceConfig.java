@@ -4,15 +4,15 @@ import dev.weft.controlplane.identity.PublicKey32;
 import java.nio.file.Path;
 
 /**
- * What this machine says about its own WireGuard interface.
+ * The local settings of this machine's WireGuard interface.
  *
  * @param name like {@code wg0}
  * @param listenPort its UDP port
  * @param privateKeyFile holds the private key, one line of base64
  * @param mtu in bytes; 0: as the underlay allows
  * @param ownKey the public half of that key
- * @param keepaliveSeconds how often an idle tunnel sends something; 0 = never, or {@link #KEEPALIVE_WHERE_NEEDED}
- * @param relay whether it passes on what members send to each other
+ * @param keepaliveSeconds the keepalive interval of an idle tunnel; 0 = never, or {@link #KEEPALIVE_WHERE_NEEDED}
+ * @param relay whether it relays traffic between members
  */
 public record InterfaceConfig(
         String name,
@@ -25,7 +25,7 @@ public record InterfaceConfig(
     public static final int MTU_OF_UNDERLAY = 0;
     public static final String DEFAULT_NAME = "wg0";
     public static final int DEFAULT_LISTEN_PORT = 51820;
-    /** Behind a NAT, and for peers that are not reached. */
+    /** Sends keepalives only from behind a NAT and to unreached peers. */
     public static final int KEEPALIVE_WHERE_NEEDED = -1;
 
     static final int NEEDED_KEEPALIVE_SECONDS = 25;

@@ -13,10 +13,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What is known of the ways to the others; with the view and the settings it says how the interface should be.
+ * The known paths to peers. Together with the view and the settings, they determine the desired state.
  *
- * @param reach where others see this machine, and through whom some of them are reached
- * @param unreached members without a session although there was time for one: they are tried all the time
+ * @param reach this machine's endpoints as peers observe them, and the relays in use
+ * @param unreached members that got no session in the expected time; they are retried continuously
  * @param onLink the networks that this machine's other interfaces are in
  */
 public record Paths(Reach reach, SortedSet<NodeId> unreached, List<IpPrefix> onLink) {
@@ -28,15 +28,15 @@ public record Paths(Reach reach, SortedSet<NodeId> unreached, List<IpPrefix> onL
         onLink = List.copyOf(onLink);
     }
 
-    /** Others see this machine's WireGuard at an address that is none of its own. */
+    /** Whether peers see this machine's WireGuard at an address that is not its own. */
     boolean isBehindNat() {
         return !reach.observed().isEmpty();
     }
 
     /**
-     * A peer's endpoints in the order of trying: first those in a network of this machine's own, then as the peer says.
-     * Two machines behind different NATs may both have an address in a network of the same numbers, which then leads
-     * nowhere: who is behind a NAT takes for a neighbour only who is seen at the same address from outside.
+     * Orders a peer's endpoints for trying: on-link ones first, then in the peer's order. Machines behind different
+     * NATs may use the same private range without reaching each other. So behind a NAT, a peer counts as a neighbour
+     * only if it has the same external address.
      */
     public List<Endpoint> order(List<Endpoint> endpoints) {
         Set<InetAddress> outside =

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What has to be done, in the order in which it is shown; empty when the interface is as it should be.
+ * The steps to apply, in display order; empty if the interface is in the desired state.
  *
  * @param steps sorted, so that the same difference always gives the same plan
  */
@@ -21,12 +21,12 @@ public record Plan(List<Step> steps) {
         return steps.isEmpty();
     }
 
-    /** One line for people a step. */
+    /** One human-readable line per step. */
     public List<String> describe() {
         return steps.stream().map(Step::describe).toList();
     }
 
-    /** Without what a machine refuses that has no IPv6. */
+    /** This plan without the steps that fail on a machine that lacks IPv6. */
     public Plan withoutIpv6() {
         return new Plan(steps.stream().filter(step -> !isOfIpv6(step)).toList());
     }

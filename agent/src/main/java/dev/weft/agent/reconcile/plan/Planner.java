@@ -13,29 +13,29 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The difference between desired and actual, as steps.
+ * Computes the steps from the actual to the desired state.
  *
- * <p>What is equal is never touched, so sessions go on. WireGuard follows a peer that roams, and knows better than any
- * record where it is: an endpoint is written only for a new peer, or when the peer has had no handshake for longer than
- * a working session can have; which one, {@code EndpointTries} knows. Only a session that has proved dead is given up:
- * the peer is added anew, where it was reached last, and so begins at once. With another key of the interface itself
- * that holds for all of them. Whatever else is on the interface is drift and goes.
+ * <p>Matching state is never touched, so sessions continue. WireGuard follows a roaming peer and knows its location
+ * better than any record. An endpoint is therefore written only for a new peer, or when the last handshake is too old
+ * for a working session; {@code EndpointTries} picks the endpoint. A session is dropped only once it has proved dead:
+ * the peer is re-added at its last working endpoint and starts a handshake immediately. The same happens to all peers
+ * when the interface's own key changes. Anything else on the interface is drift and is removed.
  */
 public final class Planner {
     private Planner() {}
 
-    /** Which endpoint to write for a peer that is there; empty when none is to be written. */
+    /** Chooses the endpoint to write for an existing peer; empty to leave it unchanged. */
     @FunctionalInterface
     public interface EndpointChoice {
         Optional<Endpoint> next(DesiredPeer wanted, PeerState present);
     }
 
     /**
-     * Compares.
+     * Compares the two states and returns the plan.
      *
-     * @param names finds the name of a peer that is not desired, for people; may return an empty text
-     * @param endpoints which one to write, for a peer that is there
-     * @param dead peers through whose session nothing comes
+     * @param names finds the display name of an unwanted peer; may return an empty string
+     * @param endpoints chooses the endpoint for an existing peer
+     * @param dead peers whose session receives nothing
      */
     public static Plan plan(
             Desired desired,
@@ -52,7 +52,7 @@ public final class Planner {
     private static void interfaceSteps(Desired desired, Actual actual, List<Step> steps) {
         InterfaceConfig config = desired.config();
         if (!desired.access().text().equals(actual.access())) {
-            // Before anything can come in.
+            // First, before any packet can arrive.
             steps.add(new Step.SetAccess(config.name(), desired.access()));
         }
         if (!actual.exists()) {
@@ -78,7 +78,7 @@ public final class Planner {
             steps.add(new Step.LinkUp(config.name()));
         }
         for (IpPrefix address : desired.addresses()) {
-            // A new address or a link that goes up brings its route along.
+            // Adding an address or bringing the link up creates the route automatically.
             if (actual.up()
                     && actual.addresses().contains(address)
                     && !actual.routes().contains(address.network())) {
@@ -114,7 +114,7 @@ public final class Planner {
                 steps.add(new Step.AddPeer(wanted, endpointOfFormerKey(wanted, unwanted)));
             } else if (sessionsAreOver || dead.contains(key)) {
                 steps.add(new Step.RemovePeer(key, wanted.label()));
-                // Without a handshake, where it was is only where it was tried last.
+                // Without a handshake, the current endpoint is merely the last one tried.
                 steps.add(new Step.AddPeer(wanted, present.endpoint().filter(at -> present.hasHandshake())));
             } else {
                 change(wanted, present, endpoints.next(wanted, present)).ifPresent(steps::add);
@@ -122,7 +122,9 @@ public final class Planner {
         }
     }
 
-    /** A member with a new key is where it was: its former key's peer, which has its addresses, knows that best. */
+    /**
+     * A member that changed its key has not moved, so reuse the endpoint of its old peer, which has the same addresses.
+     */
     private static Optional<Endpoint> endpointOfFormerKey(DesiredPeer wanted, List<PeerState> unwanted) {
         return unwanted.stream()
                 .filter(former -> former.allowedIps().equals(wanted.allowedIps()))
@@ -142,10 +144,10 @@ public final class Planner {
     }
 
     /**
-     * Peers that were kept without addresses, and get them now though they have no session: they begin one at once,
-     * where WireGuard would wait for up to 5 s.
+     * Peers that get their addresses back but have no session. They start one immediately, whereas WireGuard would wait
+     * up to 5 s.
      *
-     * @param relayed these have none because their traffic goes by another one
+     * @param relayed peers that have no addresses because they are relayed
      */
     public static Set<PublicKey32> wakened(Desired desired, Actual actual, Set<PublicKey32> relayed) {
         Set<PublicKey32> keys = new TreeSet<>();
@@ -159,7 +161,7 @@ public final class Planner {
         return keys;
     }
 
-    /** The steps as a plan without those that only try another endpoint. */
+    /** The plan without the steps that only try another endpoint. */
     public static Plan withoutEndpointHints(Plan plan) {
         return new Plan(plan.steps().stream()
                 .filter(step -> !(step instanceof Step.ChangePeer change && change.isEndpointOnly()))

@@ -11,12 +11,12 @@ import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** One small change of the interface. */
+/** One small change to the interface. */
 public sealed interface Step {
-    /** One line for people. */
+    /** A human-readable one-line description. */
     String describe();
 
-    /** The step for programs: {@code step}, then what it is about. */
+    /** The machine-readable form: the kind in {@code step}, plus the details. */
     default Map<String, Object> toJson() {
         Map<String, Object> json = new TreeMap<>();
         json.put("step", kind().word());
@@ -30,7 +30,7 @@ public sealed interface Step {
     sealed interface OfPeer extends Step {
         PublicKey32 key();
 
-        /** The peer's name, or an empty text when nobody knows it. */
+        /** The peer's name, or an empty string if unknown. */
         String label();
 
         @Override
@@ -46,7 +46,7 @@ public sealed interface Step {
         }
     }
 
-    /** Makes the interface. */
+    /** Creates the interface. */
     record CreateInterface(String name) implements Step {
         @Override
         public StepKind kind() {
@@ -59,7 +59,7 @@ public sealed interface Step {
         }
     }
 
-    /** Lets in what the access rules say, by a table of nftables; takes the table away when there are none. */
+    /** Installs the access rules as an nftables table, or removes the table if there are no rules. */
     record SetAccess(String name, AccessTable table) implements Step {
         @Override
         public StepKind kind() {
@@ -88,7 +88,7 @@ public sealed interface Step {
         }
     }
 
-    /** Sets the size of the largest packet. */
+    /** Sets the MTU. */
     record SetMtu(int mtu) implements Step {
         @Override
         public StepKind kind() {
@@ -114,7 +114,7 @@ public sealed interface Step {
         }
     }
 
-    /** Takes an address from the interface. */
+    /** Removes an address from the interface. */
     record RemoveAddress(IpPrefix address) implements Step {
         @Override
         public StepKind kind() {
@@ -127,7 +127,7 @@ public sealed interface Step {
         }
     }
 
-    /** Switches the interface on. */
+    /** Brings the interface up. */
     record LinkUp(String name) implements Step {
         @Override
         public StepKind kind() {
@@ -140,7 +140,7 @@ public sealed interface Step {
         }
     }
 
-    /** Puts back the route that belongs to an address. */
+    /** Restores the route that belongs to an address. */
     record AddRoute(IpPrefix address) implements Step {
         @Override
         public StepKind kind() {
@@ -153,7 +153,7 @@ public sealed interface Step {
         }
     }
 
-    /** Adds a routing rule for what comes in by the interface. */
+    /** Adds a routing rule for packets that arrive on the interface. */
     record AddRule(Rule rule) implements Step {
         @Override
         public StepKind kind() {
@@ -166,7 +166,7 @@ public sealed interface Step {
         }
     }
 
-    /** Removes a routing rule for what comes in by the interface. */
+    /** Removes a routing rule for packets that arrive on the interface. */
     record RemoveRule(Rule rule) implements Step {
         @Override
         public StepKind kind() {
@@ -179,7 +179,7 @@ public sealed interface Step {
         }
     }
 
-    /** Lets the kernel pass on what comes in by the interface and is for another member, or no more. */
+    /** Enables or disables forwarding of packets that arrive on the interface for other members. */
     record SetForwarding(String name, boolean on) implements Step {
         @Override
         public StepKind kind() {
@@ -195,10 +195,10 @@ public sealed interface Step {
     /**
      * Adds a peer.
      *
-     * @param found where its former key was reached last, when it has only changed its key
+     * @param found the last known endpoint, if the peer is re-added or has only changed its key
      */
     record AddPeer(DesiredPeer peer, Optional<Endpoint> found) implements OfPeer {
-        /** Where it is tried first. */
+        /** The endpoint to try first. */
         public Optional<Endpoint> endpoint() {
             return found.or(peer::endpoint);
         }
@@ -226,11 +226,11 @@ public sealed interface Step {
     }
 
     /**
-     * Changes what differs of a peer; its session goes on.
+     * Updates the peer settings that differ; the session continues.
      *
      * @param allowedIps the new ones, when they differ
      * @param keepaliveSeconds the new value, when it differs
-     * @param endpoint the new one, when it is to be written
+     * @param endpoint the new endpoint, if one should be written
      */
     record ChangePeer(
             PublicKey32 key,
@@ -253,7 +253,7 @@ public sealed interface Step {
             return "change " + who() + ": " + changes;
         }
 
-        /** Whether it only tries another endpoint: that is no drift. */
+        /** Whether the step only tries another endpoint, which does not count as drift. */
         boolean isEndpointOnly() {
             return allowedIps.isEmpty() && keepaliveSeconds.isEmpty();
         }

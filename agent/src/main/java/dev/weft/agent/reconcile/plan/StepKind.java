@@ -1,6 +1,6 @@
 package dev.weft.agent.reconcile.plan;
 
-/** The kinds of {@link Step}, for a {@code switch} that leaves none out. */
+/** The kinds of {@link Step}, for exhaustive switches. */
 public enum StepKind {
     CREATE_INTERFACE("create-interface"),
     SET_ACCESS("set-access"),
@@ -23,7 +23,7 @@ public enum StepKind {
         this.word = word;
     }
 
-    /** As {@code weft plan --json} and the log have it. */
+    /** The name used in {@code weft plan --json} and the log. */
     public String word() {
         return word;
     }

@@ -15,20 +15,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the table. Members to whom the same is open share a chain, so a packet costs two look-ups however many rules
- * there are, and what hardly any packet needs is asked last. Every packet is judged, not only the first one of a
- * connection: what a new rule forbids ends at once. What answers a connection that this machine began always gets in.
+ * Generates the nftables table. Members with the same open ports share a chain, so a packet costs two lookups however
+ * many rules there are; rare cases are checked last. Every packet is filtered, not just a connection's first, so a new
+ * rule ends forbidden connections immediately. Replies on connections that this machine opened are always accepted.
  */
 final class TableText {
     /** Verdicts about connections that were open when the table was written; see {@link #connections}. */
     private static final String KNOWN = "known";
 
-    /** Where connections go that the rules have ended. */
+    /** The chain for connections that the rules have ended. */
     private static final String ENDED = "ended";
 
     private static final String INCOMING = "incoming";
 
-    /** Where tunnels are woken; nobody listens there. */
+    /** The port for packets that wake a tunnel; nothing listens on it. */
     private static final int DISCARD_PORT = 9;
 
     private final String table;
@@ -48,7 +48,7 @@ final class TableText {
         this.untrackedPort = untrackedPort;
     }
 
-    /** @param source whose rules keep them out of the other ports */
+    /** @param source the origin of the rules that close the remaining ports */
     void others(PortSet ports, String source) {
         others = chain(ports, source);
     }
@@ -90,7 +90,7 @@ final class TableText {
         StringBuilder text = new StringBuilder("table inet " + table + " {\n");
         text.append(chain(
                 "spared",
-                // Whoever is refused says that it has closed the connection.
+                // Lets a refused sender report that it has closed the connection.
                 "    ct state related accept\n    tcp flags & rst == rst accept\n    udp dport " + DISCARD_PORT
                         + " drop\n"));
         text.append(
@@ -126,10 +126,10 @@ final class TableText {
     }
 
     /**
-     * Commands for connections that were open before the table was there: the kernel may not have followed them, and
-     * would take whoever sends next for the one who began. Without any, no packet is asked.
+     * Commands for connections that were open before the table existed. The kernel may not have tracked them, and would
+     * treat the next sender as the initiator. If there are none, packets incur no extra lookup.
      *
-     * @param allowed which may go on; the others end
+     * @param allowed selects the connections that may continue; the others are ended
      */
     static String connections(String table, List<Connection> open, Predicate<Connection> allowed) {
         StringBuilder commands = new StringBuilder();

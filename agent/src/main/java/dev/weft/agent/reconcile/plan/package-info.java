@@ -1,4 +1,4 @@
-/** The interface as it is, as it should be, and the steps between the two. */
+/** The interface's actual and desired states, and the steps between them. */
 @NullMarked
 package dev.weft.agent.reconcile.plan;
 

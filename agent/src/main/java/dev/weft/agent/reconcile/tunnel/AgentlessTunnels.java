@@ -40,13 +40,13 @@ public final class AgentlessTunnels {
     public static final long ANSWER_MILLIS = 3_000;
     public static final long HANDSHAKE_MILLIS = 3_000;
 
-    /** Longer than two of WireGuard's own keepalives take: for those from whom nothing else comes. */
+    /** The timeout for peers that send only keepalives: longer than two of WireGuard's own keepalive intervals. */
     static final long PATIENT_ANSWER_MILLIS = 25_000;
 
-    /** Less than the time after which WireGuard gives up a session that nobody uses. */
+    /** Shorter than the time after which WireGuard drops an unused session. */
     static final long ASK_IDLE_EVERY_MILLIS = 40_000;
 
-    /** In one pass; the others have their turn in the next ones. */
+    /** The most probes per pass; the rest wait for later passes. */
     static final int MAX_QUESTIONS = 64;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -63,13 +63,13 @@ public final class AgentlessTunnels {
         private long receivedBytes;
         private long handshakeSeconds;
         private long answerMillis = ANSWER_MILLIS;
-        /** When it was asked first without an answer since; {@link #NEVER} when it owes none. */
+        /** The time of the first unanswered probe; {@link #NEVER} if none is outstanding. */
         private long askedMillis = NEVER;
-        /** When it was asked last. */
+        /** The time of the last probe. */
         private long questionMillis = Long.MIN_VALUE / 2;
-        /** Since when a handshake is tried for. */
+        /** When the handshake attempt began. */
         private long renewingMillis;
-        /** Whether anything has come since its member is dead. */
+        /** Whether anything has been received since the member was declared dead. */
         private boolean wasHeard;
 
         private Tunnel(PublicKey32 key, PeerState peer) {
@@ -81,7 +81,7 @@ public final class AgentlessTunnels {
 
     private final Map<NodeId, Tunnel> tunnels = new HashMap<>();
 
-    /** Members whose agent is down and whose tunnel is, too. */
+    /** Members whose agent and tunnel are both down. */
     public SortedSet<NodeId> silent() {
         SortedSet<NodeId> silent = new TreeSet<>();
         tunnels.forEach((member, tunnel) -> {
@@ -93,8 +93,8 @@ public final class AgentlessTunnels {
     }
 
     /**
-     * Peers of dead members of which it is not known yet, or not any more, whether they answer. Whoever has died since
-     * the last look is one of them: its session alone says nothing of it.
+     * Peers of dead members whose tunnel state is currently unknown. This includes members that died since the last
+     * poll, because a session alone proves nothing.
      */
     public Set<PublicKey32> doubted(View view) {
         return view.members().stream()
@@ -110,10 +110,10 @@ public final class AgentlessTunnels {
     }
 
     /**
-     * Looks at the peers as they are now.
+     * Updates the tunnel states from the current peers.
      *
-     * @param quiet what the counters say of answers that are owed, to whatever was sent
-     * @return the peers that were silent and are heard again
+     * @param quiet tracks unanswered traffic of any kind, based on the byte counters
+     * @return the peers that were silent and are responding again
      */
     public List<PublicKey32> look(
             View view, SortedMap<PublicKey32, PeerState> peers, QuietWatch quiet, long nowMillis) {
@@ -139,11 +139,11 @@ public final class AgentlessTunnels {
         return heardAgain;
     }
 
-    /** Whether it was silent and is heard again. */
+    /** Returns whether the tunnel was silent and is responding again. */
     private static boolean look(Tunnel tunnel, PeerState peer, long unansweredMillis, long nowMillis) {
         boolean wasSilent = tunnel.state == State.SILENT;
         if (isHeard(tunnel, peer)) {
-            // It lives, and did not answer: a firewall drops what it is asked, so its keepalives are all that comes.
+            // If it is alive but did not answer, a firewall drops the probes and only its keepalives arrive.
             tunnel.answerMillis = tunnel.state == State.RENEWING ? PATIENT_ANSWER_MILLIS : tunnel.answerMillis;
             tunnel.state = State.ANSWERING;
             tunnel.askedMillis = NEVER;
@@ -156,7 +156,7 @@ public final class AgentlessTunnels {
             }
         } else if (tunnel.state == State.RENEWING) {
             if (peer.hasHandshake()) {
-                // Its peer was not made anew yet.
+                // The peer has not been recreated yet.
                 tunnel.renewingMillis = nowMillis;
             } else if (nowMillis - tunnel.renewingMillis >= HANDSHAKE_MILLIS) {
                 tunnel.state = State.SILENT;
@@ -174,7 +174,7 @@ public final class AgentlessTunnels {
                 || (peer.hasHandshake() && peer.latestHandshakeSeconds() != tunnel.handshakeSeconds);
     }
 
-    /** Peers that are to be made anew now, so that they begin a handshake. */
+    /** Peers to recreate now, so that they start a handshake. */
     public Set<PublicKey32> toRenew(SortedMap<PublicKey32, PeerState> peers) {
         Set<PublicKey32> keys = new TreeSet<>();
         for (Tunnel tunnel : tunnels.values()) {
@@ -187,8 +187,8 @@ public final class AgentlessTunnels {
     }
 
     /**
-     * Where to send something to now: to who owes an answer, and now and then to who is idle. Whoever waits longest
-     * comes first.
+     * The addresses to probe now: peers with an unanswered probe, and occasionally idle ones. The least recently probed
+     * come first.
      */
     public List<InetAddress> questions(View view, long nowMillis) {
         List<InetAddress> addresses = new ArrayList<>();

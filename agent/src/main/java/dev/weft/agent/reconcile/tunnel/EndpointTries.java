@@ -17,32 +17,32 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of a peer's endpoints is tried, and since when. A new peer gets the first one; one that has no session for
- * longer than a session can live gets the next, and after a while the one after that, round and round. After each round
- * the first one is stuck to twice as long as before: both sides of a pair then wait where the other one most likely
- * comes from. An endpoint that WireGuard found by itself, because the peer roamed, stays among them. One that the peer
- * has only just announced is tried at once: the peer tries at the same time, and so both open their NATs.
+ * Tracks which of a peer's endpoints is being tried, and since when. A new peer gets the first. Once a peer has had no
+ * handshake for longer than a session can live, its endpoints are tried round-robin. The time spent on the first
+ * endpoint doubles after each round, so both sides wait where the other is most likely to appear. An endpoint that
+ * WireGuard learned through roaming stays a candidate. A newly announced endpoint is tried immediately: the peer tries
+ * at the same time, so both open their NATs.
  */
 public final class EndpointTries {
-    /** WireGuard sends the first message of a handshake every 5 s: each endpoint gets two of them. */
+    /** WireGuard sends a handshake initiation every 5 s, so each endpoint gets two. */
     static final long FIRST_WAIT_MILLIS = 11_000;
 
     static final long MAX_WAIT_MILLIS = 300_000;
     private static final int MAX_DOUBLINGS = 5;
-    /** A peer that is added again, because its first message may just have been lost, keeps its endpoint once. */
+    /** A re-added peer keeps its endpoint once, since its initiation may simply have been lost. */
     private static final int TRIES_EACH = 2;
 
     /**
-     * @param number counts on with each try
-     * @param roamed where WireGuard had found the peer by itself
-     * @param sentBytes when the try began
-     * @param known what the peer had announced by then
+     * @param number increases with each try
+     * @param roamed the endpoint that WireGuard had learned by itself
+     * @param sentBytes the counter's value when the try began
+     * @param known the endpoints that the peer had announced by then
      */
     private record Try(int number, long sinceMillis, Optional<Endpoint> roamed, long sentBytes, List<Endpoint> known) {}
 
     private final Map<PublicKey32, Try> tries = new HashMap<>();
 
-    /** The endpoint to write now for a peer that is there; empty when nothing is to be written. */
+    /** The endpoint to write now for an existing peer; empty to leave it unchanged. */
     public Optional<Endpoint> next(DesiredPeer wanted, PeerState present, long nowSeconds, long nowMillis) {
         if (present.hasSession(nowSeconds)) {
             return Optional.empty();
@@ -58,14 +58,14 @@ public final class EndpointTries {
         List<Endpoint> candidates = candidates(wanted, last == null ? present.endpoint() : last.roamed());
         int index = present.endpoint().map(candidates::indexOf).orElse(-1);
         boolean known = index >= 0 && index < wanted.endpoints().size();
-        // Who roamed away and is heard no more is looked for where it says it is, from the first place on.
+        // A peer that roamed and then went silent is tried at its announced endpoints, starting with the first.
         return candidates.isEmpty() || (known && candidates.size() == 1)
                 ? Optional.empty()
                 : Optional.of(candidates.get(known || last != null ? (index + 1) % candidates.size() : 0))
                         .filter(endpoint -> !present.endpoint().equals(Optional.of(endpoint)));
     }
 
-    /** Peers that get another endpoint have no session, so one is tried for as for a new one. */
+    /** The peers whose endpoint the plan changes. They have no session, so they are treated like new peers. */
     public static List<PublicKey32> triedElsewhere(Plan plan) {
         return plan.only(Step.ChangePeer.class)
                 .filter(step -> step.endpoint().isPresent())
@@ -94,7 +94,7 @@ public final class EndpointTries {
                 .findFirst();
     }
 
-    /** What the plan wrote is tried from now on. */
+    /** Records a try for each endpoint that the plan wrote. */
     public void applied(Plan plan, SortedMap<PublicKey32, DesiredPeer> wanted, Actual before, long nowMillis) {
         plan.only(Step.AddPeer.class)
                 .forEach(step -> tries.put(
@@ -114,11 +114,11 @@ public final class EndpointTries {
         Try last = tries.get(key);
         Optional<Endpoint> there = before == null ? Optional.empty() : before.endpoint();
         long sentBytes = before == null ? 0 : before.sentBytes();
-        // What a peer had before its first try may be a place that it roamed to.
+        // The endpoint from before the first try may be one that the peer roamed to.
         Optional<Endpoint> roamed = last == null ? there : last.roamed();
         int number = last == null ? TRIES_EACH : last.number() + TRIES_EACH;
         if (last != null && announcedSince(wanted, last).equals(Optional.of(to))) {
-            // The next time that it is added again it keeps this one, see again().
+            // Keep this endpoint the next time the peer is re-added; see again().
             List<Endpoint> candidates = candidates(wanted, roamed);
             int first = roamed.map(candidates::indexOf).orElse(0);
             number = TRIES_EACH * Math.floorMod(candidates.indexOf(to) - first, candidates.size());
@@ -139,7 +139,9 @@ public final class EndpointTries {
         });
     }
 
-    /** An idle tunnel without keepalive tries nothing, so it learns nothing either. */
+    /**
+     * Whether the try has timed out. An idle tunnel without keepalive sends nothing, so it has not tested the endpoint.
+     */
     private static boolean isOver(Try last, DesiredPeer wanted, PeerState present, long nowMillis) {
         int round = last.number() / TRIES_EACH / Math.max(1, wanted.endpoints().size());
         boolean atFirst = present.endpoint().equals(wanted.endpoint());

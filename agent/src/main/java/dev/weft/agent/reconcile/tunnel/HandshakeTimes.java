@@ -9,23 +9,23 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the handshakes were by a clock that nobody can set. WireGuard notes each by the machine's clock; set that by an
- * hour, and every session seems an hour old, or to begin in an hour. So a handshake's age is taken once, when it is
- * seen first, and from then on it only grows with time.
+ * Converts handshake times to a steady clock. WireGuard records them by the system clock, so shifting that by an hour
+ * makes every session look an hour old, or an hour in the future. A handshake's age is therefore computed once, when it
+ * is first seen, and then grows only with elapsed time.
  */
 public final class HandshakeTimes {
-    /** As told by WireGuard, and by the steady clock; with what had been received by then. */
+    /** A handshake time as reported by WireGuard and on the steady clock, with the bytes received so far. */
     private record Seen(long toldSeconds, long steadySeconds, long receivedBytes) {}
 
     private final Map<PublicKey32, Seen> seen = new HashMap<>();
     private long lookedSeconds = Long.MIN_VALUE / 2;
 
     /**
-     * Translates.
+     * Returns the peers with their handshake times on the steady clock.
      *
-     * @param peers as WireGuard tells of them
+     * @param peers as reported by WireGuard
      * @param steadySeconds now, by the steady clock
-     * @param aheadSeconds by how much the machine's clock has been set ahead of that
+     * @param aheadSeconds how far the system clock has been set ahead of the steady clock
      */
     public synchronized SortedMap<PublicKey32, PeerState> steady(
             SortedMap<PublicKey32, PeerState> peers, long steadySeconds, long aheadSeconds) {
@@ -50,7 +50,7 @@ public final class HandshakeTimes {
         long handshake;
         if (before != null && before.toldSeconds == told) {
             long received = peer.receivedBytes() - before.receivedBytes;
-            // Only a session that WireGuard has not given up yet lets data in, whatever the times say.
+            // Incoming data proves that the session is still valid, whatever the timestamps say.
             boolean isInUse = received > 0 && !QuietWatch.isOnlyInitiations(received);
             boolean isOver = now - before.steadySeconds > PeerState.SESSION_SECONDS;
             handshake = isInUse && isOver ? now - PeerState.SESSION_SECONDS / 2 : before.steadySeconds;

@@ -12,31 +12,31 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 
 /**
- * Gets new peers their first handshake soon, although its first message may be lost.
+ * Gets new peers their first handshake quickly, even if the initiation is lost.
  *
- * <p>The message is lost when the other side has not added us yet, and of no use when both sides send theirs within one
- * round trip: each gives up its own for the other's, and both answers come too late (7 of 30 tries, two namespaces,
- * both peers added at the same moment). WireGuard itself sends the next one after 5 s, and until then nothing makes it
- * do so earlier. Measured with wireguard-go 0.0.20220316, from the moment on when the other side was ready: datagrams
- * every 100 ms 4.8 s; persistent-keepalive off and on 4.9 s; the peer removed and added again, in one {@code wg set}, 5
- * ms. A peer that never had a handshake has no session that this could harm.
+ * <p>An initiation is lost if the other side has not added us yet. It is useless if both sides send one within a round
+ * trip: each abandons its own for the other's, and both responses come too late (7 of 30 tries, two namespaces, both
+ * peers added at the same moment). WireGuard retries after 5 s and cannot be made to retry sooner. Measured with
+ * wireguard-go 0.0.20220316, from when the other side was ready: 4.8 s with datagrams every 100 ms; 4.9 s with
+ * persistent-keepalive toggled; 5 ms with the peer removed and re-added in one {@code wg set}. A peer that never had a
+ * handshake has no session that this could harm.
  *
- * <p>And where the other side's first message and its answer to ours come at the same moment, wireguard-go can end up
- * with a session that works in one direction only, until WireGuard begins anew after 15 s. It shows by its bytes: one
- * message of each kind, and nothing that the session itself carried (3 of 6 runs of 20 tries had one).
+ * <p>If the other side's initiation and its response to ours arrive together, wireguard-go can end up with a one-way
+ * session until WireGuard starts over after 15 s. The byte count reveals this: one message of each kind and no session
+ * data (seen in 3 of 6 runs of 20 tries).
  *
- * <p>So a peer without a handshake, or with such a one, is added again, a few times at growing distances. Both sides do
- * so at different times, the one with the lower key first. A peer whose counter of received bytes has just moved is
- * left alone for the moment: its handshake is under way.
+ * <p>So a peer with no handshake, or with such a crossed one, is re-added a few times at growing intervals. The two
+ * sides do so at different times, the lower key first. A peer whose received-bytes counter has just changed is skipped
+ * for now, because its handshake is in progress.
  */
 public final class HandshakeWatch {
     static final long LOOK_EVERY_MILLIS = 100;
     static final long LOOK_AT_OLDER_EVERY_MILLIS = 1_000;
-    /** The answer to a first message of a handshake. */
+    /** The size of a handshake response. */
     static final long ANSWER_BYTES = 92;
-    /** A first message of a handshake and an answer to one. */
+    /** The size of a handshake initiation plus a response. */
     static final long CROSSED_BYTES = 148 + ANSWER_BYTES;
-    /** After an answer alone, the other side's first message may still be on its way for so long. */
+    /** How long the other side's initiation may still be in flight after only a response has arrived. */
     static final long MAY_CROSS_MILLIS = 1_000;
 
     private static final long YOUNG_MILLIS = 5_000;
@@ -77,7 +77,7 @@ public final class HandshakeWatch {
         return watched.isEmpty();
     }
 
-    /** Looks at the peers as they are now, and returns those to be added again. */
+    /** Checks the current peers and returns those to re-add. */
     public List<PublicKey32> due(SortedMap<PublicKey32, PeerState> peers, long nowMillis) {
         List<PublicKey32> due = new ArrayList<>();
         for (Iterator<Map.Entry<PublicKey32, Watched>> entries =

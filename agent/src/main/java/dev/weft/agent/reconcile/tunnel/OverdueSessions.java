@@ -9,28 +9,28 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * Sessions that are in use, and that whoever began them has not renewed in time. WireGuard does so after 120 s, with
- * the next packet; every tunnel to a member that is alive has one at least every 50 s. When it fails although packets
- * get through, the beginner's clock was set back: the other end takes its first messages for old ones, and the session
- * would end after 180 s. That other end makes its peer anew shortly before, which forgets the later time and begins a
- * session by its own clock.
+ * Finds active sessions that their initiator has not renewed in time. WireGuard renews with the first packet after 120
+ * s, and every tunnel to a live member carries a packet at least every 50 s. If renewal fails although packets get
+ * through, the initiator's clock was set back: the responder treats its initiations as replays, and the session would
+ * expire after 180 s. Shortly before that, the responder recreates the peer, which discards the later timestamp and
+ * starts a session by the responder's clock.
  */
 public final class OverdueSessions {
-    /** Both ends see it; the one with the lower key comes first, so that their handshakes do not cross. */
+    /** Both ends notice; the one with the lower key acts first, so that their handshakes do not cross. */
     static final long LOWER_SECONDS = 172;
 
     static final long HIGHER_SECONDS = 175;
 
-    /** Longer than the distance of two probes inside the tunnel. */
+    /** Longer than the interval between probes inside the tunnel. */
     static final long IN_USE_MILLIS = 60_000;
 
     private OverdueSessions() {}
 
     /**
-     * Finds them.
+     * Returns the peers with an overdue session.
      *
-     * @param time the own clock; while it is behind itself nobody answers to this end's handshakes, so the other one
-     *     acts
+     * @param time the local clock; until it catches up after being set back, peers ignore this end's handshakes, so the
+     *     other end acts
      */
     public static Set<PublicKey32> of(
             View view, PublicKey32 ownKey, SortedMap<PublicKey32, PeerState> peers, QuietWatch quiet, SteadyTime time) {

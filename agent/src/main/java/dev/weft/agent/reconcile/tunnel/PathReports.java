@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Tells the control plane where WireGuard sees the others, and whom it does not reach. */
+/** Reports to the control plane the peer endpoints that WireGuard sees and the peers it cannot reach. */
 public final class PathReports {
-    /** The same is told again after this time: who was told before may not have been listening yet. */
+    /** An unchanged report is repeated after this time, since the receiver may not have been listening yet. */
     static final long REPEAT_MILLIS = 10_000;
 
     private final PathWatch watch = new PathWatch();
@@ -30,20 +30,20 @@ public final class PathReports {
         listener = newListener;
     }
 
-    /** Members without a session although there was time for one. */
+    /** Members that got no session in the expected time. */
     public SortedSet<NodeId> unreached() {
         return last.unreached();
     }
 
-    /** These had a session through which nothing comes; it was given up. */
+    /** Records peers whose session was dropped because it received nothing. */
     public void dead(Collection<PublicKey32> keys, long nowMillis) {
         keys.forEach(key -> watch.isDead(key, nowMillis));
     }
 
     /**
-     * Looks at the peers as they are now.
+     * Checks the current peers and reports their paths.
      *
-     * @param quietPeers to whom something was sent that was not answered
+     * @param quietPeers peers with unanswered traffic
      */
     public void look(
             View view,

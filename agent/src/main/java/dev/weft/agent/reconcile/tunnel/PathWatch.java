@@ -10,9 +10,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Which peers have no direct session although there was time for one: {@link #FIRST_MILLIS}, and {@link #EACH_MILLIS}
- * for each of their endpoints. In that time every endpoint gets at least two first messages of a handshake. Whose
- * session has proved dead is unreached at once.
+ * Tracks the peers that got no direct session in the expected time: {@link #FIRST_MILLIS}, plus {@link #EACH_MILLIS}
+ * per endpoint. That allows at least two handshake initiations per endpoint. A peer whose session has proved dead is
+ * unreached immediately.
  */
 final class PathWatch {
     static final long FIRST_MILLIS = 4_000;
@@ -20,12 +20,12 @@ final class PathWatch {
     /** Longer than any limit. */
     private static final long LONG_MILLIS = 600_000;
 
-    /** Since when a peer has no session. */
+    /** When each peer was first seen without a session. */
     private final Map<PublicKey32, Long> without = new HashMap<>();
 
     private SortedSet<PublicKey32> unreached = new TreeSet<>();
 
-    /** Looks at the peers as they are now; whether anything has changed. */
+    /** Checks the current peers; returns whether the set of unreached peers changed. */
     boolean look(
             SortedMap<PublicKey32, DesiredPeer> wanted,
             SortedMap<PublicKey32, PeerState> peers,
@@ -49,7 +49,7 @@ final class PathWatch {
         return changed;
     }
 
-    /** Its tunnel is dead, so it needs no time: it counts as unreached until it has a session again. */
+    /** Marks a peer with a dead tunnel as unreached, with no grace period, until it has a session again. */
     void isDead(PublicKey32 key, long nowMillis) {
         without.put(key, nowMillis - LONG_MILLIS);
     }

@@ -11,32 +11,34 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Peers with a session to which something was sent and from which nothing came since: by WireGuard's own counters. That
- * alone proves nothing, as not everything that is sent asks for an answer; it is reason enough to ask.
+ * Uses WireGuard's counters to find peers that have a session but have not replied to outgoing traffic. That proves
+ * nothing by itself, since not every packet needs a reply, but it justifies a probe.
  */
 public final class QuietWatch {
-    /** Whoever does not answer for so long is asked. */
+    /** A peer that has not replied for this long is probed. */
     static final long QUIET_MILLIS = 3_000;
 
-    /** From somebody whose tunnel is dead nothing has come for so long; about what its probes take. */
+    /** A tunnel counts as dead only after this much silence; roughly the time its probes take. */
     static final long DEAD_MILLIS = 4_000;
 
-    /** A keepalive asks for no answer. */
+    /** The size of a keepalive, which needs no reply. */
     static final long KEEPALIVE_BYTES = 32;
 
-    /** WireGuard's own one comes so long after something was received. */
+    /** WireGuard sends its own keepalive this long after receiving a packet. */
     private static final long PASSIVE_KEEPALIVE_MILLIS = 10_000;
 
-    /** Who only begins handshakes has no session with us any more: that is no sign of life of this one. */
+    /**
+     * A peer that sends only initiations has lost its session with us, so they do not show that the session is alive.
+     */
     static final long INITIATION_BYTES = 148;
 
     private static final int MAX_INITIATIONS = 3;
 
     /**
-     * What was seen of one peer.
+     * The last observation of one peer.
      *
-     * @param heardMillis when something came from it, or since when it is watched
-     * @param askedMillis since when something is sent to it without answer; {@link #NEVER} when nothing is
+     * @param heardMillis when it was last heard from, or when watching began
+     * @param askedMillis when the unanswered traffic began; {@link #NEVER} if there is none
      */
     private record Seen(long receivedBytes, long sentBytes, long atMillis, long heardMillis, long askedMillis) {}
 
@@ -44,7 +46,7 @@ public final class QuietWatch {
 
     private final Map<PublicKey32, Seen> seen = new HashMap<>();
 
-    /** Looks at the peers as they are now. */
+    /** Records the peers' current counters. */
     public void look(SortedMap<PublicKey32, PeerState> peers, long nowMillis) {
         seen.keySet().retainAll(peers.keySet());
         peers.forEach((key, peer) -> seen.merge(
@@ -69,20 +71,20 @@ public final class QuietWatch {
         return bytes % INITIATION_BYTES == 0 && bytes <= MAX_INITIATIONS * INITIATION_BYTES;
     }
 
-    /** The most that keepalives can have come to: WireGuard's own and those of the settings. */
+    /** The most bytes that keepalives can account for, both WireGuard's own and the configured ones. */
     private static long keepaliveBytes(PeerState peer, long millis) {
         long own = 1 + millis / PASSIVE_KEEPALIVE_MILLIS;
         long set = peer.keepaliveSeconds() == 0 ? 0 : 1 + millis / (1_000L * peer.keepaliveSeconds());
         return KEEPALIVE_BYTES * (own + set);
     }
 
-    /** For how long a peer has owed an answer to what was sent to it; 0 when it owes none. */
+    /** How long traffic to the peer has gone unanswered; 0 if none is outstanding. */
     long unansweredMillis(PublicKey32 key, long nowMillis) {
         Seen peer = seen.get(key);
         return peer == null || peer.askedMillis == NEVER ? 0 : nowMillis - peer.askedMillis;
     }
 
-    /** Peers with a session that owe an answer. */
+    /** Peers that have a session and whose reply is overdue. */
     public SortedSet<PublicKey32> quiet(SortedMap<PublicKey32, PeerState> peers, long nowSeconds, long nowMillis) {
         SortedSet<PublicKey32> quiet = new TreeSet<>();
         seen.forEach((key, peer) -> {
@@ -96,8 +98,8 @@ public final class QuietWatch {
     }
 
     /**
-     * Peers through whose session nothing comes although the member is alive: it answered inside the tunnel before,
-     * does not any more, and WireGuard has received nothing else from it either.
+     * Peers whose session is dead although the member is alive: the member has stopped answering probes inside the
+     * tunnel, and WireGuard has received nothing else from it.
      */
     public SortedSet<PublicKey32> dead(
             Snapshot snapshot, SortedMap<PublicKey32, PeerState> peers, long nowSeconds, long nowMillis) {
@@ -117,7 +119,7 @@ public final class QuietWatch {
         return seen.containsKey(key) && silentMillis(key, nowMillis) >= DEAD_MILLIS;
     }
 
-    /** How long nothing has come from a peer. */
+    /** The time since the peer was last heard from. */
     long silentMillis(PublicKey32 key, long nowMillis) {
         Seen peer = seen.get(key);
         return peer == null ? Long.MAX_VALUE : nowMillis - peer.heardMillis;

@@ -3,15 +3,14 @@ package dev.weft.agent.reconcile.tunnel;
 import dev.weft.agent.os.Clock;
 
 /**
- * Seconds since 1970 that nobody can set: as the machine's clock had them when the agent began, and then as time
- * passes. Ages are measured by it; WireGuard tells handshakes by the machine's clock, and {@link HandshakeTimes}
- * translates.
+ * Epoch seconds that are immune to clock changes: the system time at agent start plus the elapsed time. Ages are
+ * measured on this clock. WireGuard reports handshakes by the system clock, and {@link HandshakeTimes} converts them.
  */
 public final class SteadyTime implements Clock {
     private final Clock machine;
     private final long startMillis;
     private final long startSeconds;
-    /** The latest that the machine's clock has shown. */
+    /** The highest value that the system clock has shown. */
     private long latestSeconds;
 
     public SteadyTime(Clock machine) {
@@ -31,7 +30,7 @@ public final class SteadyTime implements Clock {
         return startSeconds + (machine.monotonicMillis() - startMillis) / 1_000;
     }
 
-    /** By how much the machine's clock has been set since the agent began; what comes of rounding is none. */
+    /** How far the system clock has been set ahead since the agent started, ignoring rounding errors. */
     public synchronized long setAheadSeconds() {
         long now = machine.epochSeconds();
         latestSeconds = Math.max(latestSeconds, now);
@@ -40,8 +39,8 @@ public final class SteadyTime implements Clock {
     }
 
     /**
-     * Whether the machine's clock shows a time that it has shown before. Until that is over, others take the first
-     * messages of this machine's handshakes for old ones that somebody repeats, and do not answer them.
+     * Whether the system clock was set back and has not caught up yet. Until it does, peers ignore this machine's
+     * handshake initiations as replays.
      */
     synchronized boolean isBehindItself() {
         return setAheadSeconds() < 0 && machine.epochSeconds() < latestSeconds;

@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What WireGuard says of the tunnel to a peer.
+ * The state of the tunnel to a peer, according to WireGuard.
  *
  * @param status up, down, relayed or unknown
- * @param latestHandshake empty when there never was one since the peer was added
+ * @param latestHandshake empty if there has been none since the peer was added
  * @param endpoint where packets to it go
  * @param relay the peer through which its traffic goes
  * @param receivedBytes since the peer was added
@@ -28,9 +28,9 @@ public record TunnelState(
     public enum Status {
         /** There is a session. */
         UP,
-        /** WireGuard tries to reach the peer and has no session. */
+        /** WireGuard is trying to reach the peer but has no session. */
         DOWN,
-        /** There is none, but one by way of another peer. */
+        /** There is no direct session, but there is one with the peer's relay. */
         RELAYED,
         /** Nothing was sent for a while, or WireGuard does not answer, so nothing is known. */
         UNKNOWN;
@@ -44,7 +44,7 @@ public record TunnelState(
         return new TunnelState(Status.UNKNOWN, Optional.empty(), Optional.empty(), Optional.empty(), 0, 0);
     }
 
-    /** A session alone says little when its member is dead. */
+    /** Downgrades up to unknown, since a session alone says little when its member is dead. */
     public TunnelState doubted() {
         return status == Status.UP
                 ? new TunnelState(Status.UNKNOWN, latestHandshake, endpoint, relay, receivedBytes, sentBytes)
@@ -52,11 +52,11 @@ public record TunnelState(
     }
 
     /**
-     * Judges a peer by its handshake: with keepalives, a session that works renews itself every two minutes.
+     * Derives the state from the last handshake: with keepalives, a working session is renewed every two minutes.
      *
      * @param relay the peer that carries its traffic
      * @param nowSeconds by the steady clock, as the handshakes are
-     * @param aheadSeconds by how much the machine's clock, which people read, is ahead of that
+     * @param aheadSeconds how far the system clock, which users see, is ahead of the steady clock
      */
     public static TunnelState of(PeerState peer, Optional<PeerState> relay, long nowSeconds, long aheadSeconds) {
         boolean fresh = peer.hasSession(nowSeconds);

@@ -1,4 +1,4 @@
-/** What tells whether a tunnel works: handshakes, silence, and the paths behind it. */
+/** Determines whether a tunnel works, from handshakes, silence and the underlying paths. */
 @NullMarked
 package dev.weft.agent.reconcile.tunnel;
 
