@@ -14,29 +14,32 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The accusations of one kind against one node: of each accuser the first ones against each life that may still become
- * the newest. One that arrives before the entry it is about waits here for it.
+ * The accusations of one kind against one node. Keeps each accuser's first accusations against every incarnation that
+ * may still become the newest. An accusation that arrives before the entry it targets waits here.
  */
 public final class Accusations {
-    /** Lives of one node that one accuser may accuse before any of them is known here: the newest. */
+    /**
+     * Maximum incarnations of one node that an accuser may accuse before any of them is known here. The newest are
+     * kept.
+     */
     static final int MAX_LIVES = 64;
 
     /**
-     * Words of one accuser against one life that are kept. Who has been cloned may say the same on every branch of its
-     * feed, and a verdict of one branch rests on what was said there.
+     * Maximum accusations kept per accuser and incarnation. A cloned accuser may repeat an accusation on every branch
+     * of its feed, and a verdict rests on the accusation from its own branch.
      */
     static final int MAX_WORDS = 1 + FeedSet.MAX_BRANCHES;
 
     static final Comparator<Charge> EARLIEST =
             Comparator.comparingLong((Charge charge) -> charge.entry().time()).thenComparing(Charge::ref);
 
-    /** Of one accuser's words the earlier ones, in whatever order they came. */
+    /** Sorts one accuser's accusations earliest first, regardless of arrival order. */
     private static final Comparator<Charge> FIRST = Comparator.comparing(Charge::ref)
             .thenComparing(charge -> charge.entry().shortHash(), Long::compareUnsigned);
 
     private final TreeMap<NodeId, TreeMap<Key, NavigableSet<Charge>>> byAccuser = new TreeMap<>();
 
-    /** A life as the accuser names it; a forked node may have two with one number. */
+    /** An incarnation as the accuser identifies it; a forked node may have two with the same sequence number. */
     private record Key(long sequence, long shortHash) implements Comparable<Key> {
         private static final Comparator<Key> ORDER =
                 Comparator.comparingLong(Key::sequence).thenComparingLong(Key::shortHash);
@@ -51,7 +54,7 @@ public final class Accusations {
         }
     }
 
-    /** One accusation and the entry it stands in. */
+    /** An accusation and the entry that contains it. */
     public record Charge(Entry entry, Accusation accusation) {
         public EntryRef ref() {
             return entry.ref();
@@ -75,12 +78,12 @@ public final class Accusations {
             words.pollLast();
         }
         if (lives.size() > MAX_LIVES) {
-            // The newest stay, whether the node's own entries are read before these or after.
+            // Keep the newest, whether the node's own entries are read before or after these.
             lives.pollFirstEntry();
         }
     }
 
-    /** The node has a new life: what was said against earlier ones is settled. */
+    /** Drops the accusations against earlier incarnations once the node has a new one. */
     void settle(long newestLife) {
         byAccuser
                 .values()
@@ -89,7 +92,7 @@ public final class Accusations {
         byAccuser.values().removeIf(TreeMap::isEmpty);
     }
 
-    /** All that one accuser has said. */
+    /** Drops all accusations by one accuser. */
     void forget(NodeId accuser) {
         boolean unused = byAccuser.remove(accuser) != null;
     }
@@ -98,7 +101,7 @@ public final class Accusations {
         return byAccuser.isEmpty();
     }
 
-    /** Of each accuser its first word. */
+    /** Each accuser's first accusation against the incarnation. */
     Stream<Charge> against(Incarnation life) {
         return words(life).map(NavigableSet::first);
     }
@@ -111,7 +114,7 @@ public final class Accusations {
         return byAccuser.values().stream().flatMap(lives -> Stream.ofNullable(lives.get(Key.of(life))));
     }
 
-    /** The first word of one accuser. */
+    /** The given accuser's first accusation against the incarnation. */
     Optional<Charge> against(Incarnation life, NodeId accuser) {
         return allAgainst(life, accuser).findFirst();
     }

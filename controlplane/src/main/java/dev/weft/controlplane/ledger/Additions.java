@@ -13,9 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Says whether an entry that was added is to be applied to what followed from the others, or all must be built anew.
- */
+/** Decides whether a new entry can be applied incrementally or requires a full rebuild. */
 final class Additions {
     private final FeedSet feeds;
     private final Records records;
@@ -26,15 +24,16 @@ final class Additions {
     }
 
     /**
-     * Whether an entry that comes after later ones of its author does the same as before them. Of a feed whose past was
-     * dropped that is each older one that still matters, at every start and for every newcomer.
+     * Whether an entry that arrives after later entries of its author has the same effect as if it had arrived in
+     * order. In a pruned feed, every older entry that still matters arrives this way, at every start and on every new
+     * node.
      */
     boolean isJoin(Entry entry, Event event) {
         if (feeds.forkedAt(entry.author()).isPresent()) {
             return false;
         }
         if (event instanceof Event.Announced) {
-            // Of two with one number the same one must prevail, whichever came last.
+            // Of two entries with the same number, the same one must win regardless of arrival order.
             return records.of(entry.author())
                     .filter(record -> !record.hasLeft() && record.incarnation().sequence() != entry.sequence())
                     .isPresent();
@@ -43,7 +42,8 @@ final class Additions {
     }
 
     /**
-     * Whether its author has left, so that the announcement counts for nothing, and yet may let go of the one before.
+     * Whether this is an announcement by an author that has left. It does not count, but may still release the previous
+     * announcement.
      */
     boolean isTooLate(Entry entry, Event event) {
         return event instanceof Event.Announced
@@ -55,16 +55,17 @@ final class Additions {
     }
 
     /**
-     * What a checkpoint changes by what it lets go, or by what an earlier one had let go.
+     * Finds what a checkpoint changes, through the entries that it releases or that an earlier checkpoint had released.
      *
-     * @return about whom its author says something else now; empty when it has also said something else of itself
+     * @return the nodes about which the author's statements have changed; empty if its statements about itself have
+     *     changed too
      */
     Optional<Set<NodeId>> retoldBy(Entry checkpoint, List<Entry> before) {
         Set<Entry> changed = new HashSet<>(feeds.counting(checkpoint.author()));
         changed.remove(checkpoint);
         List<Entry> letGo =
                 before.stream().filter(entry -> !changed.remove(entry)).toList();
-        // It stood too far from the checkpoint before, or is what is shown of one that has left.
+        // Such an entry was too far from the previous checkpoint, or is the one shown for a node that has left.
         boolean isAboutSelf = changed.stream().anyMatch(entry -> EventCodec.decode(entry) instanceof AboutSelf)
                 || Stream.concat(changed.stream(), letGo.stream())
                         .anyMatch(entry -> entry.kind() == EventCodec.CLOCK_WAS_AHEAD)
@@ -84,7 +85,7 @@ final class Additions {
         return Optional.of(about);
     }
 
-    /** Whether it may still matter; of a stranger it does once that one is known. */
+    /** Whether the accusation may still matter; one against an unknown node will once that node is known. */
     private boolean isOpen(Accusation accusation) {
         return records.of(accusation.target().node())
                 .map(target ->

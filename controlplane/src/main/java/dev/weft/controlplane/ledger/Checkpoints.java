@@ -18,23 +18,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Says which entries still matter, and finds what may be dropped. */
+/** Decides which entries still matter and which may be dropped. */
 public final class Checkpoints {
     /**
-     * So long after an invite has expired somebody may still turn out to have joined with it in time, at others: should
-     * its issuer be revoked by then, an invite that its feed does not name counts as issued after the cut.
+     * How long after an invite expires a node may still turn out to have joined with it in time, through other members.
+     * If the issuer has been revoked by then, an invite missing from its feed counts as issued after the cut.
      */
     static final long GUESTS_UNKNOWN_MILLIS = Duration.ofDays(7).toMillis();
 
     private Checkpoints() {}
 
     /**
-     * What an author's checkpoint says now. Of its entries these matter: its newest announcement; accusations that make
-     * somebody's state what it is; invites that are good, or were until lately, or that somebody joined with;
-     * revocations and withdrawals; access rules in force; and what this version does not know. An author that was
-     * cloned has two entries with one number, and names it once.
+     * The checkpoint that the author would write now. It keeps the author's newest announcement; accusations that
+     * determine a member's state; invites that are valid, recently expired or used; revocations and withdrawals; access
+     * rules in force; and entries unknown to this version. A cloned author has two entries with the same number, which
+     * is listed once.
      *
-     * @return empty when more entries matter than a checkpoint names: see {@link #parts}
+     * @return empty if more entries matter than one checkpoint can list: see {@link #parts}
      */
     public static Optional<Checkpoint> of(Ledger ledger, NodeId author, long wallMillis) {
         List<Long> kept = mattering(ledger, author, wallMillis);
@@ -42,8 +42,8 @@ public final class Checkpoints {
     }
 
     /**
-     * What several checkpoints name, written one after the other, each naming the one before besides. Where there is
-     * room the newest one that is there already is the first of them, so that nothing is let go in between.
+     * The contents of a chain of checkpoints, to be written in order, each also listing its predecessor. If there is
+     * room, the chain starts with the newest existing checkpoint, so that nothing is released in between.
      */
     public static List<Checkpoint> parts(Ledger ledger, NodeId author, long wallMillis) {
         List<Long> all = mattering(ledger, author, wallMillis);
@@ -57,7 +57,7 @@ public final class Checkpoints {
             added.sort(null);
             return List.of(new Checkpoint(List.copyOf(added)));
         }
-        // One place is for the part before.
+        // One slot is reserved for the previous part.
         int size = Checkpoint.MAX_KEPT - 1;
         List<Checkpoint> parts = new ArrayList<>();
         for (int from = Math.max(0, all.size() - FeedSet.MAX_LINKS * size); from < all.size(); from += size) {
@@ -91,7 +91,7 @@ public final class Checkpoints {
             return entry.sequence() == newestSelf;
         }
         if (event instanceof Accusation accusation) {
-            // Of a node that is not known here nothing can be said.
+            // An accusation against a node that is unknown here cannot be judged, so keep it.
             NodeId target = accusation.target().node();
             return ledger.overruledBy(target).isEmpty()
                     && ledger.record(target)
@@ -102,7 +102,7 @@ public final class Checkpoints {
             Invite invite = issued.invite();
             return invite.expiresAtMillis() + GUESTS_UNKNOWN_MILLIS > wallMillis || ledger.usesOf(invite) > 0;
         }
-        // Nor one that nobody can read.
+        // Checkpoints are not kept, not even unreadable ones.
         return entry.kind() != EventCodec.CHECKPOINT;
     }
 
@@ -113,9 +113,9 @@ public final class Checkpoints {
     }
 
     /**
-     * The newest checkpoint of the author that was written before the first of these times, or after the other one: the
-     * clock of who wrote that was wrong once, its times never go back, and else none of its checkpoints would be old
-     * for years.
+     * The author's newest checkpoint written before {@code beforeMillis} or after {@code afterMillis}. The second case
+     * covers an author whose clock was once wrong: its times never go back, so otherwise none of its checkpoints would
+     * count as old for years.
      */
     static Optional<Entry> newestOld(FeedSet feeds, NodeId author, long beforeMillis, long afterMillis) {
         List<Entry> entries = feeds.range(author, 2, Long.MAX_VALUE);

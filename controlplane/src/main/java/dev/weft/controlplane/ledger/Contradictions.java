@@ -7,14 +7,14 @@ import dev.weft.controlplane.ledger.event.EntryTimes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds entries of one author that claim one place in its feed. */
+/** Finds entries that claim the same position in their author's feed. */
 public final class Contradictions {
-    /** Forks that are told of at most; only a bad member makes many. */
+    /** Maximum number of forks reported; only a misbehaving member creates many. */
     public static final int MAX_FORKS = 100;
 
     private Contradictions() {}
 
-    /** Of all members, the first ones by id when there are many. */
+    /** The forks of all members; the first ones by member id if there are too many. */
     public static List<Fork> forks(Ledger ledger) {
         return ledger.view().members().stream()
                 .filter(Member::forked)
@@ -26,7 +26,7 @@ public final class Contradictions {
 
     private static List<List<Entry>> shown(List<Entry> proof) {
         List<List<Entry>> groups = groups(proof);
-        // No two claim one place where it is enough that so many have one number.
+        // Enough entries with the same number prove a fork even if no two claim the same position.
         return groups.isEmpty() && !proof.isEmpty() ? List.of(proof) : groups;
     }
 
@@ -38,7 +38,7 @@ public final class Contradictions {
                 group.stream().map(times::at).sorted().toList());
     }
 
-    /** Those of one author's entries that contradict others, each with those that it contradicts. */
+    /** Groups the entries of one author that contradict each other. */
     static List<List<Entry>> groups(List<Entry> entries) {
         List<List<Entry>> groups = new ArrayList<>();
         for (Entry entry : entries) {

@@ -8,22 +8,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Whose feeds were dropped since one asked last, as too many have come with one invite; and what a store is to keep of
- * them.
+ * Tracks the feeds dropped since the last query because too many nodes joined with one invite, and what a store must
+ * keep of them.
  */
 final class DroppedFeeds {
-    /** Of whom something was stored before this run, held here or not. */
+    /** Authors with entries stored before this run, whether or not they are held here. */
     private Set<NodeId> stored = Set.of();
 
     private List<Pruning> prunings = new ArrayList<>();
 
-    /** Whose entries are about to be offered, as they were stored before. */
+    /** Records the authors whose stored entries are about to be offered. */
     void expect(Set<NodeId> authors) {
         stored = Set.copyOf(authors);
     }
 
     void add(NodeId node, long heldSequence) {
-        // Whom it had invited before this run may be stored and not held: they need its admission.
+        // Nodes it invited before this run may be stored but not held, and they need its admission.
         prunings.add(stored.contains(node) ? new Pruning(node, heldSequence + 1, Set.of()) : Pruning.all(node));
     }
 

@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where entries are missing: their authors let them go, and they were dropped here or never came. What still mattered
- * when a checkpoint was written is named by it and held, so from that time on nothing that was true then is missing.
- * Before, it may be.
+ * Gaps in the feeds: entries that their authors released, and that were pruned here or never arrived. A checkpoint
+ * lists the entries that still mattered when it was written, and those are held. So the state is complete from that
+ * time on, but may be incomplete earlier.
  */
 public final class Gaps {
     /**
-     * What is missing of one feed.
+     * The gap in one feed.
      *
-     * @param next number of the first entry that is held without the one before it
+     * @param next number of the first entry that is held without its predecessor
      * @param from when the last entry before the gap was written
-     * @param over when the checkpoint was written that let go of what is missing
+     * @param over time of the checkpoint that released the missing entries
      */
     private record Gap(long next, Instant from, Instant over) {
         boolean isOpenAt(Instant time) {
@@ -46,7 +46,7 @@ public final class Gaps {
         return found;
     }
 
-    /** The feed is in order: what an entry follows stands shortly before it. */
+    /** Expects a sorted feed, in which an entry's predecessor comes shortly before it. */
     private static Optional<Gap> gap(List<Entry> feed, EntryTimes times) {
         int first = 0;
         int last = 0;
@@ -78,17 +78,17 @@ public final class Gaps {
         return false;
     }
 
-    /** Since when nothing is missing of any feed; empty when nothing ever is. */
+    /** The time from which all feeds are complete; empty if there are no gaps. */
     public Optional<Instant> over() {
         return latest(gaps.values().stream());
     }
 
-    /** Until when something is missing that may have counted at that time; empty when all that did is held. */
+    /** The latest end of the gaps open at that time; empty if every entry that counted then is held. */
     public Optional<Instant> overAt(Instant time) {
         return latest(gaps.values().stream().filter(gap -> gap.isOpenAt(time)));
     }
 
-    /** Whether something is missing of the author before this entry of it. */
+    /** Whether the author's feed has a gap before this entry. */
     boolean isBefore(Entry entry) {
         Gap gap = gaps.get(entry.author());
         return gap != null && gap.next() <= entry.sequence();

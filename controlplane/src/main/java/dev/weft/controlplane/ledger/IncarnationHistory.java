@@ -20,11 +20,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All lives of one node, in the order of its feed. A node that has forked may have two with one number. None follows
- * after it has left: whatever its keys sign then says nothing about it.
+ * All incarnations of one node, in feed order. A forked node may have two with the same number. Leaving ends the
+ * history: nothing its keys sign afterwards affects its state.
  *
- * @param lives the first one begins with its admission
- * @param contradictions groups of its entries that claim one place in its feed; nearly always none
+ * @param lives its incarnations; the first begins with its admission
+ * @param contradictions groups of its entries that claim the same position in its feed; nearly always none
  * @param voidEntries how many entries about itself it wrote after it had left
  * @param times when all of these were written
  */
@@ -53,7 +53,7 @@ public record IncarnationHistory(
         return new IncarnationHistory(List.copyOf(lives), Contradictions.groups(own), voidEntries, times);
     }
 
-    /** An admission counts at the beginning only; of two the one that comes first. */
+    /** An admission counts only at the start of the feed; if there are two, the first counts. */
     private static boolean isInItsPlace(Entry entry, AboutSelf event, boolean first) {
         boolean isAdmission = event instanceof Genesis || event instanceof Admission;
         return isAdmission ? first : entry.sequence() > 1;
@@ -77,12 +77,12 @@ public record IncarnationHistory(
         }
     }
 
-    /** Looked at before the body is read: most entries of a long ledger are about others. */
+    /** Checked before decoding the body, since most entries in a long ledger are about other nodes. */
     private static boolean isAccusation(Entry entry) {
         return entry.kind() == EventCodec.SUSPECTED || entry.kind() == EventCodec.DEAD;
     }
 
-    /** The life before that one, on whatever branch; null for the first. */
+    /** The previous incarnation, on any branch; null for the first. */
     @Nullable
     public IncarnationRecord before(int index) {
         long sequence = lives.get(index).beginning().sequence();
@@ -95,7 +95,8 @@ public record IncarnationHistory(
     }
 
     /**
-     * The last accused life when it is older than those told anyway: why it died is asked for after it came back, too.
+     * Index of the first incarnation to report. Goes back to the last accused one if that is older than the last
+     * {@code toldLives}, because users ask why a node died even after it has come back.
      */
     public int firstTold(int toldLives) {
         int first = Math.max(0, lives.size() - toldLives);
@@ -108,8 +109,8 @@ public record IncarnationHistory(
     }
 
     /**
-     * Since when all that was said about the node is held: what was said of a life may be let go once it is over. The
-     * admission is no life to speak of, as an announcement follows at once.
+     * The time from which all entries about the node are held; entries about an incarnation may be released once it has
+     * ended. The admission is not counted as an incarnation, since an announcement follows immediately.
      *
      * @return null when nothing can be missing
      */
@@ -123,7 +124,7 @@ public record IncarnationHistory(
                 .orElse(null);
     }
 
-    /** Says of an entry that contradicts others how many there are; empty for all else. */
+    /** For an entry that contradicts others, a note saying how many there are; otherwise empty. */
     public String contradiction(Entry entry) {
         return contradictions.stream()
                 .filter(group -> group.contains(entry))
@@ -133,7 +134,7 @@ public record IncarnationHistory(
                 .orElse("");
     }
 
-    /** Entries that contradict others and begin no life. */
+    /** Entries that contradict others and do not begin an incarnation. */
     public List<Entry> contradictionsThatAreNoLives() {
         return contradictions.stream()
                 .flatMap(List::stream)

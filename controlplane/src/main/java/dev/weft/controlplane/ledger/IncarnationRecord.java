@@ -10,9 +10,9 @@ import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One life of a node, past or present: the entry about itself that it began with, and all that was said against it. */
+/** A past or current incarnation of a node: the node's own entry that began it, and all accusations against it. */
 public final class IncarnationRecord {
-    /** Accusations of each kind that are told of one life; in a large mesh there are as many as nodes. */
+    /** Maximum accusations of each kind reported per incarnation; in a large mesh there is one per node. */
     static final int MAX_TOLD = 20;
 
     private final Entry beginning;
@@ -27,7 +27,7 @@ public final class IncarnationRecord {
         this.times = times;
     }
 
-    /** As in the record of a node, nobody accuses itself. */
+    /** Ignores self-accusations, as {@link NodeRecord} does. */
     void accuse(Entry entry, Accusation accusation) {
         if (accusation.target().equals(incarnation()) && !entry.author().equals(beginning.author())) {
             Accusations accusations = accusation instanceof Dead ? verdicts : suspicions;
@@ -51,7 +51,7 @@ public final class IncarnationRecord {
         return !suspicions.isEmpty() || !verdicts.isEmpty();
     }
 
-    /** Whether its node, when it wrote the next entry about itself, could have heard of these accusations. */
+    /** Whether the node could have known of these accusations when it wrote its next entry about itself. */
     public boolean wasAccusedBefore(Entry next) {
         return suspicions.against(incarnation()).anyMatch(charge -> times.hybrid(charge.entry()) < times.hybrid(next));
     }
@@ -62,8 +62,8 @@ public final class IncarnationRecord {
     }
 
     /**
-     * A verdict counts only when it cites a suspicion of its own author. That need not be the first one: who looks at
-     * the same life anew suspects it again.
+     * A verdict counts only if it cites a suspicion by the same author. That need not be the first suspicion: a node
+     * that rechecks an incarnation suspects it again.
      */
     public boolean counts(Charge verdict) {
         return verdict.accusation() instanceof Dead dead
@@ -72,7 +72,7 @@ public final class IncarnationRecord {
                         .anyMatch(own -> dead.suspicions().contains(own.ref()));
     }
 
-    /** The accusations that are told, the earliest first. */
+    /** The accusations to report, earliest first. */
     public List<Charge> told() {
         return Stream.concat(earliest(suspicions), earliest(verdicts))
                 .sorted(Accusations.EARLIEST)
@@ -87,7 +87,7 @@ public final class IncarnationRecord {
         return Math.max(0, (int) accusations.against(incarnation()).count() - MAX_TOLD);
     }
 
-    /** Of each accuser its first word. */
+    /** Takes each accuser's first accusation. */
     private Stream<Charge> earliest(Accusations accusations) {
         return accusations.against(incarnation()).sorted(Accusations.EARLIEST).limit(MAX_TOLD);
     }

@@ -18,7 +18,7 @@ import dev.weft.controlplane.ledger.trust.Trust;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Says of an entry that is offered whether it is in order. */
+/** Validates entries offered to the ledger. */
 final class Inspection {
     private static final int MAX_REMEMBERED_INVITES = 256;
 
@@ -28,7 +28,7 @@ final class Inspection {
     private final FeedSet feeds;
     private final Records records;
     private final Trust trust;
-    /** Invites whose signatures have been found good: all who join with one show the same. */
+    /** Caches invites with verified signatures, since every node that joins with an invite presents the same one. */
     private final Set<Invite> signed = new HashSet<>();
 
     Inspection(NetworkId network, Crypto crypto, NodeId self, FeedSet feeds, Records records, Trust trust) {
@@ -40,7 +40,7 @@ final class Inspection {
         this.trust = trust;
     }
 
-    /** Says what the entry would be; changes nothing. */
+    /** Returns the verdict on the entry without changing anything. */
     Verdict of(Entry entry) {
         if (entry.wireLength() > LedgerLimits.MAX_ENTRY_BYTES) {
             return Verdict.TOO_LARGE;
@@ -63,7 +63,7 @@ final class Inspection {
         };
     }
 
-    /** A checkpoint, after which the past of its author is dropped. */
+    /** Whether the entry is a checkpoint that allows its author's history to be pruned. */
     private boolean makesRoom(Entry entry) {
         return entry.kind() == EventCodec.CHECKPOINT
                 && EventCodec.decode(entry) instanceof Checkpoint
@@ -82,7 +82,7 @@ final class Inspection {
 
     private Verdict inspectTime(Entry entry, Verdict good) {
         if (good == Verdict.FORK || feeds.mayStandAlone(entry) || EventCodec.decode(entry) instanceof Checkpoint) {
-            // What came before it may not be here, and must make no difference.
+            // Its predecessor may be missing here, so it must not affect the result.
             return Verdict.ACCEPTED;
         }
         long before = feeds.before(entry).map(Entry::time).orElse(0L);
@@ -100,7 +100,10 @@ final class Inspection {
         return event instanceof Admission admission ? inspectAdmission(entry, admission) : Verdict.NO_ADMISSION;
     }
 
-    /** Proof against its author, whoever invited it and whatever has become of that one: all must take it alike. */
+    /**
+     * A second admission is proof against its author. All nodes must treat it alike, regardless of the inviter and the
+     * inviter's state.
+     */
     private Verdict inspectSecondAdmission(Entry entry) {
         boolean isFounder = feeds.first(entry.author())
                 .filter(first -> EventCodec.decode(first) instanceof Genesis)
@@ -118,7 +121,7 @@ final class Inspection {
                 return trust.fate(invite.inviterId()).isVoid() ? Verdict.INVITER_REVOKED : Verdict.UNKNOWN_INVITER;
             }
             if (trust.fateOf(entry, invite).isVoid()) {
-                // First of all: an inviter that has signed two admissions may be an admin by one of them only.
+                // Check this first: an inviter that has signed two admissions may be an admin under only one of them.
                 return whyVoid(entry, invite);
             }
             if (!inviter.isAdmin()) {
@@ -135,7 +138,7 @@ final class Inspection {
         return trust.usedUpBefore(entry, invite).isPresent() ? Verdict.INVITE_USED_UP : Verdict.INVITE_WITHDRAWN;
     }
 
-    /** What the entry says by itself. */
+    /** The checks that need only the entry itself. */
     private Verdict inspectProof(Entry entry, Admission admission) {
         Invite invite = admission.invite();
         if (!invite.network().equals(network)) {

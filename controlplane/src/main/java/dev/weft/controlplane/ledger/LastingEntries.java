@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What of a member's entries goes on counting when its checkpoint does not name it: its leave, and what an admin has
- * revoked and withdrawn, for good; and its newest announcement. So neither a bad member nor a restored backup, which
- * does not know all that it has said, brings anybody back.
+ * Defines which of a member's entries still count when its checkpoint omits them: its leave and an admin's revocations
+ * and withdrawals, permanently, and its newest announcement. So neither a misbehaving member nor a restored backup that
+ * lacks some of its own entries can bring a node back.
  */
 final class LastingEntries implements FeedRules {
     static final FeedRules BOUNDED = new LastingEntries(LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT);
 
-    /** For what was taken once: the checkpoint that it stood near may be gone. */
+    /** For previously accepted entries, whose nearby checkpoint may be gone. */
     static final FeedRules UNBOUNDED = new LastingEntries(Long.MAX_VALUE);
 
     private final long reach;
@@ -50,7 +50,10 @@ final class LastingEntries implements FeedRules {
         return counts && !(EventCodec.decode(entry) instanceof Event.Unknown) ? Weight.FINAL : Weight.PASSING;
     }
 
-    /** Whoever cannot has nobody to throw out, and would have all keep as much as it likes to write. */
+    /**
+     * A member that cannot invite has no one to revoke, and could otherwise make all nodes keep any number of its
+     * entries.
+     */
     private static boolean mayInvite(List<Entry> first) {
         return first.stream()
                 .map(EventCodec::decode)

@@ -29,11 +29,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The union of all feeds that a node holds, and what follows from it. A plain object for one thread.
+ * The union of all feeds that a node holds, and the state derived from them. A plain object for use by one thread.
  *
- * <p>Entries come in any order across authors; what follows from the set is always the same ({@link #view} builds only
- * on joins, see {@link NodeRecord}). A feed is taken only when its first entry is the genesis, or an admission whose
- * invite leads back to the genesis.
+ * <p>Entries of different authors arrive in any order; the same set always yields the same state ({@link #view} builds
+ * only on joins, see {@link NodeRecord}). A feed is accepted only if its first entry is the genesis, or an admission
+ * whose invite leads back to the genesis.
  */
 public final class Ledger {
     private final NetworkId network;
@@ -55,7 +55,7 @@ public final class Ledger {
     /**
      * An empty ledger.
      *
-     * @param self the node that keeps it; its own feed is taken before its inviter is known
+     * @param self the node that keeps it; its own feed is accepted before its inviter is known
      */
     public Ledger(NetworkId network, Crypto crypto, NodeId self) {
         this(network, crypto, self, LastingEntries.BOUNDED);
@@ -73,7 +73,7 @@ public final class Ledger {
                 feeds, author -> records.of(author).filter(NodeRecord::isAdmin).isPresent());
     }
 
-    /** Takes the entry when it is in order, and says what it did. */
+    /** Accepts the entry if it is valid, and returns the outcome. */
     public Verdict offer(Entry entry) {
         Verdict verdict = inspection.of(entry);
         if (verdict.isWithoutPlace()
@@ -93,7 +93,7 @@ public final class Ledger {
         return verdict;
     }
 
-    /** What had no place either, and is proof of a fork together with the entry. */
+    /** Other unplaced entries that, together with this one, prove a fork. */
     private List<Entry> othersBeside(Entry entry) {
         List<Entry> held = feeds.range(entry.author(), entry.sequence(), entry.sequence());
         List<Entry> others = unplacedEntries.of(entry, held);
@@ -107,7 +107,7 @@ public final class Ledger {
         return forged.isPresent() ? List.of() : others;
     }
 
-    /** Takes entries of known authors that were held before, whether they have a place now or not. */
+    /** Restores previously held entries of known authors, whether or not they fit into the feed now. */
     void restore(Collection<Entry> entries) {
         boolean any = false;
         for (Entry entry : entries) {
@@ -135,7 +135,7 @@ public final class Ledger {
         feeds.add(entry);
         publishedRules.taken(entry);
         Event event = EventCodec.decode(entry);
-        // What counted for want of what the cut names counts no more.
+        // Entries that counted only while those named by the cut were missing no longer count.
         boolean takesBack = feeds.isSettled(author) != wasSettled || additions.isTooLate(entry, event);
         if (entry.sequence() == 1) {
             trust.admitted(entry, event instanceof Admission admission ? admission.invite() : null);
@@ -147,7 +147,7 @@ public final class Ledger {
             return;
         }
         if (takesBack || !(isLast || additions.isJoin(entry, event))) {
-            // It does not come after all others, or takes something back.
+            // The entry arrived out of order, or retracts something.
             rebuild();
         } else if (letsGo) {
             additions.retoldBy(entry, before).ifPresentOrElse(accused -> retell(author, accused), this::rebuild);
@@ -156,7 +156,7 @@ public final class Ledger {
         }
     }
 
-    /** Not all is read anew: a member can write as many checkpoints as it likes. */
+    /** Avoids a full rebuild, since a member can write any number of checkpoints. */
     private void retell(NodeId author, Set<NodeId> accused) {
         if (!accused.isEmpty()) {
             rebuilds++;
@@ -164,12 +164,12 @@ public final class Ledger {
         }
     }
 
-    /** A number that changes when something else has changed than what the entries taken since then are about. */
+    /** A counter that advances whenever the state changes beyond what the newly accepted entries are about. */
     public long rebuilds() {
         return rebuilds;
     }
 
-    /** Entries that were taken beside one that was offered: the other sides of forks. */
+    /** Entries accepted along with an offered entry: the other sides of forks. */
     public List<Entry> takeProofs() {
         List<Entry> taken = proofs;
         proofs = new ArrayList<>();
@@ -180,7 +180,7 @@ public final class Ledger {
         return droppedFeeds;
     }
 
-    /** Whose feeds were dropped since one asked last: too many have come with one invite. */
+    /** The feeds dropped since the last call because too many nodes joined with one invite. */
     public List<Pruning> takeForgotten() {
         return droppedFeeds.take();
     }
@@ -195,8 +195,8 @@ public final class Ledger {
     }
 
     /**
-     * An entry was taken. When it is a checkpoint, and too much is held of its author, drops what that one has let go
-     * at once: who writes fast would fill the memory before the next {@link #prune}.
+     * Called after an entry is accepted. If it is a checkpoint and too many of its author's entries are held, drops the
+     * released ones immediately: a fast writer could fill memory before the next {@link #prune}.
      */
     public Optional<Pruning> pruneCrowded(Entry entry) {
         return entry.kind() == EventCodec.CHECKPOINT
@@ -205,9 +205,9 @@ public final class Ledger {
     }
 
     /**
-     * Works out who counts and how far.
+     * Works out which authors count, and up to which entry.
      *
-     * @return whether anything changed; then everything was built anew
+     * @return whether anything changed, in which case everything was rebuilt
      */
     private boolean settle() {
         Set<NodeId> changed = trust.settle();
@@ -232,7 +232,7 @@ public final class Ledger {
         publishedRules.rebuilt();
     }
 
-    /** When the entries were written that count. */
+    /** The times of the entries that count. */
     public EntryTimes times() {
         return records.times();
     }
@@ -247,12 +247,12 @@ public final class Ledger {
         return publishedRules.mattering(author, wallMillis);
     }
 
-    /** Whose members it tells of. */
+    /** The network this ledger belongs to. */
     public NetworkId network() {
         return network;
     }
 
-    /** Whether the genesis entry has arrived: before that nobody can be told apart from a stranger. */
+    /** Whether the genesis entry has arrived; until then members cannot be distinguished from strangers. */
     public boolean isFounded() {
         return records.genesis().isPresent();
     }
@@ -284,12 +284,15 @@ public final class Ledger {
         return records.claimOf(member);
     }
 
-    /** Of the author's entries, those that contradict each other; nearly always none. */
+    /** The author's entries that contradict each other; nearly always none. */
     public List<Entry> contradictions(NodeId author) {
         return feeds.contradictions(author);
     }
 
-    /** Who may revoke a node: who invited it, who invited that one, and so on, as far as they count themselves. */
+    /**
+     * The members that may revoke a node: its inviter, that member's inviter and so on, except those that are cut
+     * themselves.
+     */
     public List<NodeId> mayRevoke(NodeId node) {
         return trust.ancestors(node).stream()
                 .filter(ancestor -> !trust.fate(ancestor).isCut())
@@ -297,20 +300,20 @@ public final class Ledger {
     }
 
     /**
-     * The entry that threw a node out, or made its admission void. Such a node may have no record any more.
+     * The entry that expelled a node or voided its admission. Such a node may no longer have a record.
      *
-     * @return empty for a member, a stranger, and one that merely died or left
+     * @return empty for a member, an unknown node, or a node that merely died or left
      */
     public Optional<Entry> overruledBy(NodeId node) {
         return Optional.ofNullable(trust.fate(node).cause());
     }
 
-    /** Whether a revocation names what of the node's entries counts, and not only how far. */
+    /** Whether a revocation identifies exactly which of the node's entries count, rather than only the last number. */
     public boolean isCutExactly(NodeId node) {
         return trust.fate(node).end().isExact();
     }
 
-    /** Who has the last use of the invite that a newcomer shows, when that one comes after it. */
+    /** The admission that used up the newcomer's invite, if the newcomer comes after it. */
     public Optional<Entry> usedUpBefore(Entry admission) {
         return EventCodec.decode(admission) instanceof Admission joining
                 ? trust.usedUpBefore(admission, joining.invite())
@@ -318,7 +321,7 @@ public final class Ledger {
     }
 
     /**
-     * When a cause of {@link #overruledBy} is that an invite is used up: the admissions that count with it; else none.
+     * If a cause from {@link #overruledBy} is a used-up invite, the valid admissions with that invite; otherwise empty.
      */
     public List<Entry> guestsUpTo(Entry cause) {
         boolean isForked = overruledBy(cause.author()).filter(cause::equals).isPresent();
@@ -327,14 +330,14 @@ public final class Ledger {
                 : List.of();
     }
 
-    /** Whose admission counts for nothing, and the entry that made it void. */
+    /** The nodes whose admission is void, each with the entry that voided it. */
     public Map<NodeId, Entry> outcasts() {
         return trust.voided();
     }
 
     /**
-     * Whether the entry throws the node out, as far as the tree of admissions shows here: it revokes the node, or an
-     * admin that its invite goes back to, or withdraws that invite.
+     * Whether the entry expels the node, according to the local admission tree: it revokes the node or an admin that
+     * the node's invite leads back to, or it withdraws that invite.
      */
     public boolean isRevocationOf(NodeId node, Entry entry) {
         return trust.wouldThrowOut(node, entry, EventCodec.decode(entry)) && entry.hasValidSignature(crypto);
@@ -345,17 +348,17 @@ public final class Ledger {
         return trust.withdrawal(invite);
     }
 
-    /** How many members came with an invite, whatever their state. */
+    /** How many members joined with the invite, whatever their state. */
     public int usesOf(Invite invite) {
         return records.usesOf(invite);
     }
 
-    /** Short digest of all that is held. */
+    /** A short digest of all held entries. */
     public long digest() {
         return feeds.digest();
     }
 
-    /** Who is a member and in which state. */
+    /** The members and their states. */
     public View view() {
         View current = view;
         if (current == null) {

@@ -53,7 +53,7 @@ public final class NodeRecord {
     private boolean left;
     private @Nullable Entry revocation;
     private @Nullable Announced announced;
-    /** As it was last shown; null when something has changed since. */
+    /** The cached result of {@code shown}; null after a change. */
     private @Nullable Member shown;
 
     NodeRecord(Entry admission, PublicKey32 controlKey, PublicKey32 wireguardKey, @Nullable Invite invite) {
@@ -67,8 +67,8 @@ public final class NodeRecord {
 
     void applySelf(Entry entry, Event event) {
         if (left || entry.sequence() < newestSelf.sequence()) {
-            // It left for good: whatever its keys sign after that says nothing about it any more. Or it has said more
-            // since.
+            // The node has left permanently, so nothing its keys sign affects its state. Or a newer entry supersedes
+            // this one.
             return;
         }
         shown = null;
@@ -104,12 +104,12 @@ public final class NodeRecord {
         verdicts.forget(accuser);
     }
 
-    /** Somebody has said that the times of its entries are others. */
+    /** Called when any author has corrected the times of its entries. */
     void redated() {
         shown = null;
     }
 
-    /** As it is to be shown: views are asked for far more often than a member changes. */
+    /** The member as it appears in a view. Cached, because views are requested far more often than a member changes. */
     Member shown(@Nullable Inet4Address meshIp4, Ipv6Range ipv6Range, boolean forked, EntryTimes times) {
         Member known = shown;
         if (known == null || known.forked() != forked || !Objects.equals(known.meshIp4(), meshIp4)) {
@@ -131,7 +131,7 @@ public final class NodeRecord {
         return announced == null ? admittedWireguardKey : announced.wireguardKey();
     }
 
-    /** What it was invited with; null for the founder. */
+    /** The invite it joined with; null for the founder. */
     public @Nullable Invite invite() {
         return invite;
     }
@@ -157,7 +157,7 @@ public final class NodeRecord {
         return announced == null ? List.of() : announced.controlEndpoints();
     }
 
-    /** Its life as of its newest entry about itself. */
+    /** The current incarnation, defined by its newest entry about itself. */
     public Incarnation incarnation() {
         return new Incarnation(id, newestSelf.sequence(), newestSelf.shortHash());
     }
@@ -171,7 +171,7 @@ public final class NodeRecord {
             return MemberStatus.LEFT;
         }
         if (suspicions.isEmpty()) {
-            // Nearly always; a verdict counts only with a suspicion.
+            // The usual case; a verdict counts only with a suspicion.
             return MemberStatus.ALIVE;
         }
         if (countingVerdicts().findAny().isPresent()) {
@@ -180,7 +180,7 @@ public final class NodeRecord {
         return countingSuspicions().findAny().isPresent() ? MemberStatus.SUSPECT : MemberStatus.ALIVE;
     }
 
-    /** The entry that put it into this state. Of several accusations the earliest. */
+    /** The entry that caused the current state; the earliest if there are several accusations. */
     public Entry cause() {
         if (revocation != null) {
             return revocation;
@@ -194,8 +194,8 @@ public final class NodeRecord {
     }
 
     /**
-     * Whether its state would be another one without that accusation, now or when a later life is heard of. One verdict
-     * is enough for the dead, and the suspicion that it needs: of several the earliest, the same one for all.
+     * Whether the node's state depends on the accusation, now or once a later incarnation is known. A dead node needs
+     * only one verdict and its supporting suspicion; all nodes pick the same one, the earliest.
      */
     boolean restsOn(Entry entry, Accusation accusation) {
         if (!accusation.target().equals(incarnation())) {
@@ -209,17 +209,17 @@ public final class NodeRecord {
                         && dead.suspicions().contains(entry.ref()));
     }
 
-    /** Whether anybody has suspected it since its present life began, or earlier. */
+    /** Whether any suspicion against the node is held, whether or not it targets the current incarnation. */
     public boolean hasSuspicions() {
         return !suspicions.isEmpty();
     }
 
-    /** Who suspects its present life, in the order of ids. */
+    /** The nodes that suspect the current incarnation, ordered by id. */
     public List<NodeId> accusers() {
         return countingSuspicions().map(Charge::accuser).toList();
     }
 
-    /** How many of them say that its host refused. */
+    /** How many accusers report that the node's host refused. */
     public int refusals() {
         return (int) countingSuspicions()
                 .filter(charge ->
@@ -227,7 +227,7 @@ public final class NodeRecord {
                 .count();
     }
 
-    /** The suspicions against its present life, the earliest first, at most {@code maximum}. */
+    /** Up to {@code maximum} suspicions against the current incarnation, earliest first. */
     public List<Entry> suspicionEntries(int maximum) {
         return countingSuspicions()
                 .sorted(Accusations.EARLIEST)
@@ -237,8 +237,8 @@ public final class NodeRecord {
     }
 
     /**
-     * A verdict against the present life, as {@code author} may pronounce it: it cites the author's own suspicion and
-     * those of others. Empty when the author has none.
+     * The verdict that {@code author} may issue against the current incarnation, citing its own suspicion and those of
+     * others. Empty if the author has no suspicion.
      */
     public Optional<Dead> verdictBy(NodeId author) {
         return suspicions.against(incarnation(), author).map(own -> {
@@ -256,7 +256,7 @@ public final class NodeRecord {
         return suspicions.against(incarnation());
     }
 
-    /** A verdict counts only with a suspicion by its own author that it cites: nobody judges by hearsay alone. */
+    /** A verdict counts only if it cites a suspicion by the same author, so that no node judges by hearsay alone. */
     private Stream<Charge> countingVerdicts() {
         return verdicts.allAgainst(incarnation()).filter(this::restsOnOwnSuspicion);
     }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Drops what authors have let go, so that what is held stays bounded. Feeds that were cut stay whole. */
+/** Drops entries that their authors have released, to keep the ledger bounded. Feeds that were cut are never pruned. */
 final class Pruner {
     private static final long SHORTEST_PAST_MILLIS = 600_000;
 
@@ -27,9 +27,9 @@ final class Pruner {
     private final Map<NodeId, Pruning> dropped = new TreeMap<>();
 
     /**
-     * For one time.
+     * Creates a pruner for a single run.
      *
-     * @param isClockRight whether {@code wallMillis} can be right: then what is much later was written by a wrong clock
+     * @param isClockRight whether {@code wallMillis} is plausible; if so, much later entries come from a wrong clock
      */
     Pruner(FeedSet feeds, Trust trust, long wallMillis, boolean isClockRight) {
         this.feeds = feeds;
@@ -39,10 +39,10 @@ final class Pruner {
     }
 
     /**
-     * Drops what was let go by checkpoints older than {@code retentionMillis}, and by later ones as long as there is
-     * too much: a host that comes and goes all the time makes thousands of entries an hour.
+     * Drops entries released by checkpoints older than {@code retentionMillis}, and by newer ones while too many
+     * entries remain: a flapping host causes thousands of entries an hour.
      *
-     * @return whose feeds have become smaller, and what is left of them
+     * @return the feeds that shrank, and what is left of each
      */
     List<Pruning> prune(long retentionMillis) {
         long kept = retentionMillis;
@@ -56,8 +56,8 @@ final class Pruner {
     }
 
     /**
-     * Drops the older half of what is held of one author, as far as that one has let it go, when there is so much that
-     * it could fill the memory by itself.
+     * If one author has enough entries to fill memory on its own, drops the older half, as far as the author has
+     * released them.
      */
     Optional<Pruning> pruneCrowded(NodeId author) {
         if (feeds.heldCount(author) <= LedgerLimits.MAX_PAST_ENTRIES_PER_AUTHOR) {

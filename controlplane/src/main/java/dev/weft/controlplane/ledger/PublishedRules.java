@@ -26,23 +26,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The access rules that members have signed, put together from their parts. A function of the entries that count. A
- * text counts from where its newest parts stand, so of several that an author has signed the last one is the newest.
+ * The access rules that members have signed, assembled from their parts. Depends only on the entries that count. A text
+ * takes the feed position of its newest parts, so the text that an author signed last is the newest.
  */
 final class PublishedRules {
-    /** For whoever was away while a trial ran. */
+    /** Expired trials are kept this long, for nodes that were offline during the trial. */
     static final long TRIAL_KEPT_MILLIS = Duration.ofDays(1).toMillis();
 
     private static final long UNFINISHED_MILLIS = Duration.ofMinutes(1).toMillis();
 
     private final FeedSet feeds;
     private final Predicate<NodeId> mayInvite;
-    /** Members that have signed any; few do. */
+    /** The members that have signed rules; few do. */
     private final Set<NodeId> authors = new TreeSet<>();
-    /** What {@link #of} has found; an author is missing when something has changed since. */
+    /** Caches the results of {@link #of}; a change evicts the author. */
     private final Map<NodeId, List<Text>> known = new HashMap<>();
 
-    /** One text, whole. */
+    /** A complete text. */
     private record Text(List<Entry> parts, String text, long trialMillis) {
         long place() {
             return parts.stream().mapToLong(Entry::sequence).min().orElse(0);
@@ -53,7 +53,7 @@ final class PublishedRules {
         }
     }
 
-    /** What makes parts belong together. */
+    /** Identifies the parts of one text. */
     private record Key(long digest, int parts, long trialMillis) {}
 
     PublishedRules(FeedSet feeds, Predicate<NodeId> mayInvite) {
@@ -61,7 +61,7 @@ final class PublishedRules {
         this.mayInvite = mayInvite;
     }
 
-    /** An entry was taken. */
+    /** Called when an entry is accepted. */
     void taken(Entry entry) {
         if (entry.kind() == EventCodec.ACCESS_RULES) {
             boolean unused = authors.add(entry.author());
@@ -71,12 +71,12 @@ final class PublishedRules {
         }
     }
 
-    /** Other entries count than before. */
+    /** Called when the set of entries that count has changed. */
     void rebuilt() {
         known.clear();
     }
 
-    /** In the order of authors, and of each the oldest first. */
+    /** Ordered by author, then oldest first. */
     List<SignedRules> all(EntryTimes times) {
         return authors.stream()
                 .flatMap(author -> of(author).stream())
@@ -89,7 +89,7 @@ final class PublishedRules {
                 .toList();
     }
 
-    /** Which of an author's entries with rules a checkpoint has to name. */
+    /** The author's rule entries that a checkpoint must keep. */
     Set<Long> mattering(NodeId author, long wallMillis) {
         if (!authors.contains(author)) {
             return Set.of();

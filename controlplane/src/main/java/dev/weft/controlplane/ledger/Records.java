@@ -26,16 +26,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The members, and what the entries that count say of each. Entries are applied one by one, or all anew. */
+/** The members and their state, derived from the entries that count. Updated entry by entry, or rebuilt in full. */
 final class Records {
     private static final int MAX_ACCUSED_STRANGERS = 1_000;
 
     private final FeedSet feeds;
     private final Trust trust;
     private final NavigableMap<NodeId, NodeRecord> byId = new TreeMap<>();
-    /** How many of them came with each invite. */
+    /** How many members joined with each invite. */
     private final Map<PublicKey32, Integer> usesByInvite = new HashMap<>();
-    /** Who was accused before it was known here; its accusations are looked up once it is. */
+    /** Nodes accused before they were known here; their accusations are looked up once they are. */
     private final Set<NodeId> accusedStrangers = new HashSet<>();
 
     private final Seniority seniority = new Seniority();
@@ -48,7 +48,7 @@ final class Records {
         this.trust = trust;
     }
 
-    /** Reads all entries that count anew. */
+    /** Rebuilds the records from all entries that count. */
     void rebuild() {
         byId.clear();
         usesByInvite.clear();
@@ -67,7 +67,7 @@ final class Records {
         }
     }
 
-    /** Adds what one entry says, which takes nothing back. */
+    /** Applies one entry, which must not retract anything. */
     void apply(Entry entry, Event event) {
         if (entry.sequence() == 1) {
             admit(entry, event);
@@ -83,9 +83,9 @@ final class Records {
     }
 
     /**
-     * Reads anew what an author says of others and of its invites: other entries of it count than before.
+     * Rereads an author's accusations and invites after a change in which of its entries count.
      *
-     * @param accused whom these are about
+     * @param accused the nodes that the changed entries are about
      */
     void retell(NodeId author, Set<NodeId> accused) {
         accused.forEach(node -> of(node).ifPresent(record -> record.forgetAccusationsBy(author)));

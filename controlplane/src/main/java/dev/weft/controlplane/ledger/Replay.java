@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** From a set of entries to a view, whatever their order: what the live view must always equal. */
+/** Computes a view from a set of entries in any order. The live view must always equal the result. */
 public final class Replay {
     private Replay() {}
 
     /**
-     * Offers all entries to an empty ledger until no more are accepted. Entries that are never in order are left out,
-     * as they are on a live node.
+     * Offers all entries to an empty ledger until no more are accepted. Entries that never become valid are left out,
+     * as on a live node.
      *
      * @param self whose ledger it is, see {@link Ledger#Ledger}
      */
@@ -29,7 +29,7 @@ public final class Replay {
         return ledger.view();
     }
 
-    /** The ledger of one who holds these entries, some of them perhaps without those before them. */
+    /** The ledger of a node that holds these entries, some possibly without their predecessors. */
     public static Ledger ofHeld(NetworkId network, Crypto crypto, NodeId self, Collection<Entry> entries) {
         Ledger ledger = new Ledger(network, crypto, self, LastingEntries.UNBOUNDED);
         Map<Entry, Verdict> unused = fill(ledger, entries);
@@ -37,9 +37,9 @@ public final class Replay {
     }
 
     /**
-     * Fills an empty ledger with what one has held.
+     * Fills an empty ledger with previously held entries.
      *
-     * @return what was not taken, and why
+     * @return the rejected entries, each with the reason
      */
     public static Map<Entry, Verdict> fill(Ledger ledger, Collection<Entry> entries) {
         Map<Entry, Verdict> open = new LinkedHashMap<>();
@@ -49,7 +49,7 @@ public final class Replay {
         while (ledger.feeds().entryCount() != before) {
             before = ledger.feeds().entryCount();
             offerAll(ledger, open);
-            // What stood behind or beside these is gone, or counts no more.
+            // The predecessors or siblings of these entries are gone or no longer count.
             ledger.restore(open.keySet());
         }
         Set<NodeId> forgotten = ledger.droppedFeeds().nodes();
@@ -60,7 +60,7 @@ public final class Replay {
         return open;
     }
 
-    /** Until nothing more is taken. */
+    /** Repeats until no more entries are accepted. */
     private static void offerAll(Ledger ledger, Map<Entry, Verdict> open) {
         int before;
         do {

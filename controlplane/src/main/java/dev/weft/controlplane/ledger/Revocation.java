@@ -17,18 +17,18 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
- * How far a revoked node counts.
+ * Describes up to which entry a revoked node's feed counts.
  *
- * @param entry that revoked it
+ * @param entry the entry that revoked it
  * @param time of that entry, see {@link EntryTimes}
  * @param cut number of its own last entry that counts
  */
 public record Revocation(EntryRef entry, Instant time, long cut) {
     /**
-     * What throws a node out, so that of its entries those go on counting that count here up to a number, and nothing
-     * else that its key ever signs.
+     * The events that revoke a node. Its entries that count here, up to the given number, still count; nothing else
+     * that its key ever signs does.
      *
-     * @param last when it is not held here, the one before it that is
+     * @param last if this entry is not held here, the nearest earlier one is used
      * @return nearly always one; more where its checkpoints keep more than {@link Cut#MAX_OLDER} entries
      */
     public static List<Revoked> upTo(Ledger ledger, NodeId target, long last) {
@@ -47,14 +47,14 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
     }
 
     /**
-     * Accusations are not worth it: what they are about is looked at anew. Nor are checkpoints: this says what they
-     * said.
+     * Omits accusations, because their targets are rechecked, and checkpoints, because the cut carries the same
+     * information.
      */
     private static boolean isWorthNaming(Entry entry) {
         return !(EventCodec.decode(entry) instanceof Accusation) && entry.kind() != EventCodec.CHECKPOINT;
     }
 
-    /** Empty when the node was not revoked by anybody. */
+    /** Empty if the node has not been revoked. */
     public static Optional<Revocation> of(LedgerCopy ledger, NodeId node) {
         return ledger.view()
                 .member(node)
@@ -69,7 +69,7 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
                         ((Revoked) EventCodec.decode(entry)).cut()));
     }
 
-    /** The number of the node's last entry that is not later than that; empty when there is none. */
+    /** The number of the node's last entry at or before {@code time}; empty if there is none. */
     public static OptionalLong lastEntryUntil(LedgerCopy ledger, NodeId node, Instant time) {
         EntryTimes times = EntryTimes.of(ledger.entries());
         return ledger.entries().stream()

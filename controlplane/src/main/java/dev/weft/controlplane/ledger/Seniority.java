@@ -10,17 +10,17 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Since when a member counts as being there, for who holds which address. The time of an admission is the newcomer's
- * own word: it counts as no earlier than the entry that issued its invite. Where no such entry counts, as no earlier
- * than its inviter, to whom the same applies.
+ * Determines a member's effective join time, which decides who holds which address. The time of an admission is only
+ * the newcomer's claim, so it counts as no earlier than the entry that issued the invite. If no such entry counts, the
+ * lower bound is the inviter's join time, determined the same way.
  */
 final class Seniority {
-    /** So far up the tree of admissions invites are looked for that were told of. */
+    /** How many levels up the admission tree to search for a published invite. */
     private static final int MAX_INVITERS = 64;
 
     private final Map<Key, Long> issuedAt = new HashMap<>();
 
-    /** Anybody can write down an invite of somebody else, or one with the same key. */
+    /** Includes the inviter, because any member can publish another's invite, or one with the same key. */
     private record Key(PublicKey32 inviter, PublicKey32 inviteKey) {
         static Key of(Invite invite) {
             return new Key(invite.inviter(), invite.inviteKey());
@@ -35,7 +35,7 @@ final class Seniority {
         boolean unused = issuedAt.keySet().removeIf(key -> key.inviter().equals(inviter));
     }
 
-    /** Of several entries that issue one invite the earliest counts. */
+    /** If several entries issue the same invite, the earliest counts. */
     void issued(Entry entry, InviteIssued issued) {
         if (entry.authorKey().equals(issued.invite().inviter())) {
             long unused = issuedAt.merge(Key.of(issued.invite()), entry.time(), Math::min);

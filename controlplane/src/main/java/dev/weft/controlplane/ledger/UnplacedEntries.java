@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The last entries that had no place here. Of a fork in a past that is gone one side alone proves nothing and has no
- * place; when the other side comes, both together are the proof.
+ * Recent entries that did not fit into their feed. One side of a fork in pruned history proves nothing and cannot be
+ * placed; once the other side arrives, the two prove the fork.
  */
 final class UnplacedEntries {
-    /** Of one author; what proves a fork is told one after the other. */
+    /** Limit per author; the entries that prove a fork are sent consecutively. */
     static final int MAX_OF_ONE = FeedSet.MAX_BRANCHES;
 
     static final int MAX_AUTHORS = 256;
 
     private final Map<NodeId, Deque<Entry>> byAuthor = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Remembers the entry for a while; whoever asks for a twin checks its signature. */
+    /** Remembers the entry for a while; the caller that later retrieves it checks its signature. */
     void remember(Entry entry) {
         Deque<Entry> last = byAuthor.computeIfAbsent(entry.author(), author -> new ArrayDeque<>());
         if (last.contains(entry)) {
@@ -39,17 +39,17 @@ final class UnplacedEntries {
         }
     }
 
-    /** It was not signed by its author. */
+    /** Forgets an entry that its author did not sign. */
     void forget(Entry forged) {
         boolean unused =
                 byAuthor.getOrDefault(forged.author(), new ArrayDeque<>()).remove(forged);
     }
 
     /**
-     * What is proof of a fork together with the entry: another one that claims the same place, or so many with the same
-     * number that their author has forked too often, whatever they follow.
+     * The entries that prove a fork together with this one: either one that claims the same position, or so many with
+     * the same number, whatever their predecessors, that the author has forked too often.
      *
-     * @param held those with that number that have a place
+     * @param held the entries with that number that are in the feed
      */
     List<Entry> of(Entry entry, List<Entry> held) {
         List<Entry> same = byAuthor.getOrDefault(entry.author(), new ArrayDeque<>()).stream()

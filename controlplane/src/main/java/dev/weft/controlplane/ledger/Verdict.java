@@ -2,26 +2,26 @@ package dev.weft.controlplane.ledger;
 
 import java.util.Locale;
 
-/** What the ledger did with an entry that was offered. Only what {@link #isTaken} changed anything. */
+/** The outcome of offering an entry to the ledger. The ledger has changed only if {@link #isTaken} is true. */
 public enum Verdict {
     ACCEPTED,
     /** Held already. */
     DUPLICATE,
-    /** Was taken, and contradicts an entry of the same author that is held: the author has forked. */
+    /** Accepted, but contradicts a held entry of the same author: the author has forked. */
     FORK,
-    /** Was taken although the entry before it is not here: its author lets that go. */
+    /** Accepted although its predecessor is missing, because the author has released that entry. */
     JUMPED,
-    /** Its author has let it go. */
+    /** Its author has released it for pruning. */
     LET_GO,
-    /** Comes before an entry that it builds on; sync brings both. */
+    /** Arrived before an entry that it builds on; sync fetches both. */
     GAP,
-    /** Contradicts an entry of the same author that is held, and what it builds on is not here; sync brings it. */
+    /** Contradicts a held entry of the same author, and its predecessor is missing; sync fetches that. */
     DETACHED,
-    /** The author has forked so often that no further fork is taken. */
+    /** The author has forked so often that no further fork is accepted. */
     TOO_MANY_FORKS,
     /** The author was revoked, and this comes after its last entry that counts. */
     AUTHOR_REVOKED,
-    /** Earlier than the entry before it. */
+    /** Its time is earlier than its predecessor's. */
     TIME_WENT_BACK,
     TOO_LARGE,
     BAD_SIGNATURE,
@@ -29,22 +29,22 @@ public enum Verdict {
     FOREIGN_NETWORK,
     /** The first entry of a feed is neither the genesis nor an admission. */
     NO_ADMISSION,
-    /** The inviter is not known yet; sync brings it. */
+    /** The inviter is not known yet; sync fetches its feed. */
     UNKNOWN_INVITER,
     /** The inviter may not invite. */
     INVITER_NOT_ADMIN,
-    /** The inviter was revoked, and issued this invite later, or never told of it. */
+    /** The inviter was revoked, and either issued this invite afterwards or never published it. */
     INVITER_REVOKED,
     /** The invite was withdrawn before anybody here knew of this node. */
     INVITE_WITHDRAWN,
-    /** As many as the invite is for were admitted before. */
+    /** Earlier admissions have used up the invite. */
     INVITE_USED_UP,
     /** The admission was written after the invite had expired. */
     INVITE_EXPIRED,
     /** The admission is not signed with the invite's key. */
     BAD_PROOF,
     TOO_MANY_MEMBERS,
-    /** More than an author may write without a checkpoint, or than is held of one. */
+    /** The author exceeds the limit on entries since its last checkpoint, or on held entries. */
     TOO_MANY_ENTRIES;
 
     /** For counters and logs: {@code bad-signature}. */
@@ -62,17 +62,20 @@ public enum Verdict {
         return isTaken() || this == DUPLICATE || this == LET_GO || isEarly();
     }
 
-    /** What it builds on has not arrived. */
+    /** Whether an entry that it builds on has not arrived yet. */
     public boolean isEarly() {
         return this == GAP || this == DETACHED || this == UNKNOWN_INVITER;
     }
 
-    /** It is not taken by itself, but would be beside another one that claims its place: as proof of a fork. */
+    /**
+     * Whether the entry is rejected on its own, but would be accepted as proof of a fork along with another that claims
+     * its position.
+     */
     public boolean isWithoutPlace() {
         return this == GAP || this == DETACHED || this == LET_GO || this == TIME_WENT_BACK;
     }
 
-    /** Counts for nothing because of a revocation or the like; may count again when that one is overruled itself. */
+    /** Whether a revocation or similar voids the entry; it may count again if that is itself overruled. */
     public boolean isOverruled() {
         return this == AUTHOR_REVOKED
                 || this == INVITER_REVOKED

@@ -1,4 +1,4 @@
-/** From a set of signed entries to the members: the same everywhere, whatever the order in which entries come. */
+/** Derives the members from a set of signed entries, with the same result on every node regardless of arrival order. */
 @NullMarked
 package dev.weft.controlplane.ledger;
 

@@ -16,18 +16,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A socket of its own for each address that is being probed: see {@link UdpSockets}. It is kept for the next probe,
- * which follows within seconds in a small mesh, as long as its peer answers: one that sends from an address that this
- * machine has left may reach nobody, and nothing else tells.
+ * A dedicated socket for each address being probed: see {@link UdpSockets}. A socket is reused for the next probe,
+ * which follows within seconds in a small mesh, but only while its peer responds. Silence is the only sign that it may
+ * be sending from an address this machine no longer has.
  */
 final class ConnectedSockets implements AutoCloseable {
-    /** Open at one time; the one that has not been used for longest makes room. */
+    /** Maximum open sockets; the least recently used is evicted. */
     static final int MAX_CONNECTED = 64;
 
-    /** Longer than a probe takes: nobody takes its socket away before. */
+    /** Longer than a probe takes; a socket is not evicted sooner. */
     static final long PROBE_MILLIS = 1_500;
 
-    /** How long one waits for the next probe. */
+    /** How long a socket stays open for the next probe. */
     static final long KEPT_MILLIS = 15_000;
 
     private final Selector selector;
@@ -35,7 +35,7 @@ final class ConnectedSockets implements AutoCloseable {
     /** The least recently used first. */
     private final Map<InetSocketAddress, Connected> open = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** One of them. */
+    /** A connected socket. */
     static final class Connected {
         final DatagramChannel channel;
         private final long firstProbe;
@@ -49,7 +49,7 @@ final class ConnectedSockets implements AutoCloseable {
             this.probe = probe;
         }
 
-        /** The last one that it was used for. */
+        /** The last probe that it was used for. */
         Step.Probe probe() {
             return probe;
         }
@@ -69,7 +69,7 @@ final class ConnectedSockets implements AutoCloseable {
         this.local = local;
     }
 
-    /** The one for a probe; null when all are busy. */
+    /** The socket for a probe; null if all are busy. */
     @Nullable
     Connected of(InetSocketAddress address, Step.Probe probe, long now) throws IOException {
         Connected known = open.get(address);
@@ -122,7 +122,7 @@ final class ConnectedSockets implements AutoCloseable {
         }
     }
 
-    /** Ends the one for an address, if there is one. */
+    /** Closes the socket for an address, if there is one. */
     void close(InetSocketAddress address) throws IOException {
         Connected known = open.remove(address);
         if (known != null) {
@@ -130,7 +130,7 @@ final class ConnectedSockets implements AutoCloseable {
         }
     }
 
-    /** Ends those that were kept in vain. */
+    /** Closes sockets that have been idle for too long. */
     void closeOld(long now) throws IOException {
         Iterator<Connected> all = open.values().iterator();
         while (all.hasNext()) {

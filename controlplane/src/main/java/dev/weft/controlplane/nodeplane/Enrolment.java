@@ -36,9 +36,7 @@ public final class Enrolment {
         return StateFolder.isEnrolled(stateFolder);
     }
 
-    /**
-     * Which network the folder's membership is in; empty when it holds none. Does not wait for who works on the folder.
-     */
+    /** The network of the folder's membership; empty if it holds none. Does not wait for the folder's lock. */
     public static Optional<NetworkId> network(Path stateFolder) {
         return exists(stateFolder)
                 ? Optional.of(StateFolder.readMembership(stateFolder).network())
@@ -67,7 +65,7 @@ public final class Enrolment {
     }
 
     /**
-     * Takes up an invite: this machine is a member once it has met one.
+     * Accepts an invite; this machine becomes a member once it reaches an existing member.
      *
      * @param tokenText what {@code weft invite} printed
      * @throws ControlPlaneException when the token is damaged, altered or expired, or the folder holds a membership

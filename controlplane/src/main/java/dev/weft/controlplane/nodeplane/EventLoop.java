@@ -28,15 +28,18 @@ import org.slf4j.spi.LoggingEventBuilder;
 final class EventLoop {
     static final int MAX_COMMANDS = 1_000;
 
-    /** Each may wait for the disk, and the others' probes are to be answered meanwhile. */
+    /** Limited because each command may wait for the disk, while peers' probes still need responses. */
     static final int MAX_COMMANDS_PER_TURN = 8;
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
-    /** News is shown this soon; counters that only grow, later: putting it all together costs more than most turns. */
+    /**
+     * Changes reach the status this soon, and mere counter increments later: building the status costs more than most
+     * turns.
+     */
     private static final long NEWS_MILLIS = 200;
 
     private static final long STATUS_MILLIS = 1_000;
-    /** For them alone the loop wakes up no sooner than this; mostly something else wakes it. */
+    /** The loop wakes no sooner than this just to refresh counters; usually something else wakes it first. */
     private static final long STATUS_ALONE_MILLIS = 3_000;
 
     private static final long STOP_MILLIS = 5_000;
@@ -86,7 +89,7 @@ final class EventLoop {
         thread.start();
     }
 
-    /** A part of it may fail and come right later; a node that has not begun at all is of no use. */
+    /** A partial failure may recover later, but a node that has not started at all is useless. */
     private void begin(LocalFacts facts) {
         try {
             core.start(facts, SystemTime.now());
@@ -106,7 +109,7 @@ final class EventLoop {
                 && commands.offer(() -> {
                     try {
                         T value = command.run(SystemTime.now());
-                        // What the command wrote is stored and sent before anybody hears that it is done.
+                        // Store and send what the command wrote before reporting completion.
                         carryOut(core.takeStep());
                         result.complete(value);
                     } catch (ControlPlaneException | IllegalArgumentException e) {
@@ -134,7 +137,7 @@ final class EventLoop {
         return gone;
     }
 
-    /** Completes with the reason when the loop ends by itself: it cannot go on. */
+    /** Completes with the reason if the loop stops because it cannot continue. */
     CompletableFuture<String> failure() {
         return failed;
     }
@@ -163,7 +166,7 @@ final class EventLoop {
                     .addKeyValue("reason", failure)
                     .log();
         } catch (IOException | RuntimeException | Error e) {
-            // Errors, too: without memory, say, this node would show for ever what was true then.
+            // Catch errors too: after running out of memory, say, this node would show stale state forever.
             failure = "the control plane failed: " + e;
             LOG.error("nodeplane.failed", e);
         } finally {
@@ -177,7 +180,7 @@ final class EventLoop {
         }
     }
 
-    /** What ended the loop may prevent this, too, and nothing else. */
+    /** Whatever ended the loop may make this fail too, which must not stop the rest of the shutdown. */
     private void tellTheEnd(String failure) {
         try {
             publisher.refreshStatus(failure, "");
@@ -186,7 +189,7 @@ final class EventLoop {
         }
     }
 
-    /** Nobody waits for ever for a loop that has ended. */
+    /** Fails pending commands, so that no caller waits forever for a loop that has ended. */
     private void failUnanswered(String failure) {
         ControlPlaneException ended = new ControlPlaneException(
                 failure.isEmpty() ? "the control plane was stopped" : "the control plane has failed: " + failure);
@@ -196,7 +199,7 @@ final class EventLoop {
 
     private void turn() throws IOException {
         long statusAlone = statusNews ? statusAt() : statusFrom + STATUS_ALONE_MILLIS;
-        // What becomes due by what comes in meanwhile is done in the next turn, which does not wait then.
+        // Timers made due by this turn's input run in the next turn, which then does not wait.
         long timersAt = guard.nextWakeMillis();
         long wait = Math.min(timersAt, statusAlone) - SystemTime.now().millis();
         sockets.await(commands.isEmpty() ? wait : 0);
@@ -224,7 +227,7 @@ final class EventLoop {
         }
     }
 
-    /** What is wrong with the store is told all the time, and logged once. */
+    /** Returns the store's problem on every call, but logs it only once. */
     private String tendStore() {
         String trouble = store.tend();
         if (storeTroubled != !trouble.isEmpty()) {
@@ -251,9 +254,8 @@ final class EventLoop {
             try {
                 sockets.send(send, SystemTime.now().millis());
             } catch (IOException | RuntimeException e) {
-                // No route, or a family that this machine lacks, which has several exceptions: to the protocol all that
-                // is
-                // the same as a lost datagram.
+                // No route, or an address family that this machine lacks (which throws various exceptions). The
+                // protocol treats either as a lost datagram.
                 if (unsendable++ == 0) {
                     LOG.atInfo()
                             .setMessage("send.failed")
@@ -281,7 +283,7 @@ final class EventLoop {
         unpublished = !guard.survives("view", publisher::publish);
     }
 
-    /** Whatever keeps a step from being stored: it must not be sent then, nor anything that builds on it. */
+    /** If a step cannot be stored, for any reason, neither it nor anything that builds on it may be sent. */
     private void store(Step step) {
         try {
             store.write(step.store(), step.prunings(), step.sync());
@@ -304,7 +306,7 @@ final class EventLoop {
         }
     }
 
-    /** Hands to the core what comes in. */
+    /** Passes socket input to the core. */
     private final class CoreReceiver implements UdpSockets.Receiver {
         @Override
         public void received(byte[] datagram, InetSocketAddress from) {

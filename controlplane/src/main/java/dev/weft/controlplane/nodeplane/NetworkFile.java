@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The form of network.json: fields that are missing, of another type or unknown are refused. */
+/** The format of network.json. Missing, wrongly typed and unknown fields are rejected. */
 record NetworkFile(int version, String network, List<ContactFile> contacts) {
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -25,14 +25,14 @@ record NetworkFile(int version, String network, List<ContactFile> contacts) {
     private static final String CONTROL_KEY = "controlKey";
     private static final String ENDPOINTS = "endpoints";
 
-    /** A contact in it. */
+    /** A contact in the file. */
     record ContactFile(String node, String controlKey, List<String> endpoints) {}
 
     /**
-     * Reads it.
+     * Parses the file.
      *
-     * @throws IOException when it is no JSON
-     * @throws IllegalArgumentException when it says something else
+     * @throws IOException if it is not JSON
+     * @throws IllegalArgumentException if it does not match the format
      */
     static NetworkFile read(byte[] text) throws IOException {
         JsonNode root;

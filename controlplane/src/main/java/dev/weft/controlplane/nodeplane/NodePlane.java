@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The decentralized control plane: the protocol core, driven by one thread over UDP, with its ledger on disk. */
 public final class NodePlane implements ControlPlane {
-    /** Entries from elsewhere that are checked in one go. */
+    /** Maximum number of external entries checked in one batch. */
     private static final int MAX_TAKEN_AT_ONCE = 64;
 
     private final StateFolder folder;
@@ -68,8 +68,8 @@ public final class NodePlane implements ControlPlane {
     }
 
     /**
-     * Takes the state folder, and loads keys and ledger. Nothing is sent yet; {@link #snapshot} tells what was known
-     * when the node last ran.
+     * Locks the state folder and loads keys and ledger. Nothing is sent yet; {@link #snapshot} returns the state from
+     * the node's last run.
      *
      * @throws ControlPlaneException when the machine is in no network, or another process works on the folder
      * @throws dev.weft.controlplane.identity.KeyFileException when a key file is missing, damaged or readable by others
@@ -96,7 +96,7 @@ public final class NodePlane implements ControlPlane {
                     folder.ledgerFile(), membership.network(), crypto, LedgerLimits.MAX_ENTRY_BYTES);
             Ledger ledger = new Ledger(membership.network(), crypto, self);
             fill(ledger, store.load(), folder.ledgerFile());
-            // Held, if only beyond a cut: who was thrown out starts, and says so.
+            // Entries beyond a cut count as held, so an expelled node starts and reports it.
             if (ledger.feeds().heldSequence(self) == 0) {
                 throw new StoreException(
                         folder.ledgerFile() + " holds no feed of the key in " + stateFolder.resolve("keys")
@@ -132,14 +132,13 @@ public final class NodePlane implements ControlPlane {
     /**
      * A new key for WireGuard's interface; its private half is in the file already.
      *
-     * @param undo puts the key before back into the file
+     * @param undo restores the previous key in the file
      */
     public record KeyChange(PublicKey32 before, PublicKey32 after, Runnable undo) {}
 
     /**
-     * Draws another key for WireGuard's interface, and writes it into the file of the one before. Whoever dies from
-     * here on uses and announces the new one when it starts again, so the two never differ for long. Nothing is
-     * announced yet.
+     * Generates a new WireGuard key and overwrites the key file. A node that crashes after this uses and announces the
+     * new key on restart, so the used and announced keys never differ for long. Nothing is announced yet.
      *
      * @throws dev.weft.controlplane.identity.KeyFileException when the file cannot be read or written
      */
@@ -158,7 +157,7 @@ public final class NodePlane implements ControlPlane {
     }
 
     /**
-     * Binds the UDP port and begins to talk.
+     * Binds the UDP port and starts the protocol.
      *
      * @throws ControlPlaneException when the port is taken
      */
@@ -173,8 +172,8 @@ public final class NodePlane implements ControlPlane {
     }
 
     /**
-     * Completes with the reason when this node can do no more, because its store cannot be written, say. What it told
-     * by then grows old from there on.
+     * Completes with the reason if this node cannot continue, for example because its store cannot be written. Its
+     * published state goes stale from then on.
      *
      * @throws IllegalStateException before {@link #start}
      */
@@ -185,7 +184,7 @@ public final class NodePlane implements ControlPlane {
         return loop.failure();
     }
 
-    /** Each single fact may be within its bounds, and all together too much for one entry. */
+    /** The facts may each be within their limits and still be too large for one entry together. */
     private static void checkSize(LocalFacts facts) {
         int bytes = EventCodec.encode(new Announced(
                                 facts.name(),
@@ -227,10 +226,10 @@ public final class NodePlane implements ControlPlane {
     }
 
     /**
-     * Whether this node only answers: another control plane leads, and tells it what {@link #take} takes. It can be
-     * said before the start, too.
+     * Sets whether this node only responds, while another control plane leads and supplies entries through
+     * {@link #take}. May also be called before the start.
      *
-     * @return completes when it is so
+     * @return completes once the change is in effect
      */
     public CompletableFuture<Boolean> setPassive(boolean passive) {
         synchronized (this) {
@@ -246,11 +245,11 @@ public final class NodePlane implements ControlPlane {
     }
 
     /**
-     * Takes entries that came by another way than from a member: from a service or a file. They are checked like all
-     * others. Many are taken in parts, so that members that ask meanwhile get their answers.
+     * Accepts entries from a service or a file rather than a member. They are checked like all others, in batches, so
+     * that requests from members are still answered meanwhile.
      *
-     * @param entries what another one builds on comes before it
-     * @return completes with those that were not taken, and why
+     * @param entries ordered so that each follows the entries it builds on
+     * @return completes with the rejected entries and the reasons
      */
     public CompletableFuture<Map<Entry, Verdict>> take(List<Entry> entries) {
         CompletableFuture<Map<Entry, Verdict>> left = CompletableFuture.completedFuture(Map.of());
@@ -265,7 +264,7 @@ public final class NodePlane implements ControlPlane {
         return left;
     }
 
-    /** Runs the reader where the entries may be read; it changes nothing and keeps nothing of the ledger. */
+    /** Runs the reader on the core's thread; it must not modify or retain any part of the ledger. */
     public <T> CompletableFuture<T> read(Function<Ledger, T> reader) {
         return submit(now -> reader.apply(core.ledger()));
     }

@@ -4,13 +4,13 @@ import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import java.net.InetSocketAddress;
 
 /**
- * What a node plane is started with.
+ * The settings of a node plane.
  *
  * @param listen the UDP address and port of the control plane; the wildcard address listens on IPv4 and IPv6
- * @param core the knobs of the protocol
+ * @param core the protocol settings
  */
 public record NodePlaneConfig(InetSocketAddress listen, CoreConfig core) {
-    /** The UDP port of the control plane when nothing else is said. */
+    /** The default UDP port of the control plane. */
     public static final int DEFAULT_PORT = 51821;
 
     public static NodePlaneConfig of(InetSocketAddress listen) {

@@ -20,7 +20,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hands what the core believes to other threads. {@link #publish} is called by the core's thread alone. */
+/** Publishes the core's state to other threads. Only the core's thread calls {@link #publish}. */
 final class Publisher {
     static final int MAX_LISTENERS = 256;
 
@@ -66,10 +66,10 @@ final class Publisher {
     }
 
     /**
-     * What is told besides the view.
+     * Refreshes the state published alongside the view.
      *
-     * @param failure why the node does not go on, or nothing
-     * @param storeTrouble what is wrong with the store, or nothing
+     * @param failure why the node has stopped, or empty
+     * @param storeTrouble what is wrong with the store, or empty
      */
     void refreshStatus(String failure, String storeTrouble) {
         status = currentStatus(failure, storeTrouble);
@@ -85,7 +85,7 @@ final class Publisher {
         return closedPorts;
     }
 
-    /** Compares with what was published last, and tells the listeners when there is news. */
+    /** Notifies the listeners if anything has changed since the last snapshot. */
     synchronized void publish() {
         View view = core.shownView();
         Standing standing = core.standing();
@@ -95,7 +95,7 @@ final class Publisher {
             return;
         }
         if (standing != snapshot.standing()) {
-            // Who sees the one wants to know the reason, too.
+            // A caller that sees the new standing needs the reason too.
             refreshStatus("", status.storeTrouble());
         }
         List<MembershipEvent> events = ViewDiff.events(

@@ -50,9 +50,9 @@ final class StateFolder implements AutoCloseable {
     }
 
     /**
-     * Takes the folder for this process, making it when it is missing.
+     * Locks the folder for this process, creating it if necessary.
      *
-     * @throws ControlPlaneException when another process works on it
+     * @throws ControlPlaneException if another process is using it
      */
     static StateFolder lock(Path folder) {
         SecretFiles.makeFolder(folder);
@@ -95,7 +95,7 @@ final class StateFolder implements AutoCloseable {
         return folder.resolve(LEDGER_FILE);
     }
 
-    /** Removes what an enrolment that was cut off has left; nobody has seen any of it. */
+    /** Removes the leftovers of an interrupted enrolment, which no other node has seen. */
     void removeUnfinished() {
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(

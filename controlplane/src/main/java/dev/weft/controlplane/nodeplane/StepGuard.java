@@ -10,15 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the parts of an event loop's turn. What one of them did not expect, a datagram that somebody made up, say, ends
- * that part and nothing else: it is logged with its cause, and counted. Only a store that fails ends the loop, because
- * nothing may be sent that was not stored.
+ * Runs the parts of an event loop's turn. An unexpected failure, caused by a crafted datagram for example, ends only
+ * that part, and is logged with its cause and counted. Only a store failure ends the loop, because nothing may be sent
+ * that was not stored.
  */
 final class StepGuard {
     /** How often parts of steps have failed. */
     static final String COUNTER = "steps.failed";
 
-    /** A timer that fails is due again at once: it gets its next chance after this time. */
+    /** Delay before a failed timer is retried; it would otherwise be due again immediately. */
     static final long TIMERS_AGAIN_MILLIS = 50;
 
     private static final Logger LOG = LoggerFactory.getLogger(StepGuard.class);
@@ -33,10 +33,10 @@ final class StepGuard {
     }
 
     /**
-     * Runs a part, and returns whether it came to its end.
+     * Runs a part, and returns whether it completed.
      *
      * @param part its name, for the log
-     * @throws StoreException when it does
+     * @throws StoreException if the action throws it
      */
     boolean survives(String part, Runnable action) {
         try {
@@ -50,7 +50,7 @@ final class StepGuard {
         }
     }
 
-    /** Tells of a failure that was survived: each kind once a minute. */
+    /** Reports a non-fatal failure, logging each kind at most once a minute. */
     void failed(String part, Throwable cause) {
         clock.set(SystemTime.now());
         core.counters().merge(COUNTER, 1L, Long::sum);

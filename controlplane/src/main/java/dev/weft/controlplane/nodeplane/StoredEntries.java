@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Puts what was stored into an empty ledger, whatever its order. */
+/** Loads stored entries, in any order, into an empty ledger. */
 public final class StoredEntries {
     /**
      * An entry that should not have been stored.
@@ -25,10 +25,10 @@ public final class StoredEntries {
     private StoredEntries() {}
 
     /**
-     * Fills the ledger. What a revocation overrules counts for nothing and is left out, with all that builds on it: if
-     * it ever counts again, sync brings it.
+     * Fills the ledger. Entries overruled by a revocation are left out, along with all that build on them; sync fetches
+     * them if they ever count again.
      *
-     * @return the first entry that has no place; empty when all is well
+     * @return the first entry that does not fit; empty if all do
      */
     public static Optional<Misfit> fill(Ledger ledger, List<Entry> entries) {
         List<Misfit> left = new ArrayList<>();

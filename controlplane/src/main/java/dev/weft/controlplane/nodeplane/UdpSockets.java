@@ -17,27 +17,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The UDP port of a node. One socket takes everything; besides it, every address that is being probed has a connected
- * socket on the same local port for a moment, because Linux tells only a connected socket that the host refused (ICMP
- * port unreachable, RFC 1122 section 4.1.3.3). What the peer sends in that time comes in on its connected socket.
+ * The UDP port of a node. One common socket handles general traffic. In addition, each address being probed briefly
+ * gets a connected socket on the same local port, because Linux reports a refusal (ICMP port unreachable, RFC 1122
+ * section 4.1.3.3) only to connected sockets. Meanwhile that peer's datagrams arrive on its connected socket.
  */
 final class UdpSockets implements AutoCloseable {
     private static final int BUFFER_BYTES = 2_048;
     private static final int SOCKET_BUFFER_BYTES = 1 << 20;
     private static final int DATAGRAMS_PER_SOCKET = 64;
-    /** A port that answers with nothing but errors is of no use any more. */
+    /** After this many consecutive errors the port is considered unusable. */
     private static final int MAX_FAILURES_IN_A_ROW = 1_000;
 
     private final DatagramChannel common;
     private final Selector selector;
     private final ConnectedSockets connected;
-    /** What the last wait found something to read on. */
+    /** The sockets that the last wait found readable. */
     private final List<SelectionKey> ready = new ArrayList<>();
 
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
     private int failuresInARow;
 
-    /** Takes what comes in. */
+    /** Receives datagrams and refusals. */
     interface Receiver {
         void received(byte[] datagram, InetSocketAddress from);
 
@@ -50,7 +50,7 @@ final class UdpSockets implements AutoCloseable {
         this.connected = new ConnectedSockets(selector, local);
     }
 
-    /** Binds the port; a port that another program uses is refused with a text fit for people. */
+    /** Binds the port; fails with a user-friendly message if another program is using it. */
     static UdpSockets bind(InetSocketAddress listen) {
         try {
             DatagramChannel channel = openCommon(listen);
@@ -66,9 +66,9 @@ final class UdpSockets implements AutoCloseable {
     }
 
     /**
-     * The sockets of one process share the port, and those of two processes never do: so it is bound first, and shared
-     * then. A socket that only tries the port and is closed again will not do: a child process that is started
-     * meanwhile holds it a little longer.
+     * The port is shared within one process but never between processes, so sharing is enabled only after binding.
+     * Testing the port with a temporary socket would not work: a child process started meanwhile would hold it a little
+     * longer.
      */
     private static DatagramChannel openCommon(InetSocketAddress listen) throws IOException {
         DatagramChannel channel = DatagramChannel.open();
@@ -88,13 +88,13 @@ final class UdpSockets implements AutoCloseable {
         channel.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER_BYTES);
     }
 
-    /** Waits for datagrams, at most so long; 0 does not wait. */
+    /** Waits up to {@code millis} for datagrams; 0 does not wait. */
     void await(long millis) throws IOException {
         ready.clear();
         int unused = millis > 0 ? selector.select(ready::add, millis) : selector.selectNow(ready::add);
     }
 
-    /** Ends a wait; from any thread. */
+    /** Ends a wait; may be called from any thread. */
     void wakeUp() {
         selector.wakeup();
     }
@@ -110,7 +110,7 @@ final class UdpSockets implements AutoCloseable {
         try {
             int unused = own.channel.write(datagram);
         } catch (IOException e) {
-            // Perhaps what came back for an earlier datagram; it is read as an error again only by another one.
+            // The error may belong to an earlier datagram; only sending another one raises it again.
             writeAgain(own.channel, send);
         }
     }
@@ -119,13 +119,13 @@ final class UdpSockets implements AutoCloseable {
         try {
             int unused = channel.write(ByteBuffer.wrap(send.datagram()));
         } catch (IOException e) {
-            // It sends from an address that this machine has no more, say. The next one is connected anew.
+            // For example, this machine no longer has the socket's source address. The next probe reconnects.
             connected.close(send.address());
             int unused = common.send(ByteBuffer.wrap(send.datagram()), send.address());
         }
     }
 
-    /** Hands over what the last wait has found, and closes connected sockets whose time is over. */
+    /** Delivers what the last wait found, and closes expired connected sockets. */
     void receive(Receiver receiver, long now) throws IOException {
         if (!common.isOpen()) {
             throw new ClosedChannelException();
@@ -151,14 +151,12 @@ final class UdpSockets implements AutoCloseable {
         } catch (PortUnreachableException e) {
             refused.add(own.probe());
         } catch (IOException e) {
-            // A firewall or a router on the way forbids it (ICMP "administratively prohibited" and the like, which
-            // anybody can forge). It says nothing about the process: to the protocol the same as a lost datagram.
+            // A firewall or router on the path rejected it (ICMP "administratively prohibited" or similar, which anyone
+            // can forge). That says nothing about the process, so the protocol treats it as a lost datagram.
         }
     }
 
-    /**
-     * The kernel may answer with an error, say because an interface went away; the next datagram may come all the same.
-     */
+    /** The kernel may return an error, for example when an interface disappears; later datagrams may still arrive. */
     private void drainCommon(Receiver receiver) throws IOException {
         try {
             boolean unused = drain(common, receiver);
@@ -170,7 +168,7 @@ final class UdpSockets implements AutoCloseable {
         }
     }
 
-    /** Whether there was anything. */
+    /** Returns whether any datagram was read. */
     private boolean drain(DatagramChannel channel, Receiver receiver) throws IOException {
         for (int i = 0; i < DATAGRAMS_PER_SOCKET; i++) {
             buffer.clear();

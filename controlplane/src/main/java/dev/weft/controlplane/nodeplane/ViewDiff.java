@@ -18,14 +18,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What happened between two views. */
+/** Computes the membership events between two views. */
 public final class ViewDiff {
     private ViewDiff() {}
 
     /**
-     * In the order of ids.
+     * The events, ordered by member id.
      *
-     * @param overruling the entry that made a node's admission void, so that it is in no view any more
+     * @param overruling the entry that voided a node's admission and so removed it from the view
      * @param times when an entry was written
      */
     static List<MembershipEvent> events(
@@ -47,9 +47,9 @@ public final class ViewDiff {
     }
 
     /**
-     * The same for whoever has no ledger at hand.
+     * The same, for callers without a ledger.
      *
-     * @param told what its holder says has happened: it knows by which entry somebody is out
+     * @param told the events reported by the ledger's holder, which knows the entry that expelled a node
      */
     public static List<MembershipEvent> events(View before, View after, List<MembershipEvent> told) {
         return events(before, after, node -> Optional.empty(), entry -> HybridTime.toInstant(entry.time())).stream()
@@ -90,7 +90,7 @@ public final class ViewDiff {
         }
         return Optional.of(
                 switch (after.status()) {
-                    // Nobody had looked before: it need not have been away.
+                    // An unknown member had not been checked, so it may never have been down.
                     case ALIVE -> isUnknown(before) ? Kind.UPDATED : Kind.RECOVERED;
                     case UNKNOWN -> Kind.UPDATED;
                     case SUSPECT -> Kind.SUSPECTED;

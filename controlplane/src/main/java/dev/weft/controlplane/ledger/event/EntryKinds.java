@@ -4,19 +4,19 @@ import dev.weft.controlplane.feed.Entry;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** The words for the kinds of entries. */
+/** The names of the entry kinds. */
 public final class EntryKinds {
     private static final String OTHER = "kind-";
 
     private EntryKinds() {}
 
-    /** The word; {@code kind-N} for a kind that this version does not know. */
+    /** The kind's name; {@code kind-N} for a kind that this version does not know. */
     public static String word(int number) {
         EventType type = EventType.of(number);
         return type == EventType.UNKNOWN ? OTHER + number : type.word;
     }
 
-    /** The kind with that word; empty when the text is none. */
+    /** The kind with that name; empty if there is none. */
     public static OptionalInt parse(String text) {
         OptionalInt known = EventType.known()
                 .filter(type -> type.word.equals(text))
@@ -29,7 +29,7 @@ public final class EntryKinds {
         return number <= Entry.MAX_KIND ? OptionalInt.of(number) : OptionalInt.empty();
     }
 
-    /** The words of all kinds that this version knows. */
+    /** The names of all kinds that this version knows. */
     public static List<String> words() {
         return EventType.known().map(type -> type.word).toList();
     }

@@ -22,11 +22,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Says in words what an entry says; its author is the subject and is left out. */
+/** Describes an entry in a sentence whose subject, the author, is omitted. */
 public final class EntryText {
     private final Function<NodeId, String> names;
 
-    /** With these names for nodes. */
+    /** Uses {@code names} to look up node names. */
     public EntryText(Function<NodeId, String> names) {
         this.names = names;
     }

@@ -13,31 +13,30 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * When entries were written, as people are told. The times in a feed never go back, so an author whose clock ran ahead
- * for a while goes on from there, and says by how much it is too late ({@link ClockWasAhead}). Only what is shown goes
- * by these times.
+ * Entry times as shown to users. Times in a feed never go back, so an author whose clock ran ahead continues from there
+ * and publishes the offset ({@link ClockWasAhead}). The corrected times are used only for display.
  */
 public final class EntryTimes {
     private final Map<NodeId, NavigableMap<Long, Correction>> byAuthor = new HashMap<>();
 
     /**
-     * What one entry sets right.
+     * The correction made by one entry.
      *
-     * @param aheadMillis how much too late the times are from that entry on
-     * @param writtenMillis when it was written, by the clock that was right again
+     * @param aheadMillis how far ahead the times are from that entry on
+     * @param writtenMillis when it was written, by the corrected clock
      */
     private record Correction(long aheadMillis, long writtenMillis) {}
 
     public EntryTimes() {}
 
-    /** As these entries say. */
+    /** Collects the corrections in these entries. */
     public static EntryTimes of(Collection<Entry> entries) {
         EntryTimes times = new EntryTimes();
         entries.forEach(times::add);
         return times;
     }
 
-    /** Looks whether the entry sets times of its author right. */
+    /** Records the entry if it corrects its author's times, and returns whether it does. */
     public boolean add(Entry entry) {
         if (entry.kind() != EventCodec.CLOCK_WAS_AHEAD || !(EventCodec.decode(entry) instanceof ClockWasAhead event)) {
             return false;
@@ -52,7 +51,7 @@ public final class EntryTimes {
         byAuthor.clear();
     }
 
-    /** How much too late the times of what the author writes next are, as it said itself. */
+    /** How far ahead the times of the author's next entries are, according to its own correction. */
     public long aheadMillis(NodeId author) {
         NavigableMap<Long, Correction> corrections = byAuthor.get(author);
         return corrections == null ? 0 : corrections.lastEntry().getValue().aheadMillis();
@@ -63,7 +62,7 @@ public final class EntryTimes {
         return HybridTime.toInstant(hybrid(entry));
     }
 
-    /** The same as a {@link HybridTime}. */
+    /** When the entry was written, as a {@link HybridTime}. */
     public long hybrid(Entry entry) {
         NavigableMap<Long, Correction> corrections = byAuthor.get(entry.author());
         if (corrections == null) {
@@ -74,7 +73,7 @@ public final class EntryTimes {
         long written = HybridTime.wallMillis(entry.time());
         long ahead = before == null ? 0 : before.getValue().aheadMillis();
         if (next != null && written - ahead > next.getValue().writtenMillis()) {
-            // Later than what was written after it: the clock was ahead by then.
+            // Dated later than an entry written after it, so the clock was already ahead.
             ahead = next.getValue().aheadMillis();
         }
         return entry.time() - HybridTime.of(Math.min(ahead, written));
@@ -85,7 +84,7 @@ public final class EntryTimes {
         return Comparator.<Entry>comparingLong(this::hybrid).thenComparing(Entry::ref);
     }
 
-    /** Whether it was written by then. */
+    /** Whether the entry was written at or before {@code end}. */
     public boolean isUntil(Entry entry, Instant end) {
         return !at(entry).isAfter(end);
     }

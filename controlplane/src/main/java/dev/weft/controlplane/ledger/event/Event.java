@@ -11,7 +11,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 
-/** What an entry says. The author, the time and the signature belong to the entry around it. */
+/** The content of an entry. The author, time and signature belong to the enclosing entry. */
 public sealed interface Event {
     EventType type();
 
@@ -20,18 +20,18 @@ public sealed interface Event {
 
     /** Doubts that another node is alive. */
     sealed interface Accusation extends Event {
-        /** Whom it is about. */
+        /** The accused incarnation. */
         Incarnation target();
     }
 
     /**
      * Founds a network; its author is the first member and the first admin.
      *
-     * @param networkName what people call the network
+     * @param networkName the network's display name
      * @param ipv4Range the range of the IPv4 mesh addresses
      * @param controlKey the founder's X25519 key for control datagrams
      * @param wireguardKey the founder's WireGuard key
-     * @param salt random bytes, so that two networks of one founder and name differ
+     * @param salt random bytes, so that two networks with the same founder and name differ
      */
     record Genesis(
             String networkName, Ipv4Range ipv4Range, PublicKey32 controlKey, PublicKey32 wireguardKey, byte[] salt)
@@ -61,7 +61,7 @@ public sealed interface Event {
     }
 
     /**
-     * Makes an invite known, so that it can be seen and withdrawn.
+     * Publishes an invite, so that it can be seen and withdrawn.
      *
      * @param invite what the author signed
      */
@@ -75,11 +75,11 @@ public sealed interface Event {
     /**
      * The author's facts; says "I am alive as of this entry".
      *
-     * @param name what people call the node
+     * @param name the node's display name
      * @param wireguardKey its WireGuard key
      * @param endpoints where its WireGuard may be reached, best first
      * @param controlEndpoints where its control plane may be reached, best first
-     * @param services what it offers
+     * @param services the services it offers
      */
     record Announced(
             String name,
@@ -99,7 +99,7 @@ public sealed interface Event {
         }
     }
 
-    /** The author leaves for good. */
+    /** The author leaves permanently. */
     record Left() implements AboutSelf {
         @Override
         public EventType type() {
@@ -110,10 +110,10 @@ public sealed interface Event {
     /**
      * The author could not reach the target.
      *
-     * @param target which life of which node
+     * @param target the suspected incarnation
      * @param evidence what was seen
-     * @param unansweredMillis how long before this entry the first ping left that was not answered, at most
-     *     {@link #MAX_UNANSWERED_MILLIS}; {@link #NOT_TOLD} in entries that do not say
+     * @param unansweredMillis how long before this entry the first unanswered ping was sent, at most
+     *     {@link #MAX_UNANSWERED_MILLIS}; {@link #NOT_TOLD} if the entry omits it
      */
     record Suspected(Incarnation target, Evidence evidence, long unansweredMillis) implements Accusation {
         public static final long NOT_TOLD = -1;
@@ -125,7 +125,7 @@ public sealed interface Event {
             }
         }
 
-        /** One that does not say when the ping left. */
+        /** A suspicion without the time of the ping. */
         public Suspected(Incarnation target, Evidence evidence) {
             this(target, evidence, NOT_TOLD);
         }
@@ -141,9 +141,9 @@ public sealed interface Event {
     }
 
     /**
-     * The author holds the target for dead.
+     * The author declares the target dead.
      *
-     * @param target which life of which node
+     * @param target the incarnation declared dead
      * @param suspicions the entries it rests on; at most {@link #MAX_SUSPICIONS}
      */
     record Dead(Incarnation target, List<EntryRef> suspicions) implements Accusation {
@@ -156,13 +156,13 @@ public sealed interface Event {
     }
 
     /**
-     * Nobody else may join with an invite. Counts when its author issued the invite, or invited (whoever invited) the
-     * one who did. Many names take several entries, which count once all of them are here.
+     * Prevents further joins with an invite. Counts if its author issued the invite, or directly or indirectly invited
+     * the issuer. A long list of nodes takes several entries, which count once all have arrived.
      *
      * @param inviteKey the invite's public key
      * @param part which of the entries this is, from 1
      * @param parts how many there are, at most {@link #MAX_PARTS}
-     * @param admitted who joined with it and stays; at most {@link #MAX_ADMITTED}
+     * @param admitted the nodes that joined with it and remain members; at most {@link #MAX_ADMITTED}
      */
     record InviteWithdrawn(PublicKey32 inviteKey, int part, int parts, List<NodeId> admitted) implements Event {
         public static final int MAX_ADMITTED = 40;
@@ -175,23 +175,24 @@ public sealed interface Event {
     }
 
     /**
-     * The target is thrown out. Counts when its author invited the target, or invited (whoever invited) the one who
-     * did. When more is to be named than one entry has room for, it takes several. Until all of them are here each says
-     * only how far the target's entries count.
+     * Expels the target. Counts if its author directly or indirectly invited the target. A cut too large for one entry
+     * takes several. Until all have arrived, each gives only the number up to which the target's entries count.
      *
-     * @param target whom
-     * @param end what of the target's entries counts; the number of the last one is at least 1. Of several parts each
-     *     names the same chain and other older entries
+     * @param target the revoked node
+     * @param end which of the target's entries count; the last number is at least 1. All parts name the same chain but
+     *     different older entries
      * @param part which of the entries this is, from 1
      * @param parts how many there are, at most {@link Cut#MAX_PARTS}
      */
     record Revoked(NodeId target, Cut end, int part, int parts) implements Event {
-        /** One that has room for all that it names. */
+        /** A revocation that fits into one entry. */
         public Revoked(NodeId target, Cut end) {
             this(target, end, 1, 1);
         }
 
-        /** One that names no entry: others that the target's key signs up to that number count, too. */
+        /**
+         * A revocation that names no specific entry, so any entry that the target's key signs up to that number counts.
+         */
         public Revoked(NodeId target, long cut) {
             this(target, Cut.at(cut));
         }
@@ -201,7 +202,7 @@ public sealed interface Event {
             return end.last();
         }
 
-        /** What it says without the others. */
+        /** The cut that applies without the other parts. */
         public Cut alone() {
             return parts == 1 ? end : Cut.at(end.last());
         }
@@ -215,7 +216,7 @@ public sealed interface Event {
     /**
      * Of the author's older entries only the first one and these still matter; the others may be dropped after a while.
      *
-     * @param kept their numbers, rising, all between 1 and the number of this entry; at most {@link #MAX_KEPT}
+     * @param kept their numbers, ascending, all between 1 and the number of this entry; at most {@link #MAX_KEPT}
      */
     record Checkpoint(List<Long> kept) implements Event {
         public static final int MAX_KEPT = 150;
@@ -227,10 +228,10 @@ public sealed interface Event {
     }
 
     /**
-     * The author's clock was ahead. As the times of its entries never go back, so much is too late in this one and in
-     * those that follow, and in those before that seem to be later than this one. See {@link EntryTimes}.
+     * The author's clock was ahead. Since entry times never go back, the offset applies to this entry, to those that
+     * follow, and to earlier ones that appear to be later than this one. See {@link EntryTimes}.
      *
-     * @param aheadMillis how much, at least 1
+     * @param aheadMillis the offset, at least 1
      */
     record ClockWasAhead(long aheadMillis) implements Event {
         static final long MAX_MILLIS = (1L << 48) - 1;
@@ -262,7 +263,8 @@ public sealed interface Event {
     }
 
     /**
-     * Of a kind that this version does not know, or not readable: kept and passed on, ignored by replay.
+     * An event that is unreadable or of a kind unknown to this version. It is kept and forwarded, but ignored by
+     * replay.
      *
      * @param kind the entry's kind
      */
@@ -274,10 +276,10 @@ public sealed interface Event {
     }
 
     /**
-     * One life of a node: its newest entry about itself. An accusation counts only against exactly this entry, so
-     * nobody can accuse a life that does not exist yet.
+     * An incarnation of a node, identified by the node's newest entry about itself. An accusation counts only against
+     * exactly this entry, so an incarnation cannot be accused before it exists.
      *
-     * @param node whose
+     * @param node the author of that entry
      * @param sequence number of that entry
      * @param shortHash the first 8 bytes of that entry's hash
      */
@@ -287,7 +289,7 @@ public sealed interface Event {
     enum Evidence {
         /** Nothing came back: host down, cable cut or process paused; these cannot be told apart. */
         SILENT("silent"),
-        /** The host answered that nobody listens on the port: the process is gone. */
+        /** The host replied that nothing is listening on the port: the process is gone. */
         REFUSED("refused");
 
         private final String word;
@@ -296,7 +298,7 @@ public sealed interface Event {
             this.word = word;
         }
 
-        /** What logs and programs read. */
+        /** The name used in logs and machine-readable output. */
         public String word() {
             return word;
         }

@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The bytes of an event: a kind, and a body of positional CBOR. */
+/** Encodes and decodes events: a kind, and a body of positional CBOR. */
 public final class EventCodec {
     static final int GENESIS = 1;
     public static final int ADMISSION = 2;
@@ -54,12 +54,12 @@ public final class EventCodec {
 
     private EventCodec() {}
 
-    /** The kind that stands in the entry. */
+    /** The kind stored in the entry. */
     public static int kind(Event event) {
         return event instanceof Unknown unknown ? unknown.kind() : event.type().kind;
     }
 
-    /** The body that stands in the entry. */
+    /** The body stored in the entry. */
     public static byte[] encode(Event event) {
         return CborWriter.write(writer -> encode(writer, event));
     }
@@ -110,7 +110,7 @@ public final class EventCodec {
                 .end();
     }
 
-    /** What the entry says; {@link Unknown} for a kind of another version and for a body that cannot be read. */
+    /** The entry's event; {@link Unknown} for a kind from another version or an unreadable body. */
     public static Event decode(Entry entry) {
         try {
             return CborReader.read(entry.body(), reader -> decodeBody(entry.kind(), reader), EventCodec::encode);

@@ -2,7 +2,7 @@ package dev.weft.controlplane.ledger.event;
 
 import java.util.stream.Stream;
 
-/** The types of events: the kinds of their entries as numbers, and as words for people and programs. */
+/** The event types, each with the numeric kind of its entries and a name for users and programs. */
 public enum EventType {
     GENESIS(EventCodec.GENESIS, "genesis"),
     ADMISSION(EventCodec.ADMISSION, "admission"),
@@ -16,10 +16,10 @@ public enum EventType {
     CHECKPOINT(EventCodec.CHECKPOINT, "checkpoint"),
     CLOCK_WAS_AHEAD(EventCodec.CLOCK_WAS_AHEAD, "clock-was-ahead"),
     ACCESS_RULES(EventCodec.ACCESS_RULES, "access-rules"),
-    /** Of any other kind, or not readable. */
+    /** Any other kind, or an unreadable body. */
     UNKNOWN(-1, "unknown");
 
-    /** Entries are read by the million: each call of values() would make a copy. */
+    /** Cached, because millions of entries are read and each call of values() makes a copy. */
     private static final EventType[] ALL = values();
 
     final int kind;
@@ -30,7 +30,7 @@ public enum EventType {
         this.word = word;
     }
 
-    /** That of an entry of this kind. */
+    /** The type for an entry kind. */
     static EventType of(int kind) {
         for (EventType type : ALL) {
             if (type.kind == kind) {
@@ -40,7 +40,7 @@ public enum EventType {
         return UNKNOWN;
     }
 
-    /** All that this version can read. */
+    /** All types that this version can read. */
     static Stream<EventType> known() {
         return Stream.of(values()).filter(type -> type != UNKNOWN);
     }

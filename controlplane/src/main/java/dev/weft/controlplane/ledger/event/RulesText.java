@@ -14,14 +14,14 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * The text of access rules, in as many entries as it takes. It is compressed, as it names the same members again and
- * again, and known by its digest: so parts of different texts never make one.
+ * Splits the text of access rules across entries. The text is compressed, since it repeats member names, and identified
+ * by its digest, so that parts of different texts are never combined.
  */
 public final class RulesText {
-    /** Uncompressed. */
+    /** Maximum size before compression. */
     public static final int MAX_BYTES = 256 * 1024;
 
-    /** Parts of who may invite nobody: its rules bind itself alone. */
+    /** Maximum parts for a member that may not invite, whose rules bind only itself. */
     public static final int MAX_OWN_PARTS = 2;
 
     private static final int BUFFER_BYTES = 8 * 1024;
@@ -52,7 +52,7 @@ public final class RulesText {
         return entries;
     }
 
-    /** The text again; empty when these are not all parts of one text. */
+    /** Reassembles the text; empty unless these are all the parts of one text. */
     public static Optional<String> join(List<AccessRules> parts) {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         parts.forEach(part -> packed.writeBytes(part.piece()));

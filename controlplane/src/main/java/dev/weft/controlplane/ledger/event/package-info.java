@@ -1,4 +1,4 @@
-/** What an entry says about members, in bytes and in words, and when it was written. */
+/** The events that entries contain: their encoding, their descriptions and their times. */
 @NullMarked
 package dev.weft.controlplane.ledger.event;
 

@@ -7,13 +7,16 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Replay;
 
-/** Every entry of a ledger was verified when it was taken; to do so again would take seconds for a long history. */
+/**
+ * Skips signature checks. Every ledger entry was verified when it was accepted, and verifying a long history again
+ * would take seconds.
+ */
 final class CheckedBefore implements Crypto {
     static final Crypto CRYPTO = new CheckedBefore();
 
     private CheckedBefore() {}
 
-    /** The ledger that was copied, to be asked more than its view says. */
+    /** Rebuilds the ledger from a copy, for queries that its view cannot answer. */
     static Ledger ledger(LedgerCopy copy) {
         return Replay.ofHeld(copy.view().network(), CRYPTO, copy.self(), copy.entries());
     }

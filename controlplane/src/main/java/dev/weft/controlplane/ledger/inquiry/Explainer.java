@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the explanation of one node. */
 final class Explainer {
-    /** Lives that are always told; besides them the last one before that anybody accused. */
+    /** How many recent incarnations are always reported. The last accused one before them is reported too. */
     static final int TOLD_LIVES = 3;
 
     private final LedgerCopy ledger;
@@ -62,7 +62,7 @@ final class Explainer {
         for (int i = 0; i < all.size(); i++) {
             IncarnationRecord incarnationRecord = all.get(i);
             tellAsides(incarnationRecord.beginning().sequence());
-            // The life after the accused one says how it answered.
+            // The incarnation after the accused one shows how the node responded.
             boolean told = i == 0
                     || i == firstTold
                     || i == firstTold + 1
@@ -86,7 +86,7 @@ final class Explainer {
         return new Explanation(member, List.copyOf(lines), leftOut, incarnationHistory.wholeSince(Gaps.of(ledger)));
     }
 
-    /** Of contradicting entries both sides are told, also where they begin no life. */
+    /** Reports both sides of a contradiction, even if they do not begin an incarnation. */
     private void tellAsides(long before) {
         while (!asides.isEmpty() && asides.getFirst().sequence() < before) {
             Entry entry = asides.removeFirst();
@@ -147,7 +147,7 @@ final class Explainer {
         return changed.isEmpty() ? "" : " (" + String.join(", ", changed) + ")";
     }
 
-    /** Of the pings that its accusers tell of, the first one that was not answered. */
+    /** Reports the earliest unanswered ping that the accusers mention. */
     private void tellFirstProbe(IncarnationRecord incarnationRecord) {
         incarnationRecord.told().stream()
                 .filter(charge -> probedAt(charge) != null)
@@ -190,7 +190,7 @@ final class Explainer {
         }
     }
 
-    /** What made the state stands in the chain, whatever sort of entry it is; a revocation at its end. */
+    /** Ensures that the chain includes the entry that caused the state, whatever its kind; a revocation comes last. */
     private void addCause() {
         boolean told = lines.stream().anyMatch(line -> line.entry().equals(member.cause()));
         if (told && member.status() != MemberStatus.REVOKED) {

@@ -17,31 +17,32 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a node is what it is: the chain of entries from its invite to its present state.
+ * Explains a node's state as the chain of entries from its invite to the present.
  *
- * @param member the node, as the ledger alone has it
- * @param lines the chain: what the node wrote, and after each of these what others wrote against it
- * @param leftOut how many entries about it are not told: older lives, and accusations beyond the first ones of a life
- * @param wholeSince since when all that was said about it is held; null when nothing older was dropped
+ * @param member the node, according to the ledger alone
+ * @param lines the chain: the node's own entries, each followed by the accusations against it
+ * @param leftOut how many entries about it are omitted: older incarnations, and accusations beyond the first few per
+ *     incarnation
+ * @param wholeSince the time from which all entries about it are held; null if nothing older was dropped
  */
 public record Explanation(
         Member member,
         List<Line> lines,
         int leftOut,
         @Nullable Instant wholeSince) {
-    /** The kind of a line that tells of the ping that a suspicion began with. */
+    /** The kind of line that reports the ping that led to a suspicion. */
     public static final String MISSED_PROBE = "missed-probe";
 
     /**
      * One entry of the chain.
      *
-     * @param entry which; of a {@link #MISSED_PROBE} the suspicion that tells of it
+     * @param entry its reference; for a {@link #MISSED_PROBE}, the suspicion that reports the ping
      * @param time see {@link EntryTimes}
-     * @param authorName what people call its author now
+     * @param authorName the author's current name
      * @param kind see {@link EntryKinds}, or {@link #MISSED_PROBE}
-     * @param text what it says of the node, a sentence for people; the node is {@code it}
+     * @param text a human-readable sentence about the node, which it calls {@code it}
      * @param evidence what a suspicion rests on; null for other entries
-     * @param probedAt when the ping of a suspicion left; null for other entries, and where it is not told
+     * @param probedAt when a suspicion's ping was sent; null for other entries, or if not recorded
      * @param cites the entries that a verdict rests on
      */
     public record Line(
@@ -55,10 +56,10 @@ public record Explanation(
             List<EntryRef> cites) {}
 
     /**
-     * Why somebody is no member although it joined: what it came in by counts no more.
+     * Explains why a node that joined is not a member: its invite no longer counts.
      *
      * @param id its id, or the short form of it
-     * @return a sentence for people; empty when nothing is known of it
+     * @return a human-readable sentence; empty if nothing is known about the node
      */
     public static Optional<String> ofOutcast(LedgerCopy ledger, String id) {
         return ledger.outcasts().entrySet().stream()
@@ -80,7 +81,10 @@ public record Explanation(
                 });
     }
 
-    /** Whether the first entry of a node stands for its forks; else it has the last use of an invite. */
+    /**
+     * Whether a node's first entry is the cause because that node forked, rather than because it took an invite's last
+     * use.
+     */
     private static boolean isOutByItself(LedgerCopy ledger, Entry first) {
         return ledger.view()
                 .member(first.author())

@@ -17,9 +17,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** All invites that members have told of. */
+/** Lists all invites that members have published. */
 public final class Invites {
-    /** Whether anybody can still join with an invite; the first that holds. */
+    /** Whether an invite can still be used; the first matching state applies. */
     public enum State {
         /** Its issuer is not an admin, so nobody could ever join with it. */
         VOID,
@@ -28,7 +28,7 @@ public final class Invites {
         EXPIRED,
         OPEN;
 
-        /** For programs and people: {@code used-up}. */
+        /** The name for users and programs, such as {@code used-up}. */
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -39,9 +39,9 @@ public final class Invites {
      *
      * @param invite what was signed
      * @param issuedAt by the issuer's clock
-     * @param issuerName what people call who issued it
-     * @param joined who joined with it and is a member, whatever its state, in the order of ids
-     * @param state as of the time that was asked for
+     * @param issuerName the issuer's name
+     * @param joined the members that joined with it, whatever their state, ordered by id
+     * @param state as of the requested time
      */
     public record Item(Invite invite, Instant issuedAt, String issuerName, List<NodeId> joined, State state) {
         public Item {
@@ -52,8 +52,8 @@ public final class Invites {
     private Invites() {}
 
     /**
-     * Those that count, the oldest first. What a revoked node issued after its cut is not among them: nobody can join
-     * with it any more.
+     * The invites that count, oldest first. Omits those that a revoked node issued after its cut, which can no longer
+     * be used.
      *
      * @param now decides which of them have expired
      */
@@ -90,7 +90,7 @@ public final class Invites {
         return joined;
     }
 
-    /** Anybody can write down an invite of somebody else. */
+    /** Needed because any member can publish another member's invite. */
     private static boolean isOwn(Entry entry) {
         return EventCodec.decode(entry) instanceof InviteIssued issued
                 && issued.invite().inviterId().equals(entry.author());

@@ -14,11 +14,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some entries of a ledger, in the order of their times.
+ * A page of ledger entries, ordered by time.
  *
- * @param total how many entries fit the question, on this page or not
- * @param items what is on this page
- * @param next the last entry of this page when more follow it: the page after begins {@link Query#after} it
+ * @param total how many entries match the query, across all pages
+ * @param items the entries on this page
+ * @param next the last entry of this page if more follow; the next page begins {@link Query#after} it
  */
 public record LedgerPage(
         int total, List<Item> items, @Nullable EntryRef next) {
@@ -26,14 +26,14 @@ public record LedgerPage(
     public static final int MAX_LIMIT = 1_000;
 
     /**
-     * Which entries; null where it does not matter.
+     * Selects entries; a null filter matches everything.
      *
-     * @param author whose
-     * @param kind of which kind
+     * @param author only entries by this node
+     * @param kind only entries of this kind
      * @param at not later than this
      * @param after later in order than this entry
-     * @param newest the last ones that fit instead of the first ones
-     * @param limit at most so many
+     * @param newest whether to return the last matches instead of the first
+     * @param limit the maximum number of entries
      */
     public record Query(
             @Nullable NodeId author,
@@ -58,16 +58,16 @@ public record LedgerPage(
     /**
      * One entry.
      *
-     * @param entry which
+     * @param entry its reference
      * @param time see {@link EntryTimes}
-     * @param authorName what people call the author now
+     * @param authorName the author's current name
      * @param kind see {@link EntryKinds}
-     * @param text what it says, for people; the author is the subject and is left out
+     * @param text a human-readable sentence whose subject, the author, is omitted
      */
     public record Item(EntryRef entry, Instant time, String authorName, String kind, String text) {}
 
     /**
-     * The page that answers the question.
+     * The page that matches the query.
      *
      * @throws IllegalArgumentException when {@link Query#after} is not held
      */

@@ -19,12 +19,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view as it followed from the entries up to a time. The times are those that the authors wrote: a node with a
- * wrong clock is in the wrong place, and what was written in time but arrived later counts.
+ * The view derived from the entries up to a given time. It uses the authors' timestamps, so the entries of a node with
+ * a wrong clock are misplaced, and an entry that was written in time but arrived later counts.
  *
- * @param view who was a member, and in which state, as far as what is held proves it
- * @param unknown who was a member too, in a state that nobody can tell here any more
- * @param wholeSince since when all entries are held that count or counted; null when those of that time are
+ * @param view the members and their states, as far as the held entries prove them
+ * @param unknown further members whose state can no longer be determined here
+ * @param wholeSince the time from which all entries that count or counted are held; null if none is missing for the
+ *     requested time
  */
 public record PastView(
         View view, List<NodeId> unknown, @Nullable Instant wholeSince) {
@@ -32,7 +33,7 @@ public record PastView(
         unknown = List.copyOf(unknown);
     }
 
-    /** Replays the entries whose time is not later than that one. */
+    /** Replays the entries written at or before {@code time}. */
     public static PastView at(LedgerCopy ledger, Instant time) {
         View view = Replay.ofHeld(
                         ledger.view().network(), CheckedBefore.CRYPTO, ledger.self(), LedgerPage.until(ledger, time))
@@ -59,9 +60,8 @@ public record PastView(
     }
 
     /**
-     * When each node next said something about itself, or was thrown out or found dead for good. No checkpoint lets go
-     * of a life, or of what was said against it, before that: so what is known of a life that outlasted all gaps is all
-     * there is.
+     * When each node next wrote about itself, or was expelled or finally declared dead. No checkpoint releases an
+     * incarnation or its accusations before then, so the record of an incarnation that outlasted all gaps is complete.
      */
     private static Map<NodeId, Instant> ends(LedgerCopy ledger, Instant time) {
         Map<NodeId, Instant> ends = new HashMap<>();

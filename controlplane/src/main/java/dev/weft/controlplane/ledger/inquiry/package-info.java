@@ -1,4 +1,4 @@
-/** Questions about the past: why a member is what it is, the members as they were, pages of entries, invites. */
+/** Queries about the ledger's history: why a member is in its state, past views, pages of entries, and invites. */
 @NullMarked
 package dev.weft.controlplane.ledger.inquiry;
 

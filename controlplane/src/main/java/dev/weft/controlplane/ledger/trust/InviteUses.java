@@ -15,25 +15,25 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Who came with which invite. As many count as it has uses, the earliest admissions first, then the lower ids; whoever
- * is void for another reason takes no use. So all who hold those that count agree, whether they have heard of the
- * others or not.
+ * Tracks which nodes joined with which invite. Only as many count as the invite has uses, ordered by admission time and
+ * then by id; a node that is void for another reason consumes no use. So all nodes that hold the valid admissions
+ * agree, whether or not they know of the others.
  */
 final class InviteUses {
     /**
-     * Newcomers beyond the uses of one invite that are held, the earliest ones: they count when somebody before them
-     * turns out to be void. Whoever has kept a token can make more of them without end.
+     * How many admissions beyond an invite's uses are held, earliest first; they count if an earlier one turns out to
+     * be void. Anyone who kept the token can create any number of them.
      */
     static final int MAX_SURPLUS = 16;
 
     private final Map<Invite, Line> lines = new HashMap<>();
 
-    /** All who came with one invite. */
+    /** The admissions with one invite. */
     private static final class Line {
         final Invite invite;
         final NavigableMap<Claim, Entry> admissions = new TreeMap<>(Claim.ORDER);
         final Map<NodeId, Claim> claims = new HashMap<>();
-        /** Who has the last use, once that was looked for. */
+        /** The claim that took the last use, computed on demand. */
         Optional<Claim> last = Optional.empty();
 
         boolean isLastKnown;
@@ -59,9 +59,9 @@ final class InviteUses {
     }
 
     /**
-     * Somebody was admitted. Of two admissions of one node with one invite the earlier one counts.
+     * Records an admission. If a node has two with the same invite, the earlier one counts.
      *
-     * @return the invite; the same object for all who show it
+     * @return the invite; one shared instance for all nodes that present it
      */
     Invite add(Entry admission, Invite invite) {
         Line line = lines.computeIfAbsent(invite, Line::new);
@@ -81,7 +81,7 @@ final class InviteUses {
     /**
      * Forgets a node.
      *
-     * @return the invites that it came with: one, but for who signed several admissions
+     * @return the invites that it joined with: one, unless it signed several admissions
      */
     List<Invite> remove(NodeId node) {
         List<Invite> shown = new ArrayList<>();
@@ -97,7 +97,7 @@ final class InviteUses {
         return shown;
     }
 
-    /** Somebody else may be void than before. */
+    /** Called when the set of void nodes may have changed. */
     void forgetWhoCounts() {
         lines.values().forEach(line -> line.isLastKnown = false);
     }
@@ -106,19 +106,19 @@ final class InviteUses {
         return new Claim(admission.author(), admission.time());
     }
 
-    /** Whether more have come with the invite than it is for. */
+    /** Whether the invite has more admissions than uses. */
     boolean isOverfull(Invite invite) {
         Line line = lines.get(invite);
         return line != null && line.isOverfull();
     }
 
-    /** Whether nobody can come with the invite any more without being one too many, or making another one that. */
+    /** Whether another admission with the invite would exceed its uses or displace an existing one. */
     boolean isFull(Invite invite) {
         Line line = lines.get(invite);
         return line != null && line.admissions.size() >= invite.uses();
     }
 
-    /** The same for somebody who is here. */
+    /** The admission that took the invite's last use, if the already recorded {@code guest} comes after it. */
     Optional<Entry> before(NodeId guest, Invite invite, Predicate<NodeId> takesUse) {
         Line line = lines.get(invite);
         Claim claim = line == null || !line.isOverfull() ? null : line.claims.get(guest);
@@ -126,9 +126,9 @@ final class InviteUses {
     }
 
     /**
-     * The admission that has the last use of the invite, when that one comes after it.
+     * The admission that took the invite's last use, if {@code admission} comes after it.
      *
-     * @param takesUse whether somebody is not void for another reason
+     * @param takesUse whether a node consumes a use, meaning that it is not void for another reason
      */
     Optional<Entry> before(Entry admission, Invite invite, Predicate<NodeId> takesUse) {
         return before(claimOf(admission), invite, takesUse);
@@ -143,7 +143,7 @@ final class InviteUses {
                         .map(last -> Objects.requireNonNull(line.admissions.get(last)));
     }
 
-    /** The admissions with that one's invite up to it, when it has the last use; else none. */
+    /** If {@code admission} took its invite's last use, the admissions up to and including it; otherwise empty. */
     List<Entry> upTo(Entry admission, Invite invite, Predicate<NodeId> takesUse) {
         Line line = lines.get(invite);
         if (line == null
@@ -155,7 +155,7 @@ final class InviteUses {
                 .toList();
     }
 
-    /** Those beyond the uses of an invite, and beyond what is held of these. */
+    /** The nodes beyond both an invite's uses and the surplus that is held. */
     List<NodeId> tooMany(Predicate<NodeId> isVoid) {
         List<NodeId> all = new ArrayList<>();
         for (Line line : lines.values()) {

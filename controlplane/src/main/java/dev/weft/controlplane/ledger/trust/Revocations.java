@@ -17,11 +17,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Who was thrown out by whom, and what of them goes on counting. */
+/** Tracks who revoked which node, and which of that node's entries still count. */
 final class Revocations {
     private final Map<NodeId, List<Entry>> byTarget = new HashMap<>();
 
-    /** What the parts of one revocation have in common. Those that need no others stand for themselves. */
+    /** What the parts of one revocation have in common. Single-part revocations are not grouped. */
     private record Group(NodeId author, Cut chain, int parts) {}
 
     void add(Entry entry, Revoked revoked) {
@@ -33,13 +33,13 @@ final class Revocations {
                 .forEach(entries -> entries.removeIf(entry -> entry.author().equals(author)));
     }
 
-    /** Whether anybody has revoked the node, be it in vain. */
+    /** Whether any revocation targets the node, even an ineffective one. */
     boolean concern(NodeId target) {
         return byTarget.containsKey(target);
     }
 
     /**
-     * What comes of the node: the lowest cut holds, of one cut one that names what counts, of these the earliest.
+     * The node's fate. The lowest cut wins; ties go to an exact cut, then to the earliest entry.
      *
      * @param counts whether its author may do so, and the entry is not beyond a cut
      */

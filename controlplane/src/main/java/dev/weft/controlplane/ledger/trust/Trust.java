@@ -48,9 +48,7 @@ public final class Trust {
     private final InviteUses inviteUses = new InviteUses();
     private final Map<NodeId, Admitted> tree = new HashMap<>();
     private final Map<NodeId, Set<NodeId>> children = new HashMap<>();
-    /**
-     * The invites of those who have signed several admissions: one could put its author below whom it invited itself.
-     */
+    /** The invites of nodes with several admissions, one of which could put a node below its own invitee. */
     private final Map<NodeId, Set<Invite>> admittedTwice = new HashMap<>();
 
     private final Revocations revocations = new Revocations();
@@ -58,16 +56,16 @@ public final class Trust {
     private Map<NodeId, Fate> fates = new HashMap<>();
     private boolean active;
 
-    /** How a node came in. */
+    /** How a node joined. */
     private record Admitted(
             NodeId node, long admissionHash, @Nullable Invite invite) {}
 
     /**
-     * How far a node counts.
+     * How much of a node's feed counts.
      *
      * @param cut number of its last entry that counts; 0 when it is void
-     * @param visible where what is shown ends; of one that has forked too often later entries, the proof
-     * @param cause the entry that made it so
+     * @param visible the end of the shown entries; after too many forks, it includes later ones as proof
+     * @param cause the entry that caused this fate
      */
     public record Fate(long cut, Cut visible, @Nullable Entry cause) {
         static final long NO_CUT = Long.MAX_VALUE;
@@ -85,7 +83,7 @@ public final class Trust {
             return cut != NO_CUT;
         }
 
-        /** Where what counts ends. */
+        /** The end of the entries that count. */
         public Cut end() {
             return isClosed() ? Cut.at(cut) : visible;
         }
@@ -96,16 +94,16 @@ public final class Trust {
     }
 
     /**
-     * Nobody counts yet.
+     * Creates an empty tree.
      *
-     * @param self whose ledger it is: what makes that one void is never forgotten
+     * @param self the ledger's owner; whatever voids this node is never forgotten
      */
     public Trust(NodeId self, FeedSet feeds) {
         this.self = self;
         this.feeds = feeds;
     }
 
-    /** A node was admitted; of two admissions of one node the one with the lower hash counts. */
+    /** Records an admission. If a node has two, the one with the lower hash counts. */
     public void admitted(Entry entry, @Nullable Invite shown) {
         NodeId node = entry.author();
         Invite invite = shown == null ? null : inviteUses.add(entry, shown);
@@ -129,7 +127,7 @@ public final class Trust {
     }
 
     /**
-     * An entry was taken.
+     * Called when an entry is accepted.
      *
      * @return whether fates may have changed, so that {@link #settle} is due
      */
@@ -144,7 +142,7 @@ public final class Trust {
         }
         boolean overrules = event instanceof Revoked || event instanceof InviteWithdrawn;
         if (overrules && !children.getOrDefault(entry.author(), Set.of()).isEmpty()) {
-            // Who has invited nobody is nobody's ancestor: what it says costs nothing.
+            // Only inviters are ancestors, so such entries from other nodes cost nothing.
             return true;
         }
         active |= feeds.isFullOfForks(entry.author());
@@ -155,7 +153,7 @@ public final class Trust {
         return fates.getOrDefault(node, Fate.MEMBER);
     }
 
-    /** Who is void, and because of which entry. */
+    /** The void nodes, each with the entry that voided it. */
     public Map<NodeId, Entry> voided() {
         Map<NodeId, Entry> voided = new HashMap<>();
         fates.forEach((node, fate) -> {
@@ -176,12 +174,12 @@ public final class Trust {
                 : Fate.MEMBER;
     }
 
-    /** The admission that has the last use of the invite, when a newcomer's comes after it. */
+    /** The admission that took the invite's last use, if the newcomer's comes after it. */
     public Optional<Entry> usedUpBefore(Entry admission, Invite invite) {
         return inviteUses.before(admission, invite, takesUse(invite, fates));
     }
 
-    /** When an admission has the last use of its invite: all that count with that invite; else none. */
+    /** If the admission took its invite's last use, all valid admissions with that invite; otherwise empty. */
     public List<Entry> guestsUpTo(Entry admission, Invite invite) {
         return inviteUses.upTo(admission, invite, takesUse(invite, fates));
     }
@@ -191,9 +189,9 @@ public final class Trust {
     }
 
     /**
-     * Works out all fates anew.
+     * Recomputes all fates.
      *
-     * @return whose fate has changed
+     * @return the nodes whose fate changed
      */
     public Set<NodeId> settle() {
         Map<NodeId, Fate> settled = new HashMap<>();
@@ -218,7 +216,7 @@ public final class Trust {
                         .anyMatch(invite -> invite.inviterId().equals(node)
                                 && voidWith(child, invite, settled).isEmpty());
                 if (isShown) {
-                    // Whom it invited is void in any case.
+                    // Its invitees are void in any case.
                     settled.put(child, new Fate(1, Cut.NONE, feeds.first(child).orElse(null)));
                 }
                 if (seen.add(child)) {
@@ -234,9 +232,9 @@ public final class Trust {
     }
 
     /**
-     * Forgets those who are beyond the uses of an invite and too many to be held, with all whom they have invited.
+     * Forgets the nodes beyond both an invite's uses and the held surplus, along with their invitees.
      *
-     * @return who is forgotten
+     * @return the forgotten nodes
      */
     public Set<NodeId> forgetSurplus() {
         List<NodeId> surplus = inviteUses.tooMany(node -> fate(node).isVoid());
@@ -245,7 +243,7 @@ public final class Trust {
         Set<NodeId> forgotten = new HashSet<>();
         while (!open.isEmpty()) {
             NodeId node = open.poll();
-            // Of two admissions the other one may be good.
+            // If the node has two admissions, the other one may be valid.
             boolean isKept =
                     node.equals(self) || kept.contains(node) || !fate(node).isVoid();
             if (!isKept && forgotten.add(node)) {
@@ -274,14 +272,14 @@ public final class Trust {
     private Fate revokedBelow(NodeId node, Map<NodeId, Fate> above) {
         Set<NodeId> ancestors = revocations.concern(node) ? Set.copyOf(ancestors(node)) : Set.of();
         Fate revoked = revocations.against(node, entry -> ancestors.contains(entry.author()) && counts(entry, above));
-        // A cut at the first entry leaves nothing that could be a fork, but for another first entry.
-        // Nor does one that names what counts: else its author could still take that back by forks.
+        // A cut at the first entry leaves no room for forks, except another first entry. Nor does an exact cut;
+        // otherwise the revoked node could still retract those entries by forking.
         return revoked.cut() > 1 && !revoked.end().isExact() && feeds.isFullOfForks(node, revoked.cut())
                 ? new Fate(1, revoked.visible(), feeds.first(node).orElse(null))
                 : revoked;
     }
 
-    /** Whether nothing counts of a node that is here, as far as it came in by that invite. */
+    /** The void fate of a known node, if its admission with that invite does not count. */
     private Optional<Fate> voidWith(NodeId node, Invite invite, Map<NodeId, Fate> above) {
         return voidBelow(node, invite, above)
                 .or(() -> inviteUses
@@ -289,7 +287,7 @@ public final class Trust {
                         .map(last -> Fate.cutAt(Cut.at(0), last)));
     }
 
-    /** The same, however many have come with the invite. */
+    /** Like {@link #voidWith}, but ignores how many nodes have used the invite. */
     private Optional<Fate> voidBelow(NodeId node, Invite invite, Map<NodeId, Fate> above) {
         Fate inviter = above.getOrDefault(invite.inviterId(), Fate.MEMBER);
         if (inviter.isVoid() || (inviter.isCut() && !wasIssuedBefore(invite, inviter.end()))) {
@@ -303,8 +301,8 @@ public final class Trust {
     }
 
     /**
-     * An invite that its cut author never told of before the cut was made with a stolen key. As long as that feed is
-     * not complete here, this cannot be said.
+     * An invite that its revoked author did not publish before the cut was made with a stolen key. This cannot be
+     * determined until that feed is complete here.
      */
     private boolean wasIssuedBefore(Invite invite, Cut cut) {
         NodeId inviter = invite.inviterId();
@@ -332,7 +330,7 @@ public final class Trust {
                 entry, above.getOrDefault(entry.author(), Fate.MEMBER).end());
     }
 
-    /** Whether an entry alone, that need not be held here, is enough to throw a node out. */
+    /** Whether the entry alone, which need not be held here, is enough to expel the node. */
     public boolean wouldThrowOut(NodeId node, Entry entry, Event event) {
         NodeId author = entry.author();
         if (!counts(entry, fates)) {
@@ -360,12 +358,12 @@ public final class Trust {
                 && !wasIssuedBefore(invite, revoked.alone());
     }
 
-    /** Whether {@code ancestor} invited the node, or invited (whoever invited) the one who did. */
+    /** Whether {@code ancestor} invited the node, directly or indirectly. */
     boolean isAncestor(NodeId ancestor, NodeId node) {
         return ancestors(node).contains(ancestor);
     }
 
-    /** Who invited the node, who invited that one, and so on, as far as it is known. */
+    /** The node's inviter, that node's inviter and so on, as far as they are known. */
     public List<NodeId> ancestors(NodeId node) {
         Set<NodeId> found = new LinkedHashSet<>();
         Admitted admitted = tree.get(node);
@@ -379,9 +377,9 @@ public final class Trust {
         return List.copyOf(found);
     }
 
-    /** Whether a withdrawal of the invite counts, whoever may stay. */
+    /** The entry that validly withdrew the invite, regardless of which members stay. */
     public Optional<Entry> withdrawal(Invite invite) {
-        // Nobody's id is all zeros: whoever is not named would be kept out.
+        // No node has the all-zero id, so it represents any node that the withdrawal omits.
         return active ? withdrawalAgainst(new NodeId(0, 0), invite, fates) : Optional.empty();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Which invites were taken back, and who stays nevertheless. */
+/** Tracks withdrawn invites, and the members that stay despite the withdrawal. */
 final class Withdrawals {
     private final Map<PublicKey32, List<Entry>> byInvite = new HashMap<>();
 
@@ -31,7 +31,7 @@ final class Withdrawals {
     }
 
     /**
-     * The earliest entry with which somebody has withdrawn the invite, when the node is not among those who stay.
+     * The earliest entry that withdrew the invite, unless the node is listed as staying.
      *
      * @param counts whether its author may do so, and the entry is not beyond a cut
      */
@@ -49,7 +49,7 @@ final class Withdrawals {
                 .min(Comparator.comparing(Trust::timeOf));
     }
 
-    /** Whether these parts of one withdrawal are all of them, and do not name the node. */
+    /** Whether these parts form a complete withdrawal that does not list the node. */
     static boolean excludes(List<Entry> entries, NodeId node) {
         Set<Integer> parts = new HashSet<>();
         int total = 1;

@@ -10,13 +10,13 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import java.util.Optional;
 
 /**
- * What the first member that a new node talks to checks by its own clock and ledger. The ledger's rules alone trust the
- * time that the new node wrote; here nobody gets in with an invite that has expired or is used up.
+ * Checks that the first member contacted by a new node makes against its own clock and ledger. The ledger's rules trust
+ * the new node's timestamp; these checks keep out any node whose invite has expired or is used up.
  */
 final class AdmissionCheck {
     private AdmissionCheck() {}
 
-    /** Why the node is not let in; empty when it is. */
+    /** The reason for refusing the node; empty if it is admitted. */
     static String refusal(Ledger ledger, Entry admission, long wallMillis) {
         Event event = EventCodec.decode(admission);
         if (!(event instanceof Admission joining)) {
@@ -38,7 +38,9 @@ final class AdmissionCheck {
         return "";
     }
 
-    /** What makes the admission void: a revocation of the inviter, or others who came before with the same invite. */
+    /**
+     * The entry that voids the admission: a revocation of the inviter, or an earlier admission that used up the invite.
+     */
     static Optional<Entry> overruling(Ledger ledger, Entry admission) {
         return EventCodec.decode(admission) instanceof Admission joining
                 ? ledger.overruledBy(joining.invite().inviterId()).or(() -> ledger.usedUpBefore(admission))

@@ -17,17 +17,17 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Says what this node says about itself: its facts, and that it lives when somebody doubts it. */
+/** Announces this node's facts, and refutes accusations against it. */
 public final class Announcer {
     /**
-     * When somebody else announces with this node's key, as a clone does, the own facts are told again; not more often
-     * than this, as the other one does the same.
+     * When another machine, such as a clone, announces with this node's key, this node repeats its own facts. This is
+     * the minimum interval, since the other machine does the same.
      */
     private static final long REPEAT_MILLIS = 10_000;
 
     /**
-     * A bad member may accuse every life of this node at once; a suspicion lasts longer than it takes to have the next
-     * one.
+     * A misbehaving member may accuse each new incarnation immediately. At this rate the next refutation still comes
+     * before a suspicion times out.
      */
     private static final int REFUTATIONS_PER_SECOND = 1;
 
@@ -69,13 +69,13 @@ public final class Announcer {
         facts = now;
     }
 
-    /** Where this machine itself says that it is. */
+    /** The control endpoints according to this machine's own facts. */
     List<Endpoint> controlEndpoints() {
         LocalFacts current = facts;
         return current == null ? List.of() : current.controlEndpoints();
     }
 
-    /** Tells the facts, and so that this node lives. */
+    /** Announces the facts, which also shows that this node is alive. */
     public void announce() {
         LocalFacts current = facts;
         if (current == null) {
@@ -108,7 +108,7 @@ public final class Announcer {
         }
     }
 
-    /** At once, and so that everybody hears it. */
+    /** Refutes an accusation immediately, and makes sure that all members receive the refutation. */
     public void refuteIfAccused() {
         Optional<NodeRecord> accused = ledger.record(self)
                 .filter(own -> own.status() == MemberStatus.SUSPECT || own.status() == MemberStatus.DEAD);
@@ -117,7 +117,7 @@ public final class Announcer {
         }
         if (ownFeed.nextSequence(clock.wallMillis())
                 <= accused.get().incarnation().sequence()) {
-            // Of a life that another run with this node's key had, and whose entries still come in.
+            // The accused incarnation is from another run with this node's key, whose entries are still arriving.
             refuteAt = clock.millis() + OwnFeed.SETTLED_MILLIS;
             return;
         }
@@ -169,7 +169,7 @@ public final class Announcer {
         return ledger.record(self).flatMap(NodeRecord::announced);
     }
 
-    /** Whether all that has changed is where this node may be reached. */
+    /** Whether only this node's endpoints have changed. */
     private boolean isOnlyElsewhere() {
         return announced()
                 .filter(before -> facts != null && withPlacesOf(before, facts).equals(Announced.of(facts)))

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** What an admin takes back: members and invites. */
+/** Revokes members and withdraws invites on behalf of an admin. */
 public final class Authority {
     private final NodeId self;
     private final Ledger ledger;
@@ -32,9 +32,10 @@ public final class Authority {
     }
 
     /**
-     * Throws a node out.
+     * Revokes a node.
      *
-     * @param cut the last of its entries that counts, or the one before it that is held here; when empty the last one
+     * @param cut its last entry that counts (the nearest earlier one if that is not held here); if empty, its newest
+     *     entry
      */
     public void revoke(NodeId target, OptionalLong cut) {
         NodeRecord record = ledger.record(target)
@@ -54,7 +55,7 @@ public final class Authority {
             throw new ControlPlaneException("the last entry that counts has a number of at least 1, not " + last);
         }
         if (last > ledger.feeds().heldSequence(target)) {
-            // Whoever holds its keys could still write what lies between.
+            // Anyone holding its keys could still write the entries in between.
             throw new ControlPlaneException("the last entry of " + record.name() + " that is known here has the number "
                     + head + ": a cut beyond it would let it write more");
         }
@@ -69,9 +70,9 @@ public final class Authority {
     }
 
     /**
-     * Withdraws an invite; who has joined with it stays.
+     * Withdraws an invite; members that joined with it stay.
      *
-     * @param name see {@link Invite#name}, or the beginning of it
+     * @param name see {@link Invite#name}; a prefix is enough
      * @return how many have joined with it
      */
     public int withdraw(String name) {
@@ -123,7 +124,7 @@ public final class Authority {
         return issuer.equals(self) || ledger.mayRevoke(issuer).contains(self);
     }
 
-    /** Anybody can write down an invite of somebody else, or one of its own with the same key. */
+    /** Any member can publish another member's invite, or one of its own with the same key. */
     private boolean isIssuedByAnAdmin(Entry entry) {
         return EventCodec.decode(entry) instanceof InviteIssued issued
                 && issued.invite().inviterId().equals(entry.author())

@@ -7,7 +7,7 @@ import dev.weft.controlplane.nodeplane.step.Outbox;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Whether this node itself was thrown out, and by which entry. */
+/** Tracks whether this node has been expelled, and by which entry. */
 public final class Expulsion {
     private final NodeId self;
     private final Ledger ledger;
@@ -18,7 +18,9 @@ public final class Expulsion {
         this.ledger = ledger;
     }
 
-    /** A member has shown a revocation whose predecessors are not here: its signature says enough. */
+    /**
+     * Records a revocation sent by a member although its predecessors are missing here; its signature is proof enough.
+     */
     public void told(Entry entry) {
         told = entry;
     }
@@ -43,7 +45,7 @@ public final class Expulsion {
                 text());
     }
 
-    /** For people. */
+    /** Explains the expulsion to the user. */
     public String text() {
         return cause().map(entry -> (ledger.guestsUpTo(entry).isEmpty()
                                 ? "this node was revoked by "

@@ -12,25 +12,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What shows a node that it counts no more: the entry that threw it out, and whatever it needs to see that this is so.
- * It may never have heard of the admissions between its own and the founder's, without which it cannot tell who may
- * throw it out. And of one that has forked too often its first entry says nothing, but all of its forks do; and that an
- * invite is used up is shown by all who count with it. Where that does not fit into one datagram, every second has
- * another part of it, the same at all members: who asks one after the other gets all.
+ * Proves to a node that it has been expelled: the expelling entry, plus the entries needed to verify it. The node may
+ * lack the admissions between the founder's and its own, which show who may revoke it. Too many forks are proved by all
+ * the forks, not by the first entry, and a used-up invite by all its valid admissions. A proof too large for one
+ * datagram rotates through its parts, one per second and in step on all members, so a node that asks them in turn gets
+ * every part.
  */
 public final class ExpulsionProof {
-    /** So long all members tell the same part. */
+    /** How long all members send the same part. */
     public static final long PART_MILLIS = 1_000;
 
-    /** What a packet has room for beside the reason. */
+    /** The space left in a packet after the reason. */
     private static final int BUDGET_BYTES = SealedDatagrams.MAX_PACKET_BYTES - 60;
 
     private ExpulsionProof() {}
 
     /**
-     * The part of this second.
+     * The part for the current second.
      *
-     * @param overruling what threw the node out
+     * @param overruling the entry that expelled the node
      * @param admission the node's own; empty when it is not known here
      */
     static List<Entry> of(Entry overruling, Optional<Entry> admission, Ledger ledger, long wallMillis) {
@@ -48,7 +48,7 @@ public final class ExpulsionProof {
                 : parts.get((int) Math.floorMod(wallMillis / PART_MILLIS, (long) parts.size()));
     }
 
-    /** The founder's first entry and the admissions on the way from there to the node's inviter. */
+    /** The founder's first entry and the chain of admissions from there to the node's inviter. */
     private static List<Entry> path(Entry overruling, Optional<Entry> admission, Ledger ledger) {
         Stream<Entry> genesis =
                 ledger.founder().stream().flatMap(founder -> ledger.feeds().range(founder, 1, 1).stream());
@@ -63,7 +63,7 @@ public final class ExpulsionProof {
         }
         NodeId author = overruling.author();
         long checkpoint = ledger.feeds().base(author);
-        // Without that one who has never heard of it takes none that is far from the first entry.
+        // A node that lacks the checkpoint would reject entries that are far from the first one.
         return Stream.concat(
                         checkpoint > 1 ? ledger.feeds().range(author, checkpoint, checkpoint).stream() : Stream.empty(),
                         ledger.contradictions(author).stream())

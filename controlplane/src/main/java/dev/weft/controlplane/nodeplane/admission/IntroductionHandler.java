@@ -31,23 +31,25 @@ import java.util.Optional;
 
 /** Answers introductions: lets a new node in or says why not, and tells every node how much of its own feed is held. */
 public final class IntroductionHandler {
-    /** Introductions that are looked at in one second: each costs a key agreement. */
+    /** Maximum introductions processed per second; each costs a key agreement. */
     public static final int MAX_INTRODUCTIONS_PER_SECOND = 200;
 
-    /** With the answer to an introduction; a starting node asks again until it has its whole feed. */
+    /**
+     * Maximum packets of entries sent with the response to an introduction; a starting node asks again until it has its
+     * whole feed.
+     */
     static final int MAX_ANSWER_PACKETS = 2;
 
     /**
-     * How often these come along. Who introduces itself has not shown yet that it is where the datagram seems to come
-     * from, and whoever has recorded an introduction can send it again: most answers are not much larger than the
-     * question.
+     * Minimum interval for sending those packets. An introduction's source address is unverified, and a recorded
+     * introduction can be replayed, so most responses are not much larger than the request.
      */
     static final long PACKETS_PERIOD_MILLIS = 100;
 
-    /** How often a node is told that it is not listened to. */
+    /** Minimum interval between notices to a node that it is being ignored. */
     public static final long ANSWER_PERIOD_MILLIS = 1_000;
 
-    /** Nodes of which that is remembered. */
+    /** Maximum nodes for which these intervals are tracked. */
     private static final int MAX_ANSWERED = 1_024;
 
     private final NodeId self;
@@ -88,7 +90,7 @@ public final class IntroductionHandler {
         this.refusals = new ThrottledLog(clock);
     }
 
-    /** A datagram of type introduction. */
+    /** Handles an introduction datagram. */
     public void receive(byte[] datagram, InetSocketAddress from) {
         if (!isWithinRate()) {
             drop(DropReason.INTRODUCTION_RATE);
@@ -116,7 +118,7 @@ public final class IntroductionHandler {
         }
     }
 
-    /** The first entry of somebody else's feed. */
+    /** Decodes the first entry of another node's feed. */
     private Entry firstOf(byte[] wire) throws MalformedException {
         Entry first = Entry.decode(wire, LedgerLimits.MAX_ENTRY_BYTES);
         if (first.sequence() != 1 || first.author().equals(self)) {
@@ -125,7 +127,7 @@ public final class IntroductionHandler {
         return first;
     }
 
-    /** Somebody of whom nobody here has heard is taken as if it introduced itself: it must pass the same checks. */
+    /** Treats an unknown node as if it had introduced itself: it must pass the same checks. */
     private void vouch(Entry voucher, InetSocketAddress from) {
         NodeId node = voucher.author();
         boolean isNews =
@@ -166,7 +168,7 @@ public final class IntroductionHandler {
             }
             if (verdict == Verdict.UNKNOWN_INVITER) {
                 if (!introduction.hasVoucher()) {
-                    // It may know its inviter's admission: then it comes again with that.
+                    // If the node has its inviter's admission, it retries with that.
                     answerStranger(admission, from, new Refused(verdict.word()), Optional.empty());
                 }
                 return;
@@ -183,8 +185,8 @@ public final class IntroductionHandler {
     }
 
     /**
-     * With the last entry itself: a starting node waits as long as it takes for what it knows to exist. Who has written
-     * nothing but its admission gets what it needs instead.
+     * Includes the last entry itself, since a starting node waits indefinitely for entries that it knows exist. A node
+     * that has written only its admission gets the entries it needs instead.
      */
     private void tellHead(Entry admission, InetSocketAddress to) {
         NodeId node = admission.author();
@@ -198,14 +200,14 @@ public final class IntroductionHandler {
         return ledger.feeds().head(node).map(List::of).orElse(List.of());
     }
 
-    /** A member runs with a session that is over: it was rolled back, and does not know how far it has come. */
+    /** Notifies a member that its session is stale: it was rolled back, and does not know how far its feed goes. */
     public void remind(NodeId node, InetSocketAddress to) {
         if (answersTo(node)) {
             transmitter.reply(node, to, Packet.of(new Stale(sealed.sessionOf(node)), head(node)));
         }
     }
 
-    /** A node that was thrown out still talks: it is told why nobody answers. */
+    /** Tells an expelled node that is still sending why it gets no responses. */
     public void tellOverruled(NodeId node, InetSocketAddress to, Entry overruling) {
         if (answersTo(node)) {
             Optional<Entry> admission = ledger.feeds().first(node);
@@ -248,7 +250,7 @@ public final class IntroductionHandler {
             AdmissionCheck.controlKey(admission)
                     .flatMap(key -> sealed.seal(node, key, answer))
                     .ifPresent(datagram -> outbox.send(refused.kind().word(), from, datagram, null));
-            // It is no member, and there may be many like it.
+            // It is not a member, and there may be many such nodes.
             sealed.forget(node);
         }
     }

@@ -56,7 +56,7 @@ public final class Inviter {
         this.random = random;
     }
 
-    /** Puts the invite into the own feed, and returns the token's text. */
+    /** Appends the invite to this node's feed, and returns the token's text. */
     public String issue(InviteRequest request) {
         NodeRecord own = ledger.record(self)
                 .orElseThrow(() -> new ControlPlaneException("this node has not joined yet, so it cannot invite"));
@@ -79,7 +79,7 @@ public final class Inviter {
         return new InviteToken(invite, inviteKey, contacts(own)).toText();
     }
 
-    /** This node first, then random others: whoever joins finds somebody even when some are down. */
+    /** This node first, then random others, so that a joining node reaches a member even if some are down. */
     private List<Contact> contacts(NodeRecord own) {
         List<NodeId> others = new ArrayList<>(members.present());
         Shuffle.inPlace(others, random);
@@ -94,7 +94,7 @@ public final class Inviter {
         return contacts;
     }
 
-    /** What is known of this node may be what a copy of its machine says of itself. */
+    /** The endpoints in this node's record may have been announced by a clone. */
     private List<Endpoint> ownEndpoints(NodeRecord own) {
         return Stream.concat(announcer.controlEndpoints().stream(), own.controlEndpoints().stream())
                 .distinct()

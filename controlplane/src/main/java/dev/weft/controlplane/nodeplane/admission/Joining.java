@@ -15,20 +15,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Introduces this node to its contacts until somebody turns out to hold all that is held here: who has got only a part,
- * and nobody else's address with it, would wait for ever. After that whenever nobody is present, and now and then those
- * of them that are no members here: all that this node knows may come from one that kept the others from it, or have
- * changed its address since. Knows what a person should hear of it.
+ * Introduces this node to its contacts until one of them holds everything that is held here; a peer that got only a
+ * part, without any other member's address, would wait forever. Afterwards it introduces the node again whenever no
+ * member is present, and occasionally to contacts not known here as members: this node's only source may have hidden
+ * the others, or changed its address since. Also provides the join status for the user.
  */
 public final class Joining {
-    /** After the first time; then the time between two introductions doubles, up to the usual one. */
+    /** The first retry delay; it then doubles up to the regular introduction interval. */
     private static final long FIRST_MILLIS = 125;
 
-    /** How often contacts that are no members here are tried while others are present. */
+    /** How often contacts not known here as members are tried while other members are present. */
     static final long STRANGERS_MILLIS = 60_000;
 
     private static final String NO_ANSWER = "no member has answered yet";
-    /** Places that are named to people. */
+    /** Maximum number of addresses shown to the user. */
     private static final int MAX_NAMED = 4;
 
     private final CoreClock clock;
@@ -43,18 +43,18 @@ public final class Joining {
     private long nextAt = Long.MAX_VALUE;
     private long gapMillis;
     private long strangersAt;
-    /** Whether {@link #nextWakeMillis} has left out looks. */
+    /** Whether {@link #nextWakeMillis} has skipped checks. */
     private boolean passesOver;
 
     private boolean isNewcomer;
     private String note = "";
-    /** Who said last that this node counts no more. */
+    /** The member that most recently said this node no longer counts. */
     private @Nullable NodeId refuser;
 
     private long askAgainAt = Long.MAX_VALUE;
 
     /**
-     * Of one node.
+     * Creates the join procedure for one node.
      *
      * @param contacts from the token it joined with
      */
@@ -85,7 +85,7 @@ public final class Joining {
         }
         boolean founded = ledger.isFounded();
         gapMillis = founded ? config.introductionMillis() : FIRST_MILLIS;
-        // A newcomer that has already been told a little still lacks nearly everything.
+        // A newcomer that has already received a few entries still lacks nearly everything.
         nextAt = clock.millis() + (founded && !isNewcomer ? gapMillis : 0);
     }
 
@@ -100,7 +100,10 @@ public final class Joining {
         return Math.min(passesOver ? lookFrom(strangersAt) : nextAt, askAgainAt);
     }
 
-    /** Somebody is there, so a look would find nothing until strangers are due: nothing is woken for it. */
+    /**
+     * Whether a member is present, so that checks have nothing to do and need no wake-up until unknown contacts are
+     * due.
+     */
     private boolean isSettled() {
         return gapMillis == config.introductionMillis()
                 && activeRole.isTaken()
@@ -109,14 +112,14 @@ public final class Joining {
                 && !members.present().isEmpty();
     }
 
-    /** Looks that would have found nothing; the others come when they would have come after them. */
+    /** Skips checks that would have had nothing to do; later checks keep their schedule. */
     private void passOver(long now) {
         if (passesOver && now > nextAt) {
             nextAt = lookFrom(now);
         }
     }
 
-    /** The first look at that time or later. */
+    /** The time of the first check at or after {@code millis}. */
     private long lookFrom(long millis) {
         return nextAt - Math.floorDiv(nextAt - millis, gapMillis) * gapMillis;
     }
@@ -152,7 +155,7 @@ public final class Joining {
         transmitter.seek(contact, now);
     }
 
-    /** This node has joined: is there somebody whom it was told of, and does not see? */
+    /** After joining, looks for contacts that this node does not see. */
     private void seek(long now) {
         if (members.present().isEmpty()) {
             contacts.forEach(contact -> introduce(contact, now));
@@ -165,7 +168,7 @@ public final class Joining {
     }
 
     /**
-     * A member does not let this node in. One that was in asks for the rest of the reasons, which may come in
+     * Handles a member's refusal. A node that had already joined asks for the rest of the proof, which may come in
      * {@link ExpulsionProof parts}.
      */
     public void refused(NodeId by, String reason) {
@@ -181,8 +184,7 @@ public final class Joining {
     }
 
     /**
-     * Whether a member is to be asked at once for all that it holds: it is the first one, or nothing usable has come
-     * yet.
+     * Whether to ask a member for all its entries immediately: it is the first one, or nothing usable has arrived yet.
      */
     public boolean asksAtOnce() {
         boolean asks = isNewcomer || !ledger.isFounded();
@@ -193,7 +195,7 @@ public final class Joining {
         return asks;
     }
 
-    /** For people; empty once this node has joined. */
+    /** Explains to the user why the join is pending; empty once this node has joined. */
     public String note() {
         if (members.hasJoined()) {
             return "";
@@ -201,7 +203,7 @@ public final class Joining {
         return note.endsWith(NO_ANSWER) ? note + tried() : note;
     }
 
-    /** A firewall is opened by address and port. */
+    /** Lists the addresses and ports tried, which the user needs to open a firewall. */
     private String tried() {
         String places = contacts.stream()
                 .flatMap(contact -> transmitter.placesOf(contact, clock.millis()).stream())

@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Tells everybody that this node leaves, or has left before. */
+/** Tells all members that this node is leaving or has already left. */
 public final class LeaveAnnouncement {
     /** How long a leaving node stays to pass the news on. */
     public static final long LEAVE_MILLIS = 400;
 
-    /** And how long one that is started once more: perhaps it was stopped before anybody had heard that it leaves. */
+    /**
+     * How long a node stays if it is started again after leaving; it may have been stopped before any member heard the
+     * news.
+     */
     public static final long LEFT_BEFORE_MILLIS = 5_000;
 
     private static final long PERIOD_MILLIS = 1_000;
@@ -28,7 +31,7 @@ public final class LeaveAnnouncement {
     private long overAt = Long.MAX_VALUE;
 
     /**
-     * Of one node.
+     * Creates the announcement for one node.
      *
      * @param contacts from the token it joined with
      */
@@ -70,7 +73,8 @@ public final class LeaveAnnouncement {
     }
 
     /**
-     * Also those it holds for dead, and those it was told to ask: perhaps it was cut off, or never got to know more.
+     * Includes members considered dead, and the token's contacts: this node may have been cut off, or never have
+     * learned of others.
      */
     private void tell(long now) {
         nextAt = now + PERIOD_MILLIS;

@@ -10,16 +10,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * What a new node needs before it can take anything else: without it, what gossip brings meanwhile would be in vain.
- */
+/** The entries that a new node needs before it can accept any others; until then, gossip sent to it is wasted. */
 final class NewcomerEntries {
-    /** What an answer has room for. */
+    /** The space available in a response. */
     static final int MAX_BYTES = 1_000;
 
     private NewcomerEntries() {}
 
-    /** The first entries of the founder and of the inviter, as far as they fit into one answer. */
+    /** The first entries of the founder and the inviter, as far as they fit into one response. */
     static List<Entry> of(Entry admission, Ledger ledger) {
         if (!(EventCodec.decode(admission) instanceof Event.Admission joining)) {
             return List.of();

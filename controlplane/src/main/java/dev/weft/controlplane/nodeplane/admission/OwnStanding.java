@@ -8,7 +8,7 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
 
-/** How this node stands to its network, as its ledger says, and what that forbids. */
+/** This node's standing in its network according to its ledger, and the checks that depend on it. */
 public final class OwnStanding {
     private final NodeId self;
     private final Ledger ledger;
@@ -35,7 +35,7 @@ public final class OwnStanding {
         return members.hasJoined() ? Standing.MEMBER : Standing.JOINING;
     }
 
-    /** Refuses what only a member that runs may do. */
+    /** Throws unless this node is a running member. */
     public void require(boolean running, String otherwise) {
         if (!running || !members.hasJoined()) {
             throw new ControlPlaneException(
@@ -43,7 +43,7 @@ public final class OwnStanding {
         }
     }
 
-    /** Refuses to leave what this node is not part of. */
+    /** Throws unless this node is running: it cannot leave a network that it is not part of. */
     public void requireRunning(boolean running) {
         if (!running) {
             throw new ControlPlaneException(

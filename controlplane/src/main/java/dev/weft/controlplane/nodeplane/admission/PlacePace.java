@@ -1,15 +1,15 @@
 package dev.weft.controlplane.nodeplane.admission;
 
 /**
- * How soon a node may announce new places of its own. The first change is told at once. A machine whose addresses come
- * and go waits longer each time, so that it does not fill everybody's ledger; others see by its packets where it is
- * meanwhile.
+ * Limits how often a node announces new endpoints. The first change is announced immediately. A machine with flapping
+ * addresses waits longer each time, so that it does not fill every ledger; meanwhile peers learn its address from its
+ * packets.
  */
 public final class PlacePace {
     static final long FIRST_GAP_MILLIS = 1_000;
     public static final long MAX_GAP_MILLIS = 60_000;
 
-    /** After so long without a change the next one is a first one again. */
+    /** The delay resets after this long without a change. */
     public static final long CALM_MILLIS = 180_000;
 
     private long changedAt = Long.MIN_VALUE / 2;

@@ -10,7 +10,7 @@ import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import dev.weft.controlplane.rules.RuleFile;
 import java.util.List;
 
-/** Signs access rules. Whom they bind, the tree of admissions says. */
+/** Signs access rules. The admission tree determines which members they bind. */
 public final class RulesWriter {
     private final NodeId self;
     private final Ledger ledger;
@@ -23,9 +23,9 @@ public final class RulesWriter {
     }
 
     /**
-     * Puts them in the place of those that this node has signed before.
+     * Replaces the rules that this node signed before.
      *
-     * @param text with ids for names
+     * @param text the rules, with ids instead of names
      * @param trialMillis after how long they lapse; 0 when they do not
      */
     public void sign(String text, long trialMillis) {

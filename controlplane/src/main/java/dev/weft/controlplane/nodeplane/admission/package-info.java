@@ -1,4 +1,4 @@
-/** How a node comes into the network, what it says about itself there, and how it goes. */
+/** How a node joins the network, announces itself and leaves. */
 @NullMarked
 package dev.weft.controlplane.nodeplane.admission;
 

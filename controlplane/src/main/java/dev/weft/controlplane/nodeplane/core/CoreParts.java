@@ -49,7 +49,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** The parts of one node's protocol, put together; {@link NodeCore} drives them. */
+/** Wires together the parts of one node's protocol; {@link NodeCore} drives them. */
 final class CoreParts {
     final NodeId self;
     final Map<NodeId, Contact> contacts;
@@ -165,7 +165,7 @@ final class CoreParts {
         reachability.announces(facts);
     }
 
-    /** Who begins to ask accuses nobody at first, as after a start. */
+    /** A node that becomes active makes no accusations at first, as after a start. */
     void setPassive(boolean passive, boolean running) {
         if (passive == activeRole.isPassive()) {
             return;
@@ -186,7 +186,7 @@ final class CoreParts {
         outbox.log("node.initiative", "passive", passive);
     }
 
-    /** The node is at work from now on. */
+    /** Starts the parts that work while the node is running. */
     void begin() {
         joining.start();
         retention.start();
@@ -194,7 +194,7 @@ final class CoreParts {
         reachability.start();
     }
 
-    /** The node says nothing any more. */
+    /** Stops those parts, so that the node goes silent. */
     void end() {
         joining.stop();
         retention.stop();
@@ -208,7 +208,7 @@ final class CoreParts {
         reachability.ledgerChanged();
     }
 
-    /** When any part has something to do. */
+    /** The earliest time at which any part has work to do. */
     long nextWakeMillis(boolean running) {
         long always = Math.min(
                 Math.min(
@@ -224,7 +224,7 @@ final class CoreParts {
                 : always;
     }
 
-    /** What is due besides probes, gossip and the farewell. */
+    /** Runs everything that is due, except probes, gossip and the leave announcement. */
     void wake(long now, boolean running) {
         Runnable atWork =
                 () -> EveryPart.run(() -> announcer.wake(now), () -> retention.wake(now), () -> ownTimes.wake(now));

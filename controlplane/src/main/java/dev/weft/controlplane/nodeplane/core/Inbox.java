@@ -45,7 +45,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Opens what comes in, and hands each message to the part that it is for. What is not used is counted, with the reason.
+ * Opens incoming datagrams and dispatches each message to the responsible part. Dropped datagrams are counted by
+ * reason.
  */
 final class Inbox {
     private final CoreClock clock;
@@ -64,9 +65,9 @@ final class Inbox {
     private final Relays relays = new Relays();
     private final SourceLimits sources = new SourceLimits();
 
-    /** What others say to this node's introductions, and to what it holds. */
+    /** Receives peers' responses to this node's introductions and digests. */
     interface Answers {
-        /** Somebody holds just the same. */
+        /** A peer holds exactly the same entries. */
         void isEqual();
 
         void introduced(NodeId sender, InetSocketAddress from, Introduced introduced);
@@ -166,7 +167,10 @@ final class Inbox {
         take(sender, from, new Packet(message, List.of()));
     }
 
-    /** Whether the sender was thrown out: then it is told why, once this node has heard what counts all the same. */
+    /**
+     * Whether the sender has been expelled. If so, runs {@code hear} for the messages that still count, then tells the
+     * sender why.
+     */
     private boolean isOverruled(SealedDatagrams.Opened opened, InetSocketAddress from, Runnable hear) {
         Optional<Entry> overruling = ledger.overruledBy(opened.sender());
         if (overruling.isPresent()) {
@@ -189,11 +193,11 @@ final class Inbox {
     }
 
     /**
-     * Of what somebody says that was thrown out, or in a session that is over, this alone counts: that it knows a later
-     * session of this node, as of a copy of this machine. It would never take the answer that tells it why nobody talks
-     * to it; and two that know a later session of each other would never hear each other again. A member may also have
-     * to be told first who this node is: it lost that with its disk, and reads nothing that a stranger says of
-     * sessions.
+     * Handles a message from an expelled node or a stale session. A notice that the sender knows a later session of
+     * this node (from a clone, say) still counts. Otherwise the sender would never accept the response that explains
+     * why it is ignored, and two nodes that each know a later session of the other would never communicate again. A
+     * member that lost its disk may also need to learn who this node is first, since it ignores session notices from
+     * strangers.
      */
     private void hearStale(byte[] plaintext, boolean isMember, NodeId sender) {
         try {
@@ -227,7 +231,7 @@ final class Inbox {
             case PING -> {
                 Ping ping = (Ping) message;
                 detector.pinged(sender, millis);
-                // Before the answer, which has a digest too: else both would ask.
+                // Compare before sending the ack, which also carries a digest; otherwise both sides would start a sync.
                 dialogue.compare(sender, from, ping.digest());
                 transmitter.acknowledge(sender, from, ping);
             }
@@ -267,7 +271,7 @@ final class Inbox {
         dialogue.compare(sender, from, ack.digest());
     }
 
-    /** Whether the sender holds just what is held here. */
+    /** Whether the sender holds exactly the same entries as this node. */
     private boolean isSated(Message message) {
         long own = ledger.digest();
         return (message instanceof Gossip gossip && gossip.digest() == own)
@@ -289,7 +293,7 @@ final class Inbox {
         return Math.min(relays.nextWakeMillis(), dialogue.nextWakeMillis());
     }
 
-    /** Tells those who asked for a ping that it was in vain, and goes on with what is being pulled. */
+    /** Sends nacks for unanswered indirect pings, and continues pending pulls. */
     void wake(long now) {
         dialogue.wake(now);
         relays.dueForNack(now)

@@ -95,12 +95,12 @@ public final class NodeCore {
         return self;
     }
 
-    /** What follows from the ledger alone. */
+    /** The view derived from the ledger alone. */
     public View ledgerView() {
         return ledger.view();
     }
 
-    /** What this node shows: see {@link ShownView}. */
+    /** The view that this node shows: see {@link ShownView}. */
     public View shownView() {
         return ShownView.of(ledger.view(), detector::isShownDead);
     }
@@ -117,7 +117,7 @@ public final class NodeCore {
         return parts.standing.now();
     }
 
-    /** What a person should know now; empty when all is well. */
+    /** A status note for the user; empty when all is well. */
     public String note() {
         return parts.expulsion.isExpelled() ? parts.expulsion.text() : parts.joining.note();
     }
@@ -126,12 +126,12 @@ public final class NodeCore {
         return outbox.counters();
     }
 
-    /** What the steps since the last call want done. */
+    /** Returns the effects accumulated since the last call. */
     public Step takeStep() {
         return outbox.take();
     }
 
-    /** Begins. */
+    /** Starts the protocol. */
     public void start(LocalFacts localFacts, Moment at) {
         clock.set(at);
         parts.setFacts(localFacts);
@@ -154,7 +154,7 @@ public final class NodeCore {
         }
     }
 
-    /** From now on this node only answers, or asks others by itself again: see {@code ActiveRole}. */
+    /** Switches between only responding and also initiating requests: see {@code ActiveRole}. */
     public void setPassive(boolean passive, Moment at) {
         clock.set(at);
         parts.setPassive(passive, phase == Phase.RUNNING);
@@ -213,7 +213,7 @@ public final class NodeCore {
         parts.rulesWriter.sign(text, trialMillis);
     }
 
-    /** Leaves for good; {@link Phase#GONE} is reached a moment later. */
+    /** Leaves permanently; {@link Phase#GONE} is reached a moment later. */
     public void leave(Moment at) {
         clock.set(at);
         parts.standing.requireRunning(phase == Phase.RUNNING);
@@ -223,7 +223,7 @@ public final class NodeCore {
         parts.leaveAnnouncement.begin(clock.millis(), LeaveAnnouncement.LEAVE_MILLIS);
     }
 
-    /** Once more, so that this run's session is newer than that of the run before. */
+    /** Publishes the leave again, so that this run's session is newer than the previous run's. */
     private void sayThatItHadLeft() {
         phase = Phase.LEAVING;
         parts.sealed.startSession(ownHead() + 1);
@@ -255,7 +255,7 @@ public final class NodeCore {
         }
     }
 
-    /** The host of a probe's target answered that nobody listens there. */
+    /** The host of a probe's target replied that nothing is listening on the port. */
     public void refused(NodeId target, long probeId, Moment at) {
         clock.set(at);
         outbox.count("probes.refused");
@@ -304,7 +304,7 @@ public final class NodeCore {
         return parts.members.somePeers(parts.contacts.keySet(), Startup.MAX_ASKED, random);
     }
 
-    /** This node was thrown out: it says so, and nothing more to anybody. */
+    /** Logs that this node has been expelled, and stops sending. */
     private void expel() {
         if (phase == Phase.GONE) {
             return;
@@ -317,7 +317,7 @@ public final class NodeCore {
         parts.expulsion.warn(outbox);
     }
 
-    /** What comes of entries. */
+    /** Reacts to new entries. */
     private final class News implements EntryIntake.Listener {
         @Override
         public void changed(List<NodeId> about) {
@@ -328,7 +328,7 @@ public final class NodeCore {
             }
             about.forEach(node -> detector.review(node, clock.millis()));
             if (phase == Phase.RUNNING && standing() == Standing.LEFT) {
-                // A copy of this machine has left, or it itself did before it was restored from an old one.
+                // A clone has left, or this machine did before it was restored from an old copy.
                 sayThatItHadLeft();
             } else if (phase == Phase.RUNNING) {
                 parts.announcer.refuteIfAccused();
@@ -347,7 +347,7 @@ public final class NodeCore {
                 startup.proven(entry.sequence(), clock.millis());
             } else if (phase == Phase.RUNNING && entry.hasValidSignature(crypto)) {
                 parts.ownFeed.cameFromOutside(clock.wallMillis());
-                // The machine was cloned or rolled back. Peers may know a session of that other run: this one is newer.
+                // The machine was cloned or rolled back. Peers may know the other run's session, so start a newer one.
                 cloneWarning.shownBy(entry, verdict);
                 parts.sealed.startSession(Math.max(ownHead(), entry.sequence()) + 1);
                 parts.announcer.contradicted();
@@ -365,7 +365,7 @@ public final class NodeCore {
         return ledger.feeds().headSequence(self);
     }
 
-    /** What members say to this node's introductions. */
+    /** Handles members' responses to this node's introductions. */
     private final class Entrance implements Inbox.Answers {
         @Override
         public void isEqual() {

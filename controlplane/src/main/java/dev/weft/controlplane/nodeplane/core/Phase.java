@@ -1,6 +1,6 @@
 package dev.weft.controlplane.nodeplane.core;
 
-/** How far a node is; {@link NodeCore} has the table of what it does in each. */
+/** The lifecycle phase of a node; {@link NodeCore} lists what it does in each. */
 public enum Phase {
     IDLE,
     RECOVERING,

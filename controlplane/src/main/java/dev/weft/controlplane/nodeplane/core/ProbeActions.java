@@ -15,9 +15,9 @@ import dev.weft.controlplane.nodeplane.wire.Message.Ping;
 import dev.weft.controlplane.nodeplane.wire.Message.PingRequest;
 import java.util.random.RandomGenerator;
 
-/** Carries out what the detector wants: pings go out, suspicions and verdicts go into the own feed. */
+/** Carries out the detector's actions: sends pings, and writes suspicions and verdicts to this node's feed. */
 final class ProbeActions implements DetectorActions {
-    /** Members whose last probe's first ping is remembered: more than are probed at one time. */
+    /** Maximum members for which the first ping of the latest probe is tracked; more than are ever probed at once. */
     private static final int MAX_FIRST_PINGS = 256;
 
     private final NodeId self;

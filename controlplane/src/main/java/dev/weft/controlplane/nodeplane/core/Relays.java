@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Pings that this node sends for others, until they are answered or given up. */
+/** Tracks pings that this node sends on behalf of others, until they are answered or expire. */
 public final class Relays {
     public static final int MAX_RELAYS = 256;
 
-    /** So that one that asks too much leaves room for others. */
+    /** Keeps one busy requester from crowding out the others. */
     public static final int MAX_PER_REQUESTER = 64;
 
     private final Map<Long, Relay> relays = new HashMap<>();
 
-    /** Whom to tell when the target answers, or does not. */
+    /** A pending indirect ping, and the requester to notify of its outcome. */
     static final class Relay {
         final NodeId requester;
         final long probeId;
@@ -33,7 +33,7 @@ public final class Relays {
         }
     }
 
-    /** Whether there was room for it. */
+    /** Adds the relay, and returns whether there was room. */
     boolean add(long ownProbeId, Relay relay) {
         if (relays.size() >= MAX_RELAYS || of(relay.requester) >= MAX_PER_REQUESTER) {
             removeExpired(relay.startedAt);
@@ -49,7 +49,7 @@ public final class Relays {
                 .count();
     }
 
-    /** The relay that an answer belongs to. */
+    /** Removes and returns the relay that a response belongs to. */
     Optional<Relay> answered(NodeId target, long ownProbeId) {
         Relay relay = relays.get(ownProbeId);
         if (relay == null || !relay.target.equals(target)) {
@@ -59,7 +59,7 @@ public final class Relays {
         return Optional.of(relay);
     }
 
-    /** Those whose requester is to be told now that the target has not answered. */
+    /** The relays whose requester is now due a nack because the target has not responded. */
     List<Relay> dueForNack(long now) {
         removeExpired(now);
         List<Relay> due = new ArrayList<>();
@@ -77,7 +77,7 @@ public final class Relays {
     }
 
     long nextWakeMillis() {
-        if (relays.isEmpty()) { // as nearly always, and it is asked at each turn
+        if (relays.isEmpty()) { // the usual case, and this runs on every turn
             return Long.MAX_VALUE;
         }
         return relays.values().stream()

@@ -1,4 +1,4 @@
-/** The protocol of one node as one plain object, without clock, socket, file or chance of its own. */
+/** The protocol of one node as a plain object, with no clock, socket, file or random source of its own. */
 @NullMarked
 package dev.weft.controlplane.nodeplane.core;
 

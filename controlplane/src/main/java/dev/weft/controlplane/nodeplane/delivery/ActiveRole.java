@@ -3,14 +3,13 @@ package dev.weft.controlplane.nodeplane.delivery;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 
 /**
- * Whether this node asks others by itself. A passive one does not: another control plane tells it who the members are,
- * and who of them lives. It still answers whoever asks, tells its own entries, and says that it lives when somebody
- * doubts it.
+ * Decides whether this node initiates requests. A passive node does not: another control plane tells it who the members
+ * are and which are alive. It still responds to requests, sends its own entries and refutes accusations.
  */
 public final class ActiveRole {
     /**
-     * How often a passive node compares with a member whose digest it happens to hear, by a probe through the tunnel,
-     * say: so it finds out what a service keeps from it, or a file does not have yet.
+     * How often a passive node syncs with a member whose digest it happens to see, for example in a tunnel probe. This
+     * reveals entries that a service withholds or a file does not have yet.
      */
     static final long COMPARE_MILLIS = 60_000;
 
@@ -33,12 +32,12 @@ public final class ActiveRole {
         return passive;
     }
 
-    /** Who has not joined yet asks in any case: nobody else would tell it of the network. */
+    /** A node that has not joined is always active, since it would not learn about the network otherwise. */
     public boolean isTaken() {
         return !passive || !members.hasJoined();
     }
 
-    /** Whether a sync may begin now, which then does. */
+    /** Whether a sync may begin now; if so, it counts as begun. */
     public boolean beginsSync() {
         if (isTaken()) {
             return true;

@@ -15,19 +15,20 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Where to send to a peer: the address that its last opened datagram came from while that is fresh; else that one and
- * every endpoint it has announced. What comes through the tunnel tells where it is only when nothing comes another way.
+ * Chooses the addresses for sending to a peer: the source of its last authenticated datagram while that is fresh,
+ * otherwise that address plus every announced endpoint. A source inside the tunnel is used only if nothing arrives by
+ * another path.
  */
 public final class AddressBook {
     /** An address that was heard from within this time is used alone. */
     static final long FRESH_MILLIS = 5_000;
 
-    /** So long an address outside of the tunnel is preferred to the one inside. */
+    /** How long an address outside the tunnel is preferred to the one inside. */
     static final long OUTSIDE_MILLIS = 30_000;
 
     public static final int MAX_ADDRESSES = 6;
 
-    /** Only what a member sealed is remembered, so this is never reached. */
+    /** Never reached, since only datagrams sealed by members are recorded. */
     static final int MAX_PEERS = LedgerLimits.MAX_MEMBERS;
 
     private final LeastRecent<NodeId, Heard> heard = new LeastRecent<>(MAX_PEERS);
@@ -42,7 +43,8 @@ public final class AddressBook {
     }
 
     /**
-     * A datagram from the peer was opened; whether it came from a place outside of the tunnel where it was not before.
+     * Records an authenticated datagram from the peer, and returns whether it came from a new address outside the
+     * tunnel.
      */
     public boolean heardFrom(NodeId peer, InetSocketAddress address, long now) {
         Heard last = heard.get(peer);
@@ -57,7 +59,7 @@ public final class AddressBook {
         return !inside && (last == null || !last.address.equals(address));
     }
 
-    /** Somebody looks whether IPv6 gets through inside the tunnel, too. */
+    /** Whether the datagram only tests that IPv6 also works inside the tunnel. */
     private boolean isBesideTheWay(NodeId peer, InetSocketAddress address) {
         return address.getAddress() instanceof Inet6Address
                 && tunnels.to(peer)
@@ -69,7 +71,7 @@ public final class AddressBook {
         return tunnels.isInside(address.getAddress());
     }
 
-    /** Where the peer was heard a short time ago, unless that was inside the tunnel. */
+    /** The peer's recent source address, unless it is inside the tunnel. */
     public Optional<Endpoint> heardOutside(NodeId peer, long now) {
         return Optional.ofNullable(heard.get(peer))
                 .filter(last -> now - last.at < OUTSIDE_MILLIS && !isInside(last.address))
@@ -88,7 +90,7 @@ public final class AddressBook {
         return last == null ? announcedBy(peer) : announcedBy(peer, Set.of(last.address));
     }
 
-    /** The other places where a peer may be that does not answer: what it announces, and the way inside the tunnel. */
+    /** Fallback addresses for an unresponsive peer: its announced endpoints and its address inside the tunnel. */
     List<InetSocketAddress> furtherAddressesOf(NodeId peer, List<InetSocketAddress> tried) {
         Set<InetSocketAddress> further = new LinkedHashSet<>();
         tunnels.to(peer).ifPresent(further::add);
@@ -99,7 +101,7 @@ public final class AddressBook {
         return new ArrayList<>(further);
     }
 
-    /** Where the peer says that it is. */
+    /** The peer's announced addresses. */
     List<InetSocketAddress> announcedBy(NodeId peer) {
         return announcedBy(peer, Set.of());
     }

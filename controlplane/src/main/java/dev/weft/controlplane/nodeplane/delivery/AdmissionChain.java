@@ -13,17 +13,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The admissions between a node's own and the genesis. Whoever has lost them, or never heard of them, cannot tell
- * whether the node was invited by somebody who may; and those of whom they tell may not be there any more to say it
- * themselves.
+ * The admissions between a node's own and the genesis. A peer that lacks them cannot verify that the node's inviter may
+ * invite, and their authors may no longer be around to supply them.
  */
 public final class AdmissionChain {
-    /** So long a chain of inviters is told of; the upper end of a longer one must be known. */
+    /** Maximum length of the chain that is sent; the receiver must already know the top of a longer one. */
     static final int MAX_VOUCHERS = 16;
 
     private AdmissionChain() {}
 
-    /** The one nearest to the founder first: each of the others builds on the one before it. */
+    /** The chain, starting nearest the founder, so that each admission builds on the previous one. */
     public static List<Entry> of(Entry admission, Ledger ledger) {
         List<Entry> chain = new ArrayList<>();
         Set<NodeId> seen = new HashSet<>(Set.of(admission.author()));

@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Where members were that are not where they should be. What somebody announced last may have been wrong, and who is
- * cut off for that cannot say so: then all that it ever announced is tried, a few places each time. So a mesh that fell
- * apart closes again when the cause is gone.
+ * Former addresses of members that cannot be reached at their current ones. A member's last announcement may be wrong,
+ * and a member cut off by it cannot correct it. So its earlier addresses are tried, a few at a time, and a partitioned
+ * mesh heals once the cause is gone.
  */
 final class FormerPlaces {
-    /** Places tried at one time, by turns. */
+    /** Addresses tried per attempt, in rotation. */
     static final int AT_ONE_TIME = 2;
 
     static final int MAX_PLACES = 16;
 
-    /** Entries of one feed that are looked through, from the newest. */
+    /** How many of a feed's newest entries are searched. */
     private static final int MAX_ENTRIES = 256;
 
     private static final int MAX_PEERS = 1_024;
@@ -47,7 +47,7 @@ final class FormerPlaces {
         this.directory = directory;
     }
 
-    /** The next ones to try, besides those that are tried anyway. */
+    /** The next addresses to try, excluding those that are tried anyway. */
     List<InetSocketAddress> next(NodeId peer, Collection<InetSocketAddress> tried) {
         Known all = knownOf(peer);
         List<InetSocketAddress> left = new ArrayList<>(all.places);

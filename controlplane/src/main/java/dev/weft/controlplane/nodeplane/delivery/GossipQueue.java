@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Entries that are news, each with the number of times it was sent. Those sent least go first, and of these the latest:
- * what a sync brought from long ago waits. What does not fit is dropped, in the opposite order: sync brings it anyway.
+ * Entries waiting to be gossiped, each with its send count. The least sent go first, and among those the newest, so old
+ * entries from a sync wait. On overflow, entries are dropped in the opposite order; sync delivers them anyway.
  *
- * <p>Interest in an entry also goes when it comes once more from somebody else, and the more when a peer turns out to
- * hold everything that is held here: telling it was of no use (Demers et al., PODC 1987, call it feedback). A mesh that
- * has heard something falls silent by that, and not only after everybody has sent it so many times.
+ * <p>The count also rises when an entry arrives again from another peer, and by more when a peer turns out to hold
+ * everything already, which made sending useless (Demers et al., PODC 1987, call this feedback). So gossip stops once
+ * the mesh has the entry, before every node has reached its send limit.
  */
 public final class GossipQueue {
     public static final int MAX_ENTRIES = 256;
 
-    /** What one entry needs in a packet besides its own bytes. */
+    /** Overhead per entry in a packet. */
     private static final int FRAME_BYTES = 3;
 
-    /** How much of the interest in an entry a peer takes that holds everything already. */
+    /** Added to each entry's send count when a peer already holds everything. */
     private static final int SATED = 2;
 
     private final Map<EntryRef, Item> items = new LinkedHashMap<>();
@@ -43,13 +43,13 @@ public final class GossipQueue {
     private List<Entry> own = new ArrayList<>();
     private boolean urgent;
 
-    /** Takes an entry of this node, which tells it to everybody. */
+    /** Queues one of this node's entries, which it sends to all members. */
     public void addOwn(Entry entry) {
         add(entry, true);
         own.add(entry);
     }
 
-    /** The own entries that came since the last call. */
+    /** This node's entries added since the last call. */
     public List<Entry> takeOwn() {
         List<Entry> taken = own;
         own = new ArrayList<>();
@@ -57,9 +57,9 @@ public final class GossipQueue {
     }
 
     /**
-     * Takes news of others.
+     * Queues another node's entry.
      *
-     * @param told whether its author has told everybody by itself, so that it is enough to see to those who missed it
+     * @param told whether its author has sent it to all members, so that only those that missed it need it
      */
     public void add(Entry entry, boolean told) {
         urgent |= !told;
@@ -73,14 +73,14 @@ public final class GossipQueue {
         return items.isEmpty();
     }
 
-    /** Whether anything came since the last call that others may be waiting for. */
+    /** Whether any entry that peers may be waiting for was added since the last call. */
     public boolean takeUrgency() {
         boolean was = urgent;
         urgent = false;
         return was;
     }
 
-    /** Somebody else passes it on, too. */
+    /** Records that another peer is spreading the entry too. */
     public void heardAgain(EntryRef ref) {
         Item item = items.get(ref);
         if (item != null) {
@@ -93,7 +93,7 @@ public final class GossipQueue {
         items.values().forEach(item -> item.sent += SATED);
     }
 
-    /** Forgets what was sent so often, or is of no interest any more. */
+    /** Drops the entries whose count has reached the limit, through sends or feedback. */
     public void forget(int sendLimit) {
         items.values().removeIf(item -> item.sent >= sendLimit);
     }
@@ -101,7 +101,7 @@ public final class GossipQueue {
     /**
      * Takes what fits into {@code budgetBytes}, and counts it as sent once.
      *
-     * @param sendLimit an entry that was sent so often is done
+     * @param sendLimit an entry is dropped after this many sends
      */
     List<Entry> take(int budgetBytes, int sendLimit) {
         forget(sendLimit);

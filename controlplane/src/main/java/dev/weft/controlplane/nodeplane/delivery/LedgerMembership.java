@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Answers the detector's questions from the ledger. The lists are built anew after a change only. */
+/** Answers the detector's membership queries from the ledger. The lists are rebuilt only after a change. */
 public final class LedgerMembership implements Membership {
     private final Ledger ledger;
     private final NodeId self;
@@ -81,8 +81,8 @@ public final class LedgerMembership implements Membership {
     }
 
     /**
-     * Whether this node has founded the network, or knows where somebody else is. Who has got the genesis and no more
-     * would take others with it into a network that they cannot find.
+     * Whether this node founded the network or knows another member's address. A node with only the genesis would bring
+     * others into a network that they cannot find.
      */
     public boolean hasJoined() {
         return ledger.isFounded()
@@ -100,7 +100,7 @@ public final class LedgerMembership implements Membership {
         return status(node).filter(MemberStatus.DEAD::equals).isPresent();
     }
 
-    /** Random others: present members first, then dead ones, then {@code strangers}. */
+    /** Random peers: present members first, then dead ones, then {@code strangers}. */
     public List<NodeId> somePeers(Collection<NodeId> strangers, int maximum, RandomGenerator random) {
         List<NodeId> shuffledPresent = new ArrayList<>(present());
         Shuffle.inPlace(shuffledPresent, random);

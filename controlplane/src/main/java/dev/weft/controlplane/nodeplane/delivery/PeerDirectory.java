@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is known of a peer before anything was heard from it: from the ledger, or from the token. */
+/** A peer's key and endpoints from the ledger or the token, available before any contact with it. */
 public record PeerDirectory(Ledger ledger, Map<NodeId, Contact> contacts) {
     /** The key that datagrams to and from the node are sealed with; empty for a stranger. */
     public Optional<PublicKey32> controlKeyOf(NodeId node) {
@@ -21,7 +21,7 @@ public record PeerDirectory(Ledger ledger, Map<NodeId, Contact> contacts) {
                 : Optional.ofNullable(contacts.get(node)).map(Contact::controlKey);
     }
 
-    /** Where it said that its control plane may be reached. */
+    /** The control endpoints that the node has advertised. */
     public List<Endpoint> endpointsOf(NodeId node) {
         List<Endpoint> known = new ArrayList<>(
                 ledger.record(node).map(NodeRecord::controlEndpoints).orElse(List.of()));

@@ -29,16 +29,19 @@ import org.jspecify.annotations.Nullable;
 public final class Transmitter {
     private static final int MESSAGE_BYTES = 48;
 
-    /** A peer that may not know this node gets an introduction with what is sent to it, this often at the most. */
+    /** Minimum interval between the introductions that accompany packets to a peer that may not know this node. */
     private static final long INTRODUCTION_PERIOD_MILLIS = 1_000;
 
-    /** So long a newcomer leaves it to whoever let it in to tell of it, before it introduces itself to others. */
+    /**
+     * How long a newcomer relies on the member that admitted it to spread the news, before introducing itself to
+     * others.
+     */
     private static final long WELCOME_MILLIS = 1_000;
 
-    /** Peers of whom it is remembered when they got one; who was forgotten may get one sooner. */
+    /** Maximum peers whose last introduction time is tracked; an evicted peer may get the next one sooner. */
     private static final int MAX_INTRODUCED = 1_024;
 
-    /** Accusations that ride on what is sent to the accused. */
+    /** Maximum accusations piggybacked on a packet to the accused. */
     private static final int MAX_ACCUSATIONS = 3;
 
     private final NodeId self;
@@ -56,7 +59,7 @@ public final class Transmitter {
     private final LeastRecent<NodeId, Long> vouchedAt = new LeastRecent<>(MAX_INTRODUCED);
     /** Whether another member holds all of this node's entries: then they spread by themselves. */
     private boolean isKnown;
-    /** Until then whoever has let this node in is trusted to tell the others of it. */
+    /** Until this time, the member that admitted this node is relied on to tell the others. */
     private long welcomeUntil = Long.MIN_VALUE;
 
     public Transmitter(
@@ -83,7 +86,7 @@ public final class Transmitter {
         this.random = random;
     }
 
-    /** Sends the first ping of a probe: who reads the short form gets that. */
+    /** Sends the first ping of a probe, in the short form if the peer supports it. */
     public void probe(NodeId peer, Ping ping, long now) {
         send(
                 peer,
@@ -94,9 +97,9 @@ public final class Transmitter {
     }
 
     /**
-     * Sends another ping of the detector, which wants to know when the host refuses it.
+     * Sends another ping for the detector, which needs to know if the host refuses it.
      *
-     * @param again an earlier one was not answered: the peer is looked for at further places, too
+     * @param again whether an earlier ping went unanswered; if so, fallback addresses are tried too
      */
     public void probeAgain(NodeId peer, Ping ping, boolean again, long now) {
         send(peer, ping, new Step.Probe(peer, ping.probeId()), now);
@@ -144,7 +147,7 @@ public final class Transmitter {
         }
     }
 
-    /** Answers a ping to where it came from. */
+    /** Sends an ack to the ping's source address. */
     public void acknowledge(NodeId peer, InetSocketAddress to, Ping ping) {
         long digest = ledger.digest();
         sendPacket(
@@ -155,12 +158,12 @@ public final class Transmitter {
                 null);
     }
 
-    /** Answers to where the question came from. */
+    /** Replies to the request's source address. */
     public void reply(NodeId peer, InetSocketAddress to, Message message) {
         sendPacket(peer, List.of(to), withNews(peer, message), Transmitter::noShortForm, null);
     }
 
-    /** Answers with exactly this packet. */
+    /** Replies with exactly this packet. */
     public void reply(NodeId peer, InetSocketAddress to, Packet packet) {
         sendPacket(peer, List.of(to), packet, Transmitter::noShortForm, null);
     }
@@ -194,7 +197,7 @@ public final class Transmitter {
         if (last != null && now - last < INTRODUCTION_PERIOD_MILLIS) {
             return;
         }
-        // Only for whom there is something to send: a member may name any id in a request.
+        // Track only peers with a key and an address: a member may name any id in a request.
         if (directory.controlKeyOf(peer).isPresent()
                 && !addresses.addressesOf(peer, now).isEmpty()) {
             introducedAt.put(peer, now);
@@ -209,7 +212,7 @@ public final class Transmitter {
         });
     }
 
-    /** Introduces this node to a peer that does not answer, at {@link FormerPlaces places where it was before}. */
+    /** Introduces this node to an unresponsive peer at its {@link FormerPlaces former addresses}. */
     public void seek(NodeId peer, long now) {
         List<InetSocketAddress> places = formerPlaces.next(peer, addresses.addressesOf(peer, now));
         if (!places.isEmpty()) {
@@ -217,12 +220,12 @@ public final class Transmitter {
         }
     }
 
-    /** Introduces this node at the places that the peer announces, wherever it was heard last. */
+    /** Introduces this node at the peer's announced addresses, regardless of where it was last heard from. */
     public void introduceOutside(NodeId peer) {
         introduceAt(peer, addresses.announcedBy(peer));
     }
 
-    /** Introduces this node there. */
+    /** Introduces this node at the given addresses. */
     public void introduceAt(NodeId peer, List<InetSocketAddress> places) {
         ledger.feeds().range(self, 1, 1).forEach(own -> {
             long head = ledger.feeds().headSequence(self);
@@ -230,7 +233,7 @@ public final class Transmitter {
         });
     }
 
-    /** A peer that does not know through whom this node came in learns of those, unless it was told a moment ago. */
+    /** Sends this node's admission chain to a peer that does not know its inviters, unless it was sent a moment ago. */
     public void introduceWithVouchers(NodeId peer, long now) {
         Long last = vouchedAt.get(peer);
         if (last != null && now - last < INTRODUCTION_PERIOD_MILLIS) {
@@ -277,14 +280,14 @@ public final class Transmitter {
         return Packet.of(message, riding);
     }
 
-    /** The accused is told first: what it knows it can refute. */
+    /** Accusations against the peer go first, so that it can refute them. */
     private List<Entry> accusationsOf(NodeId peer) {
         return ledger.record(peer)
                 .map(record -> record.suspicionEntries(MAX_ACCUSATIONS))
                 .orElse(List.of());
     }
 
-    /** A peer holds everything that is held here: to tell it news is of no use, and perhaps to tell others neither. */
+    /** A peer holds everything that is held here, so gossip to it is useless, and perhaps to others too. */
     public void peerIsSated() {
         isKnown = true;
         news.peerIsSated();
@@ -295,7 +298,7 @@ public final class Transmitter {
         welcomeUntil = now + WELCOME_MILLIS;
     }
 
-    /** Whether somebody turned out to hold all that is held here. */
+    /** Whether any peer has turned out to hold everything that is held here. */
     public boolean isKnown() {
         return isKnown;
     }
@@ -306,7 +309,7 @@ public final class Transmitter {
         return config.gossipFactor() * (int) Math.ceil(Math.log10(members + 1.0));
     }
 
-    /** Where a peer is looked for now. */
+    /** The addresses currently used for a peer. */
     public List<InetSocketAddress> placesOf(NodeId peer, long now) {
         return addresses.addressesOf(peer, now);
     }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The way to another agent inside the tunnel, while this machine's data plane has one. A NAT lets the tunnel's packets
- * through even when it has forgotten everything about the control plane's port.
+ * The paths to other agents inside the tunnels that this machine's data plane has. A NAT passes tunnel packets even
+ * after it has dropped its mapping for the control plane's port.
  */
 public final class TunnelPaths {
     private final Ledger ledger;
@@ -38,7 +38,7 @@ public final class TunnelPaths {
         return path;
     }
 
-    /** These have a tunnel by way of a relay. */
+    /** Sets the peers whose tunnel goes through a relay. */
     public void relayed(Set<NodeId> now) {
         relayed = now;
     }
@@ -66,7 +66,7 @@ public final class TunnelPaths {
                 : Optional.empty();
     }
 
-    /** The same by IPv6, where {@link #to} is by IPv4. */
+    /** Like {@link #to}, but always over IPv6. */
     public Optional<InetSocketAddress> toByIpv6(NodeId peer) {
         return to(peer).map(place -> new InetSocketAddress(ipv6Range.addressOf(peer), place.getPort()));
     }
@@ -76,10 +76,7 @@ public final class TunnelPaths {
         return ipv4 == null ? member.meshIp6() : ipv4;
     }
 
-    /**
-     * What a node has on its own interfaces it announces last: there the port is the real one, whatever a NAT makes of
-     * it.
-     */
+    /** A node announces its local interface addresses last, and those have the real port regardless of NAT. */
     private Optional<Integer> port(NodeId peer) {
         List<Endpoint> announced =
                 ledger.record(peer).map(NodeRecord::controlEndpoints).orElse(List.of());

@@ -1,4 +1,4 @@
-/** How a packet gets to a peer: where the peer is, and which news goes along. */
+/** Delivers packets to peers: chooses their addresses and the entries to piggyback. */
 @NullMarked
 package dev.weft.controlplane.nodeplane.delivery;
 

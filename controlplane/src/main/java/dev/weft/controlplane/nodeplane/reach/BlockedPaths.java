@@ -11,15 +11,15 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Finds members that answer, but not by one way that should be open as well: a firewall closes it. From whom nothing
- * came that way for a while it is sent introductions there. These do not change where the other one looks for this
- * node, as pings would, and whatever is answered shows that the way is open.
+ * Finds members that respond, but not on a particular path that should also be open, which indicates a firewall. A
+ * member that has been silent on that path for a while is sent introductions over it. Unlike pings, these do not change
+ * the address that the peer uses for this node, and any response shows that the path is open.
  */
 public final class BlockedPaths {
     private static final int MAX_AT_ONCE = 16;
     private static final long LOOK_MILLIS = 1_000;
 
-    /** In a large mesh each is asked less often, so that at rest few introductions go out. */
+    /** In a large mesh each member is checked less often, so that an idle node sends few introductions. */
     private static final long SPREAD_MILLIS = 1_000;
 
     private final TunnelPaths tunnels;
@@ -30,34 +30,34 @@ public final class BlockedPaths {
     private long lookAt = Long.MAX_VALUE;
 
     /**
-     * How often is asked.
+     * How often a path is checked.
      *
-     * @param periodMillis between two introductions to somebody who does not answer
-     * @param settledMillis for so long nothing is asked after something came that way, at least
-     * @param minUnanswered so many introductions without an answer are not chance
-     * @param closedMillis between two introductions by a way that is known to be closed
+     * @param periodMillis interval between introductions to a member that does not respond
+     * @param settledMillis minimum pause after a datagram arrives on the path
+     * @param minUnanswered how many unanswered introductions rule out random loss
+     * @param closedMillis interval between introductions on a path known to be blocked
      */
     public record Pace(long periodMillis, long settledMillis, int minUnanswered, long closedMillis) {
-        /** Within this time a closed way is known. */
+        /** A blocked path is detected within this time. */
         public long noticedMillis() {
             return (minUnanswered + 2) * periodMillis;
         }
     }
 
-    /** What is known of one member with a direct tunnel. */
+    /** The state of one member with a direct tunnel. */
     private static final class State {
         private long nextAt;
         private int asked;
         private long askedByAt = Long.MIN_VALUE / 2;
-        /** How often it has asked in a row. */
+        /** How many introductions it has sent in a row. */
         private int askedBy;
     }
 
     /**
-     * One way to each member.
+     * Watches one path to each member.
      *
-     * @param isExpected whether a member would answer now if the way was open
-     * @param ask sends an introduction that way
+     * @param isExpected whether a member would respond now if the path were open
+     * @param ask sends an introduction over the path
      */
     BlockedPaths(TunnelPaths tunnels, Pace pace, Predicate<NodeId> isExpected, Consumer<NodeId> ask) {
         this.tunnels = tunnels;
@@ -66,7 +66,7 @@ public final class BlockedPaths {
         this.ask = ask;
     }
 
-    /** Who does not answer that way. */
+    /** The members that do not respond on this path. */
     SortedSet<NodeId> closed() {
         SortedSet<NodeId> closed = new TreeSet<>();
         states.forEach((peer, state) -> {
@@ -77,7 +77,7 @@ public final class BlockedPaths {
         return closed;
     }
 
-    /** The tunnels may be others than before. */
+    /** Called when the set of tunnels may have changed. */
     void tunnelsChanged(long now) {
         for (NodeId peer : tunnels.path().sessions().keySet()) {
             if (states.size() < LedgerLimits.MAX_MEMBERS && !states.containsKey(peer)) {
@@ -90,7 +90,7 @@ public final class BlockedPaths {
         plan(now);
     }
 
-    /** A datagram of the member came that way: an answer, or one that shows the way to be open. */
+    /** A datagram from the member arrived on this path: a response, or another that shows the path is open. */
     void heard(NodeId peer, long now) {
         State state = states.get(peer);
         if (state != null) {
@@ -100,8 +100,9 @@ public final class BlockedPaths {
     }
 
     /**
-     * The member asks that way itself. For a while a firewall takes what is sent there for an answer to that, and lets
-     * it through: to ask now would show nothing. Then it is this one's turn. Who asks again and again gets no answer.
+     * The member is checking this path itself. For a while a firewall lets packets to it through as responses, so a
+     * check now would prove nothing; this node takes its turn later. Repeated checks mean that the member gets no
+     * responses.
      */
     void askedBy(NodeId peer, long now) {
         State state = states.get(peer);

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * What firewalls close although the tunnel works: the port of the control plane outside of it, so that a member is cut
- * off as soon as the tunnel ends; and IPv6 inside of it, to which names would lead programs first.
+ * Detects what firewalls block even though the tunnel works: the control plane's port outside the tunnel, which cuts a
+ * member off as soon as the tunnel goes down; and IPv6 inside the tunnel, which programs try first when they use names.
  */
 public final class Firewalls {
     public static final BlockedPaths.Pace OUTSIDE = new BlockedPaths.Pace(20_000, 60_000, 3, 60_000);
 
-    /** Lost by chance, an address would be taken out of hosts files and put back. */
+    /** Random packet loss must not cause an address to be removed from hosts files and added again. */
     public static final BlockedPaths.Pace IPV6 = new BlockedPaths.Pace(10_000, 240_000, 5, 240_000);
 
     private final NodeId self;
@@ -41,7 +41,7 @@ public final class Firewalls {
         this.ledger = ledger;
         this.tunnels = tunnels;
         this.probes = probes;
-        // An agent that is down answers nowhere; and a passive one needs no port of others.
+        // An agent that is down responds on no path, and a passive node does not need its peers' ports.
         this.outside = new BlockedPaths(
                 tunnels, OUTSIDE, peer -> activeRole.isTaken() && isAlive(peer), transmitter::introduceOutside);
         this.ipv6 = new BlockedPaths(
@@ -69,17 +69,17 @@ public final class Firewalls {
                 .isPresent();
     }
 
-    /** Who answers inside its tunnel alone. */
+    /** The members that respond only inside their tunnel. */
     SortedSet<NodeId> closedPorts() {
         return outside.closed();
     }
 
-    /** Who answers by IPv4 alone inside its tunnel. */
+    /** The members that respond only over IPv4 inside their tunnel. */
     SortedSet<NodeId> ipv4Only() {
         return ipv6.closed();
     }
 
-    /** A sealed datagram came from there. */
+    /** Records the source of a sealed datagram. */
     void heardFrom(NodeId peer, InetSocketAddress from, long now) {
         InetAddress address = from.getAddress();
         if (!tunnels.isInside(address)) {
@@ -89,7 +89,7 @@ public final class Firewalls {
         }
     }
 
-    /** A member introduced itself from there. */
+    /** Records the source of a member's introduction. */
     void introducedFrom(NodeId peer, InetSocketAddress from, long now) {
         if (from.getAddress() instanceof Inet6Address address && tunnels.isInside(address)) {
             ipv6.askedBy(peer, now);

@@ -14,20 +14,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Where others see this node, from what they tell it. It changes rarely: what many say outweighs what one says, and
- * each change makes the time until the next one longer.
+ * This node's addresses as observed and reported by its peers. They change rarely: the majority wins, and each change
+ * lengthens the delay before the next.
  */
 public final class Observed {
-    /** The reports of one moment come one after the other, and of both ports. */
+    /** Time to collect related reports, which arrive one by one and for both ports. */
     static final long SETTLE_MILLIS = 250;
 
-    /**
-     * When this machine's own addresses have changed and nobody says anything for so long, it is no longer behind a
-     * NAT.
-     */
+    /** If no report arrives for this long after the machine's own addresses change, it is no longer behind a NAT. */
     static final long SILENCE_MILLIS = 30_000;
 
-    /** So long after it, who has not heard of the change yet may still say where this node was before. */
+    /** For this long after such a change, peers unaware of it may still report the old address. */
     static final long FORMER_MILLIS = 10_000;
 
     private final CoreClock clock;
@@ -95,9 +92,9 @@ public final class Observed {
     }
 
     /**
-     * This machine has other addresses of its own now, so what was said before is of another place.
+     * This machine's own addresses have changed, so earlier reports are obsolete.
      *
-     * @param places where it was
+     * @param places its previous endpoints
      */
     void moved(Set<Endpoint> places) {
         former = Set.copyOf(places);
@@ -116,7 +113,7 @@ public final class Observed {
         silentAt = Long.MAX_VALUE;
     }
 
-    /** Whether where this node is seen has changed. */
+    /** Returns whether the observed addresses have changed. */
     boolean wake(long now) {
         boolean changed = false;
         if (now >= silentAt) {

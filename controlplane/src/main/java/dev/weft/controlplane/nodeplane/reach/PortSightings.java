@@ -11,15 +11,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What others say of one port of this node: where most see it. Who sees it where it is announced says nothing more, so
- * what somebody said last counts until it says something else. A NAT that maps anew for each peer lets all say
- * something else: then what was said first stays.
+ * Elects the endpoint that most peers report for one port of this node. A peer that sees the announced endpoint stops
+ * reporting, so its last report counts until it sends another. Behind a NAT with a separate mapping per peer all
+ * reports differ, and the first one stays.
  */
 final class PortSightings {
-    /** The last ones that said something. */
+    /** How many of the most recent reporters are kept. */
     static final int MAX_REPORTERS = 16;
 
-    /** The time between two changes: at first, and at the most. */
+    /** The initial and the maximum delay between two changes. */
     static final long FIRST_HOLD_MILLIS = 5_000;
 
     static final long MAX_HOLD_MILLIS = 600_000;
@@ -36,7 +36,7 @@ final class PortSightings {
         }
     }
 
-    /** Nothing that was said counts any more; what was elected stays until somebody says something else. */
+    /** Discards all votes; the elected endpoint stays until a peer reports another. */
     void forgetVotes() {
         votes.clear();
         changedAt = Long.MIN_VALUE / 2;
@@ -51,7 +51,7 @@ final class PortSightings {
         return Optional.ofNullable(elected);
     }
 
-    /** Whom the votes of those who are still present would elect now. */
+    /** The endpoint that the votes of the members still present would elect now. */
     Optional<Endpoint> leading(Predicate<NodeId> isPresent) {
         votes.keySet().removeIf(reporter -> !isPresent.test(reporter));
         Map<Endpoint, Integer> counts = new TreeMap<>();
@@ -64,12 +64,12 @@ final class PortSightings {
                 .or(this::elected);
     }
 
-    /** When the next change may be made: each makes the time until the next one longer. */
+    /** The earliest time for the next change; each change lengthens the delay. */
     long changeableAt() {
         return changedAt + holdMillis;
     }
 
-    /** Whether that changes anything. */
+    /** Elects the endpoint, and returns whether that is a change. */
     boolean elect(Optional<Endpoint> endpoint, long now) {
         if (endpoint.equals(elected())) {
             return false;

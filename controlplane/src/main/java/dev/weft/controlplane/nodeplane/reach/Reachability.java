@@ -24,8 +24,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * How this node and the others reach each other: who is seen where, through whom traffic goes where there is no direct
- * way, and what probes inside the tunnels say.
+ * Tracks how this node and its peers reach each other: observed addresses, relays where there is no direct path, and
+ * the results of tunnel probes.
  */
 public final class Reachability {
     private final CoreClock clock;
@@ -38,16 +38,16 @@ public final class Reachability {
     private final Firewalls firewalls;
     private final TunnelSurvey survey;
     private final Outbox outbox;
-    /** Where this node said that it is. */
+    /** The endpoints that this node announced. */
     private Set<Endpoint> announced = Set.of();
 
-    /** The same without what others have told it. */
+    /** The announced endpoints, without those observed by peers. */
     private Set<Endpoint> ownPlaces = Set.of();
 
-    /** Whose tunnel was said to be silent. */
+    /** The members whose tunnel was last reported as silent. */
     private SortedSet<NodeId> toldSilent = new TreeSet<>();
 
-    /** Who was said to answer by IPv4 alone. */
+    /** The members last reported as responding only over IPv4. */
     private SortedSet<NodeId> toldIpv4Only = new TreeSet<>();
 
     private boolean running;
@@ -121,7 +121,7 @@ public final class Reachability {
         toldIpv4Only = new TreeSet<>();
     }
 
-    /** What the data plane knows of the paths to the others. */
+    /** Takes the data plane's current paths to the peers. */
     public void see(DataPath path) {
         if (running) {
             tunnels.see(path);
@@ -133,7 +133,7 @@ public final class Reachability {
         }
     }
 
-    /** The members have changed, or what they announce. */
+    /** Called when the members or their announcements have changed. */
     public void ledgerChanged() {
         if (running) {
             if (!tunnels.path().unreached().isEmpty()) {
@@ -143,7 +143,7 @@ public final class Reachability {
         }
     }
 
-    /** What this node announces of itself; part of it may be what was observed. */
+    /** Records the facts that this node announces, which may include observed endpoints. */
     public void announces(LocalFacts facts) {
         Set<Endpoint> all = new HashSet<>(facts.endpoints());
         all.addAll(facts.controlEndpoints());
@@ -154,11 +154,11 @@ public final class Reachability {
             observed.moved(announced);
         }
         ownPlaces = own;
-        // For a moment a machine may have no address at all: what counts is where it was before.
+        // A machine may briefly have no address at all; keep the previous ones.
         announced = all.isEmpty() ? announced : all;
     }
 
-    /** A datagram of a member came from there. */
+    /** Records the source of a member's datagram. */
     public void heardFrom(NodeId sender, InetSocketAddress from) {
         if (addresses.heardFrom(sender, from, clock.millis())) {
             sightings.changed();
@@ -166,7 +166,7 @@ public final class Reachability {
         firewalls.heardFrom(sender, from, clock.millis());
     }
 
-    /** A member introduced itself from there. */
+    /** Records the source of a member's introduction. */
     public void introducedFrom(NodeId sender, InetSocketAddress from) {
         firewalls.introducedFrom(sender, from, clock.millis());
     }
@@ -182,12 +182,12 @@ public final class Reachability {
     public void answered(NodeId sender, RelayAnswer answer) {
         relayed(relays.answered(sender, answer, clock.millis()));
         if (answer.granted() && !relays.isSearched(answer.other())) {
-            // The other end finds no direct way: then what looks like one here may be dead.
+            // The other end finds no direct path, so the one seen from here may be dead.
             probes.soon(answer.other(), clock.millis());
         }
     }
 
-    /** An answer came to a ping; it may be one that went through a tunnel. */
+    /** Handles an ack, which may belong to a tunnel probe. */
     public void acknowledged(NodeId sender, long probeId) {
         probes.answered(sender, probeId, clock.millis());
         tellSilent();

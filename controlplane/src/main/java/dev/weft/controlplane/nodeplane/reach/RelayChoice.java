@@ -18,31 +18,31 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Finds a relay for each member that this node cannot reach directly. A relay is asked, best first, and tells both ends
- * whether it carries their traffic; of those that do, both ends choose the one that a hash of the three ids puts first.
- * So both choose the same, though neither knows with whom the other has a session.
+ * Finds a relay for each member that this node cannot reach directly. Relays are asked in order of preference, and tell
+ * both ends whether they will carry their traffic. Among those that will, each end picks the first by a hash of the
+ * three ids. So both pick the same relay without knowing each other's sessions.
  *
- * <p>The kernel of a relay carries on without its agent. So a dead one that was chosen stays chosen while there is a
- * session with it, unless one that is alive offers itself; and a dead member stays relayed while the relay has a
- * session with it.
+ * <p>A relay's kernel keeps forwarding without its agent. So a chosen relay that is dead stays chosen while there is a
+ * session with it, unless a live one makes an offer; and a dead member stays relayed while the relay has a session with
+ * it.
  */
 public final class RelayChoice {
     /** After this time without an answer the next relay is asked. */
     static final long ANSWER_MILLIS = 1_000;
 
-    /** A relay that carries is asked again this often. */
+    /** How often the request to the relay in use is renewed. */
     public static final long RENEW_MILLIS = 5_000;
 
-    /** And counts so long after its last answer. */
+    /** How long a relay's offer is valid after its last response. */
     public static final long LEASE_MILLIS = 20_000;
 
-    /** How often one is looked for to a member whose agent is down, when none was found at first. */
+    /** Retry interval for finding a relay to a member whose agent is down, if the first round found none. */
     static final long ASK_FOR_DEAD_EVERY_MILLIS = 30_000;
 
-    /** Members for whom a relay is looked for. */
+    /** Maximum members for which a relay is sought. */
     static final int MAX_UNREACHED = 128;
 
-    /** Relays that offer themselves for one member. */
+    /** Maximum relay offers per member. */
     static final int MAX_OFFERS = 8;
 
     private final NodeId self;
@@ -54,7 +54,7 @@ public final class RelayChoice {
     private SortedMap<NodeId, NodeId> chosen = new TreeMap<>();
     private long wakeAt = Long.MAX_VALUE;
 
-    /** The search of a relay to one member. */
+    /** The search for a relay to one member. */
     private static final class Search {
         private final Map<NodeId, Long> offers = new HashMap<>();
         private int asked;
@@ -70,12 +70,12 @@ public final class RelayChoice {
         this.transmitter = transmitter;
     }
 
-    /** Members that are reached through another one, and through whom. */
+    /** Maps each relayed member to its relay. */
     SortedMap<NodeId, NodeId> chosen() {
         return chosen;
     }
 
-    /** The paths to the others have changed, or who is a relay. */
+    /** Called when the paths to peers or the set of relays have changed. */
     boolean changed(long now) {
         SortedSet<NodeId> unreached = tunnels.path().unreached();
         searches.keySet().removeIf(peer -> !unreached.contains(peer) || !isMember(peer));
@@ -87,7 +87,7 @@ public final class RelayChoice {
         return choose(now);
     }
 
-    /** Whether a relay is looked for to this member. */
+    /** Whether this node is looking for a relay to the member. */
     boolean isSearched(NodeId peer) {
         return searches.containsKey(peer);
     }
@@ -117,7 +117,7 @@ public final class RelayChoice {
         wakeAt = Long.MAX_VALUE;
     }
 
-    /** Asks where it is time to; whether the choice has changed. */
+    /** Sends the requests that are due, and returns whether the choice has changed. */
     boolean wake(long now) {
         if (now < wakeAt) {
             return false;
@@ -152,7 +152,7 @@ public final class RelayChoice {
     private boolean choose(long now) {
         SortedMap<NodeId, NodeId> next = new TreeMap<>();
         searches.forEach((peer, search) -> {
-            // A dead one cannot renew its offer; when it is back it has time to do so.
+            // A dead relay cannot renew its offer, so give it time to do so when it returns.
             search.offers.replaceAll((relay, at) -> members.isDead(relay) ? now : at);
             search.offers.values().removeIf(at -> now - at > LEASE_MILLIS);
             List<NodeId> candidates = candidates(peer);
@@ -185,7 +185,7 @@ public final class RelayChoice {
         return isMember(node) && announcesRelay(node);
     }
 
-    /** Whether its machine may be there, whatever its agent does. */
+    /** Whether the node's machine may be up, regardless of its agent. */
     private boolean isMember(NodeId node) {
         return members.isPresent(node) || members.isDead(node);
     }

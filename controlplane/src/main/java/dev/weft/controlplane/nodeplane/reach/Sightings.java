@@ -18,25 +18,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the others where they are seen, when that is none of the places that they announce: so a node behind a NAT
- * learns its own mapping without any server. Who announces what was seen hears no more of it.
+ * Tells peers the address they are seen at, if it is not one that they announce, so that a node behind a NAT learns its
+ * mapping without a server. The reports stop once the peer announces that address.
  */
 public final class Sightings {
-    /** A node that has just come or moved is about to announce its addresses by itself. */
+    /** A short delay, since a node that has just started or moved is about to announce its addresses itself. */
     static final long SETTLE_MILLIS = 400;
 
-    /** One node is told something new not more often than this. */
+    /** Minimum interval between different reports to one node. */
     static final long CHANGED_MILLIS = 2_000;
 
-    /** And the same again, as datagrams get lost; in a large mesh more rarely, as others tell it too. */
+    /**
+     * Interval for repeating a report, since datagrams get lost; longer in a large mesh, where other peers report too.
+     */
     static final long REPEAT_MILLIS = 60_000;
 
     static final int TELLERS = 16;
 
-    /** Nodes that are told at one time; the rest a moment later. */
+    /** Maximum reports sent at once; the rest follow a moment later. */
     static final int MAX_TOLD_AT_ONCE = 16;
 
-    /** Nodes of which it is remembered what they were told. */
+    /** Maximum nodes whose last report is remembered. */
     static final int MAX_TOLD = 1_024;
 
     private final CoreClock clock;
@@ -65,7 +67,7 @@ public final class Sightings {
         this.transmitter = transmitter;
     }
 
-    /** Somebody may be seen at a new place. */
+    /** Called when a peer may have been seen at a new address. */
     void changed() {
         lookAt = Math.min(lookAt, clock.millis() + SETTLE_MILLIS);
     }

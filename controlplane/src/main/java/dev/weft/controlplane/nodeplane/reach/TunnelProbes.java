@@ -23,32 +23,29 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * Asks through each tunnel now and then: how long it takes, and whether anything gets through at all. That also renews
- * the tunnel's session, so an idle tunnel needs no keepalive for it.
+ * Probes each tunnel periodically, for its round-trip time and to see whether it works at all. This also renews the
+ * tunnel's session, so an idle tunnel needs no keepalive for that.
  */
 public final class TunnelProbes {
     /** Less than the two minutes after which WireGuard renews a session that is in use. */
     public static final long PERIOD_MILLIS = 50_000;
 
-    /**
-     * How soon a probe without answer is followed by the next one, at the latest; for most tunnels a few round trips
-     * are less.
-     */
+    /** The longest wait before an unanswered probe is retried; most tunnels use a few round trips, which is less. */
     static final long TIMEOUT_MILLIS = 1_500;
 
     public static final long SHORTEST_TIMEOUT_MILLIS = 750;
     private static final int TIMEOUT_ROUND_TRIPS = 4;
 
-    /** Nobody is asked out of turn sooner than this after the last probe. */
+    /** Minimum time between a probe and an unscheduled one to the same peer. */
     public static final long MIN_GAP_MILLIS = 3_000;
 
-    /** A tunnel that has just come up is asked within this time. */
+    /** A tunnel that has just come up is probed within this time. */
     static final long FIRST_MILLIS = 500;
 
-    /** Not all at once after a start. */
+    /** Avoids probing all tunnels at once after a start. */
     static final int MAX_AT_ONCE = 16;
 
-    /** Those that wait are looked for this often. */
+    /** How often to check for probes that are due. */
     public static final long LOOK_MILLIS = 250;
 
     private static final int MAX_COUNTED = 1_000;
@@ -61,7 +58,7 @@ public final class TunnelProbes {
     private final SortedSet<NodeId> silent = new TreeSet<>();
     private long lookAt = Long.MAX_VALUE;
 
-    /** What is known of one tunnel. */
+    /** The probe state of one tunnel. */
     private static final class State {
         private long nextAt;
         private long sentAt;
@@ -80,17 +77,14 @@ public final class TunnelProbes {
         this.random = random;
     }
 
-    /** What came of them. */
+    /** The probe results by peer. */
     Map<NodeId, TunnelProbe> results() {
         Map<NodeId, TunnelProbe> results = new TreeMap<>();
         states.forEach((peer, state) -> results.put(peer, new TunnelProbe(state.roundTripMillis, state.unanswered)));
         return results;
     }
 
-    /**
-     * Who answered before and does not any more: nothing gets through, and no firewall that was there from the start is
-     * why.
-     */
+    /** The peers that used to respond but have stopped, which rules out a firewall that was there from the start. */
     SortedSet<NodeId> silent() {
         return silent;
     }
@@ -101,7 +95,7 @@ public final class TunnelProbes {
         return state != null && state.unanswered == 0;
     }
 
-    /** There are tunnels to these, and to no others. */
+    /** Starts probing the tunnels to these peers, and forgets peers that no longer have a tunnel. */
     void tunnels(Iterable<NodeId> peers, long now) {
         for (NodeId peer : peers) {
             if (states.size() < LedgerLimits.MAX_MEMBERS && !states.containsKey(peer)) {
@@ -116,7 +110,7 @@ public final class TunnelProbes {
         plan(now);
     }
 
-    /** There is reason to doubt that tunnel: it is asked now, unless it was just asked. */
+    /** Probes a doubtful tunnel now, unless it was just probed. */
     void soon(NodeId peer, long now) {
         State state = states.get(peer);
         if (state != null && state.probeId == 0 && now - state.sentAt >= MIN_GAP_MILLIS) {
@@ -125,7 +119,7 @@ public final class TunnelProbes {
         }
     }
 
-    /** Who says that it is elsewhere now may not be where the tunnel leads. */
+    /** Probes peers that announce new endpoints, since their tunnel may still point to the old one. */
     void ledgerChanged(long now) {
         states.forEach((peer, state) -> {
             List<Endpoint> announced = announced(peer);
@@ -155,7 +149,7 @@ public final class TunnelProbes {
                 .orElse(List.of());
     }
 
-    /** An answer came, maybe to one of these probes. */
+    /** Handles an ack, which may belong to one of these probes. */
     void answered(NodeId peer, long probeId, long now) {
         State state = states.get(peer);
         if (state == null || state.probeId == 0 || state.probeId != probeId) {
@@ -194,13 +188,13 @@ public final class TunnelProbes {
 
     private void probe(NodeId peer, State state, long now) {
         if (!isAlive(peer)) {
-            // An agent that stands still, or is not there, answers nobody; that says nothing of its tunnel.
+            // A stalled or absent agent responds to no one, which says nothing about its tunnel.
             state.unanswered = 0;
             silent.remove(peer);
         } else if (state.probeId != 0) {
             state.unanswered = Math.min(MAX_COUNTED, state.unanswered + 1);
         }
-        // A few in a row tell a lost datagram from a dead tunnel; then there is time.
+        // A few quick retries distinguish a lost datagram from a dead tunnel; after that, slow down.
         boolean soon = state.unanswered < TunnelProbe.SILENT_PROBES;
         if (!soon && state.roundTripMillis.isPresent()) {
             silent.add(peer);

@@ -25,20 +25,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the others say of their tunnels. They are asked only when somebody here wants to know, so it costs nothing while
- * nobody looks. An agent that does not know the question drops it, and counts as one that has not answered.
+ * Collects peers' reports on their tunnels. Peers are queried only on demand, so the survey costs nothing while unused.
+ * An agent that does not support the request drops it, and counts as not having responded.
  */
 public final class TunnelSurvey {
-    /** At one look; the others have their turn at the next. */
+    /** Maximum peers queried per call; the rest get their turn in the next. */
     static final int MAX_ASKED = 64;
 
-    /** Nobody is asked again sooner. */
+    /** Minimum interval between requests to one peer. */
     public static final long ASK_AGAIN_MILLIS = 5_000;
 
-    /** An answer is shown so long; it comes within this time, or counts for nothing. */
+    /** How long a response is shown; also the timeout after which a late response is ignored. */
     static final long KEPT_MILLIS = 60_000;
 
-    /** Whoever has left so many questions unanswered is asked once in {@link #KEPT_MILLIS}. */
+    /** After this many unanswered requests, a peer is queried only once per {@link #KEPT_MILLIS}. */
     static final int MAX_UNANSWERED = 3;
 
     static final int MAX_ANSWERS = 1_024;
@@ -52,7 +52,7 @@ public final class TunnelSurvey {
     private final Transmitter transmitter;
     private final LeastRecent<NodeId, Answer> answers = new LeastRecent<>(MAX_ANSWERS);
 
-    /** What one member has said, and how often it was asked since. */
+    /** One member's last report, and the number of requests since. */
     private record Answer(
             long askedAt, int unanswered, @Nullable Tunnels told, long toldAt) {
         private static final Answer NONE = new Answer(Long.MIN_VALUE / 2, 0, null, Long.MIN_VALUE / 2);
@@ -75,7 +75,7 @@ public final class TunnelSurvey {
         this.transmitter = transmitter;
     }
 
-    /** What is known now, this node's own report included; and asks anew. */
+    /** Returns the current reports, including this node's, and requests new ones. */
     Map<NodeId, TunnelReport> look(NodeId self, long now) {
         Map<Integer, NodeId> byPrefix = byPrefix(self);
         Map<NodeId, TunnelReport> reports = new HashMap<>();
@@ -104,7 +104,7 @@ public final class TunnelSurvey {
     private void ask(NodeId peer, long now) {
         Answer last = answerOf(peer);
         answers.put(peer, new Answer(now, last.unanswered() + 1, last.told(), last.toldAt()));
-        // Without news: who does not know the question does not read what rides on it.
+        // No piggybacked entries: an agent that does not support the request would drop them too.
         transmitter.send(peer, Packet.of(new TunnelsRequest(), List.of()), now);
     }
 
@@ -119,7 +119,7 @@ public final class TunnelSurvey {
         }
     }
 
-    /** What this node says of its own: the state that most have, and who has another. */
+    /** This node's report: the most common tunnel state, and the peers that differ from it. */
     private Tunnels own() {
         Map<State, Integer> counts = new EnumMap<>(State.class);
         SortedMap<NodeId, State> states = new TreeMap<>();
@@ -156,7 +156,7 @@ public final class TunnelSurvey {
         groups.computeIfAbsent(way, key -> new ArrayList<>()).add(Tunnels.prefix(peer));
     }
 
-    /** When not all fit, nothing is said of those that are left out. */
+    /** If not all peers fit, the omitted ones are reported as unknown. */
     private static Tunnels told(State usual, Map<Others, List<Integer>> groups) {
         int room = Tunnels.MAX_NAMED;
         boolean isWhole = groups.size() <= Tunnels.MAX_GROUPS;
@@ -173,7 +173,7 @@ public final class TunnelSurvey {
         return new Tunnels(isWhole ? usual : State.UNKNOWN, others);
     }
 
-    /** A member whose id begins as that of another one cannot be told from it: nothing is said of either. */
+    /** Members that share an id prefix cannot be told apart, so both are omitted. */
     private Map<Integer, NodeId> byPrefix(NodeId self) {
         Map<Integer, NodeId> all = new HashMap<>();
         all.put(Tunnels.prefix(self), self);

@@ -1,4 +1,4 @@
-/** How members reach each other: where they are seen, what firewalls close, relays, and probes inside the tunnels. */
+/** How members reach each other: observed addresses, firewall detection, relays and tunnel probes. */
 @NullMarked
 package dev.weft.controlplane.nodeplane.reach;
 

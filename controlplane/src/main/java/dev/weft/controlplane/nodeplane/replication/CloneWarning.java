@@ -7,8 +7,8 @@ import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.ThrottledLog;
 
 /**
- * Tells that entries with this node's key come from outside: the machine was cloned or rolled back. They come in
- * dozens, and as long as its copy runs; each is counted, and one a minute is logged.
+ * Warns when entries signed with this node's key arrive from outside: the machine was cloned or rolled back. They
+ * arrive by the dozen for as long as the clone runs, so each is counted but only one a minute is logged.
  */
 public final class CloneWarning {
     public static final String NAME = "identity.used-elsewhere";

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Takes entries into the ledger, own ones and others', and tells whom they are about. */
+/** Adds local and remote entries to the ledger, and reports which nodes they affect. */
 public final class EntryIntake {
     private final CoreClock clock;
     private final Ledger ledger;
@@ -38,21 +38,21 @@ public final class EntryIntake {
     private final Set<NodeId> touched = new LinkedHashSet<>();
     private long rebuilds;
 
-    /** Entries that others build on, and that are not here. */
+    /** Tracks missing entries that other entries build on. */
     interface Needs {
-        /** The sender of an entry has something of the author, up to that number, that the entry builds on. */
+        /** The sender's entry builds on entries of {@code author}, up to that number, which the sender holds. */
         void missing(NodeId author, long sequence, NodeId sender, InetSocketAddress from);
 
         /** The sender has sent an entry. */
         void came(NodeId author, long sequence, NodeId sender);
     }
 
-    /** What comes of entries. */
+    /** Is notified of the effects of entries. */
     public interface Listener {
-        /** Once after every call that changed the ledger: about whom there is news. */
+        /** Called once after every call that changed the ledger, with the affected nodes. */
         void changed(List<NodeId> about);
 
-        /** An entry of this node that it has not written in this run, or that it lacks the entries before. */
+        /** One of this node's entries arrived that it did not write in this run, or whose predecessors it lacks. */
         void ownEntryFromOutside(Entry entry, Verdict verdict);
 
         /** A revocation of this node that cannot be put into the ledger, as entries before it are missing. */
@@ -60,9 +60,9 @@ public final class EntryIntake {
     }
 
     /**
-     * An intake.
+     * Creates an intake.
      *
-     * @param listener is told what came of it
+     * @param listener notified of the effects
      */
     public EntryIntake(
             CoreClock clock,
@@ -91,10 +91,10 @@ public final class EntryIntake {
         return room;
     }
 
-    /** Writes an own entry and spreads it. */
+    /** Writes an entry to this node's feed and spreads it. */
     public Entry publish(Event event) {
         if (ledger.feeds().isTooFar(ownFeed.self(), ownFeed.nextSequence(clock.wallMillis()))) {
-            // An earlier version has written more without a checkpoint than is taken now.
+            // An earlier version wrote more entries without a checkpoint than are accepted now.
             writeCheckpoint();
         }
         Entry entry = write(event);
@@ -110,13 +110,13 @@ public final class EntryIntake {
         return entry;
     }
 
-    /** Says which own entries still matter. */
+    /** Publishes which of this node's entries still matter. */
     void publishCheckpoint() {
         writeCheckpoint();
         finish();
     }
 
-    /** Nothing looks at the ledger between two parts: one keeps what the other lets go. */
+    /** Nothing reads the ledger between two parts, since one part keeps entries that another releases. */
     private void writeCheckpoint() {
         Entry before = null;
         for (Checkpoint part : Checkpoints.parts(ledger, ownFeed.self(), clock.wallMillis())) {
@@ -131,7 +131,7 @@ public final class EntryIntake {
         }
     }
 
-    /** Takes what rode on a datagram. */
+    /** Takes the entries piggybacked on a datagram. */
     public void take(List<byte[]> wires, NodeId sender, InetSocketAddress from) {
         for (byte[] wire : wires) {
             try {
@@ -143,7 +143,7 @@ public final class EntryIntake {
         finish();
     }
 
-    /** Takes one entry, and says what the ledger did with it. */
+    /** Takes one entry, and returns the ledger's verdict. */
     public Verdict take(Entry entry, NodeId sender, InetSocketAddress from) {
         Verdict verdict = takeOne(entry, sender, from);
         finish();
@@ -151,9 +151,9 @@ public final class EntryIntake {
     }
 
     /**
-     * Takes entries that no member has sent, in whatever order. Nobody can be asked for what they build on.
+     * Takes entries, in any order, that did not come from a member, so missing predecessors cannot be requested.
      *
-     * @return those that are not held now, and why not
+     * @return the entries that are not held afterwards, with the reasons
      */
     public Map<Entry, Verdict> takeFound(List<Entry> entries) {
         Map<Entry, Verdict> left = new LinkedHashMap<>();
@@ -185,10 +185,10 @@ public final class EntryIntake {
             ledger.takeProofs().forEach(this::keep);
             keep(entry);
             ledger.takeForgotten().forEach(outbox::prune);
-            // A new author does not know everybody; one that was here before does.
+            // A new author does not know all members yet; an established one does.
             news.add(entry, knowsAuthor);
             if (verdict == Verdict.JUMPED) {
-                // What it keeps of older entries.
+                // Fetch the older entries that it keeps.
                 missing(entry.author(), entry.sequence(), sender, from);
             } else if (verdict == Verdict.FORK) {
                 outbox.warn(
@@ -204,11 +204,12 @@ public final class EntryIntake {
             }
         } else if (verdict == Verdict.UNKNOWN_INVITER && EventCodec.decode(entry) instanceof Event.Admission joining) {
             if (!entry.author().equals(sender)) {
-                // Nobody can be asked who is a stranger itself: it brings its inviter's admission, see Reception.
+                // An unknown sender cannot be asked; it supplies its inviter's admission itself, see
+                // IntroductionHandler.
                 missing(joining.invite().inviterId(), 1, sender, from);
             }
         } else if (verdict.isOverruled()) {
-            // The sender has not heard of the revocation yet, and will.
+            // The sender has not heard of the revocation yet, but will.
             return verdict;
         } else if (!verdict.isHarmless()) {
             outbox.warn("entry.refused", "entry", entry.ref().shortText(), "reason", verdict.word());
@@ -239,7 +240,7 @@ public final class EntryIntake {
         touch(entry, EventCodec.decode(entry));
     }
 
-    /** Lets go what no longer matters. */
+    /** Prunes the entries that no longer matter. */
     void prune(long retentionMillis) {
         List<Pruning> dropped = ledger.prune(clock.wallMillis(), retentionMillis);
         dropped.forEach(outbox::prune);
@@ -265,7 +266,7 @@ public final class EntryIntake {
 
     private void finish() {
         if (ledger.rebuilds() != rebuilds) {
-            // Who was thrown out, or has let go of what it said, may have accused anybody.
+            // An author that was expelled, or has released entries, may have accused any member.
             rebuilds = ledger.rebuilds();
             ledger.records().forEach(record -> touched.add(record.id()));
         }

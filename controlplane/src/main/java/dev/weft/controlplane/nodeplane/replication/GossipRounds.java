@@ -17,18 +17,18 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Spreads news. Who writes an entry tells it to all members at once, when they are not too many: one hop, one datagram
- * each. What comes from others goes to a few random peers every period until all was sent often enough; at once, when
- * its author cannot have told everybody.
+ * Spreads new entries. An author sends its entry directly to all members, unless there are too many: one hop, one
+ * datagram each. Other authors' entries go to a few random peers every period until they reach the send limit, starting
+ * immediately if the author cannot have reached every member.
  */
 public final class GossipRounds {
-    /** The shortest time between two rounds: news that comes in a burst goes on in one. */
+    /** Minimum time between two rounds, so that a burst of entries is forwarded in one. */
     private static final long GAP_MILLIS = 20;
 
-    /** So many are told of an own entry at once; where there are more, it spreads by rounds. */
+    /** Maximum members that get this node's entry directly; in a larger mesh it spreads through rounds. */
     public static final int MAX_TOLD = 128;
 
-    /** What a packet has room for beside the message. */
+    /** The space left in a packet after the message. */
     private static final int TOLD_BYTES = SealedDatagrams.MAX_PACKET_BYTES - 48;
 
     private final CoreConfig config;
@@ -60,7 +60,10 @@ public final class GossipRounds {
         this.random = random;
     }
 
-    /** There is news: own entries are told at once, also by a passive node; it does not pass on what others say. */
+    /**
+     * Called when there are new entries. This node's own are sent immediately, even if it is passive; a passive node
+     * forwards no others.
+     */
     public void soon(long now) {
         for (Entry own : news.takeOwn()) {
             tell(own, somePeers(MAX_TOLD), now);
@@ -79,7 +82,7 @@ public final class GossipRounds {
         repeatSchedule.stop();
     }
 
-    /** Ends what this node does unasked, until there is news again. */
+    /** Stops unsolicited gossip until there are new entries. */
     public void pause() {
         nextAt = Long.MAX_VALUE;
         growthComparison.stop();
@@ -94,7 +97,7 @@ public final class GossipRounds {
         return Math.min(nextAt, Math.min(repeatSchedule.nextWakeMillis(), growthComparison.nextWakeMillis()));
     }
 
-    /** Tells this own entry, which was told just now, again soon. */
+    /** Schedules quick repeats of an entry that this node has just written and sent. */
     public void insistOn(Entry own, long now) {
         repeatSchedule.on(own, now);
     }
@@ -119,14 +122,14 @@ public final class GossipRounds {
         nextAt = done ? Long.MAX_VALUE : now + config.gossipPeriodMillis();
     }
 
-    /** Tells the last own entry, and goes on with it until it was sent often enough. */
+    /** Sends this node's final entry, and keeps gossiping it until it reaches the send limit. */
     public void sayFarewell(Entry left, List<NodeId> peers, long now) {
         news.add(left, true);
         tell(left, peers, now);
         soon(now);
     }
 
-    /** Tells an own entry, together with the one before: who lacks that one could not take it. */
+    /** Sends one of this node's entries along with its predecessor, without which a peer could not accept it. */
     private void tell(Entry own, List<NodeId> peers, long now) {
         List<Entry> tail = new ArrayList<>(ledger.feeds().before(own).stream().toList());
         tail.add(own);

@@ -1,8 +1,8 @@
 package dev.weft.controlplane.nodeplane.replication;
 
 /**
- * When a node whose membership has just grown compares digests with somebody, besides those that pings carry. Where
- * many join at once, what one of them has missed is found by that, and not only when somebody happens to probe it.
+ * Schedules digest comparisons, in addition to those in pings, just after the membership has grown. When many nodes
+ * join at once, this finds missed entries without waiting for a probe.
  */
 final class GrowthComparison {
     static final long PERIOD_MILLIS = 200;
@@ -12,7 +12,7 @@ final class GrowthComparison {
     private long endsAt = Long.MIN_VALUE;
     private long nextAt = Long.MAX_VALUE;
 
-    /** So many are present now. */
+    /** Records how many members are present. */
     void members(int now, long millis) {
         if (now > members) {
             endsAt = millis + LASTS_MILLIS;

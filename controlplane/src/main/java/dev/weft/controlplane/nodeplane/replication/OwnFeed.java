@@ -17,22 +17,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and signs this node's own entries, each after the last one of the feed.
+ * Writes and signs this node's entries, appending each to its feed.
  *
- * <p>Entries of this node may come from outside, although it has written since: it was restored from a backup, or
- * cloned, and then was alone. They come in pieces, and what it wrote after the last piece would contradict the next
- * one. Until no more have come for a while, it goes on where it last wrote itself: so there is one fork and not
- * several.
+ * <p>This node's own entries may arrive from outside after it has already written new ones, if it was restored from a
+ * backup or cloned and then ran alone. They arrive in batches, and an entry appended to one batch would contradict the
+ * next. So until none has arrived for a while, the node continues from the entry it last wrote itself, which causes one
+ * fork instead of several.
  */
 public final class OwnFeed {
-    /**
-     * Entries of an hour, and of those up to the next checkpoint, that are kept for starts and for what people ask for.
-     */
+    /** The part of the hourly and per-checkpoint entry limits that is reserved for starts and user commands. */
     static final int RESERVED = 1_000;
 
     private static final long HOUR_MILLIS = 3_600_000;
 
-    /** How long no own entry may have come from outside. */
+    /** The feed is settled once none of this node's entries has arrived from outside for this long. */
     public static final long SETTLED_MILLIS = 1_000;
 
     private final Crypto crypto;
@@ -41,7 +39,7 @@ public final class OwnFeed {
     private final NodeId self;
     private final Ledger ledger;
     private long lastTime;
-    /** By this run. */
+    /** The last entry written in this run. */
     private @Nullable Entry lastWritten;
 
     private long cameFromOutsideAt = Long.MIN_VALUE / 2;
@@ -58,7 +56,7 @@ public final class OwnFeed {
         return self;
     }
 
-    /** An entry was read: what is written next is later. */
+    /** Observes an entry's time, so that the next entry written is later. */
     public void witness(Entry entry, long wallMillis) {
         lastTime = HybridTime.witness(lastTime, entry.time(), wallMillis);
         if (entry.author().equals(self)) {
@@ -66,21 +64,21 @@ public final class OwnFeed {
         }
     }
 
-    /** An entry of this node that it has not written in this run. */
+    /** Records the arrival of one of this node's entries that it did not write in this run. */
     public void cameFromOutside(long wallMillis) {
         cameFromOutsideAt = wallMillis;
     }
 
-    /** The number that the next entry will have; it may be lower than that of the last one of the feed. */
+    /** The number of the next entry; it may be lower than that of the feed's last entry. */
     public long nextSequence(long wallMillis) {
         return base(wallMillis).map(base -> base.sequence() + 1).orElse(1L);
     }
 
     private Optional<Entry> base(long wallMillis) {
-        // The clock may have been set, whichever way.
+        // The clock may have been set forward or back.
         boolean settled = Math.abs(wallMillis - cameFromOutsideAt) >= SETTLED_MILLIS;
         Entry last = lastWritten;
-        // What comes before a checkpoint of its other self would count for nothing.
+        // An entry placed before the other run's checkpoint would not count.
         boolean goesOn = !settled
                 && last != null
                 && isEnd(last)
@@ -94,8 +92,8 @@ public final class OwnFeed {
     }
 
     /**
-     * Whether what can wait may be written now. Who writes more than others take without a checkpoint could write
-     * nothing at all, not even that it lives.
+     * Whether a non-urgent entry may be written now. A node that wrote more than peers accept without a checkpoint
+     * could write nothing at all, not even that it is alive.
      */
     boolean hasRoom(long wallMillis) {
         long longAgo = nextSequence(wallMillis) - (LedgerLimits.MAX_ENTRIES_PER_HOUR - RESERVED);
@@ -120,12 +118,12 @@ public final class OwnFeed {
         return HybridTime.next(after, datedMillis(wallMillis));
     }
 
-    /** Others take off what this node has said that its times are ahead. */
+    /** Adds the clock offset that this node has published, since peers subtract it. */
     private long datedMillis(long wallMillis) {
         return wallMillis + ledger.times().aheadMillis(self);
     }
 
-    /** The next entry of the own feed; it is in the ledger when this returns, and stored by the caller. */
+    /** Writes the next entry of this node's feed and adds it to the ledger; the caller stores it. */
     public Entry write(Event event, long wallMillis) {
         Entry head = base(wallMillis).orElse(null);
         lastTime = nextTime(head, wallMillis);

@@ -10,12 +10,12 @@ import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 
 /**
- * Notices that this node's entries are dated in the future, because its clock was ahead when it wrote earlier ones, and
- * says so: others then take that off. A clock that is behind looks the same from here; so those of the others are
- * asked.
+ * Detects that this node's entries are dated in the future because its clock was once ahead, and publishes the offset
+ * for peers to subtract. A clock that is now behind looks the same locally, so the times of peers' entries are checked
+ * too.
  */
 public final class OwnTimes {
-    /** A smaller difference is over by itself before it confuses anybody. */
+    /** A smaller offset disappears by itself before it causes confusion. */
     static final long MIN_AHEAD_MILLIS = 3_600_000;
 
     public static final long PERIOD_MILLIS = 60_000;
@@ -67,7 +67,7 @@ public final class OwnTimes {
         }
     }
 
-    /** Whether most others have written nothing later than this clock says. */
+    /** Whether most other authors have no entry dated later than this clock. */
     private boolean isConfirmed(long wallMillis) {
         FeedSet feeds = ledger.feeds();
         EntryTimes times = ledger.times();

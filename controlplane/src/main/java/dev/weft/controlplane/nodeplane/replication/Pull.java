@@ -31,31 +31,34 @@ import java.util.Optional;
  * <p>What is asked for follows from the ledger each time anew, so a pull goes on where it was, whoever helps.
  */
 public final class Pull {
-    /** Authors that are known to be incomplete; of more this node hears in a later comparison. */
+    /** Maximum incomplete feeds that are tracked; a later comparison finds any others. */
     public static final int MAX_TARGETS = 1_024;
 
     static final int MAX_HELPERS = 3;
 
-    /** With those who sent an entry that needs others: it may be news that nobody else has, so these do not wait. */
+    /**
+     * The limit including peers that sent an entry with missing predecessors. Such a peer may be the only source, so it
+     * is asked without waiting.
+     */
     public static final int MAX_HELPERS_IN_NEED = 16;
 
-    /** A helper is asked so often at most: with the window this bounds what arrives in a second. */
+    /** Minimum interval between requests to a helper; together with the window it bounds the incoming rate. */
     static final long PERIOD_MILLIS = 25;
 
     static final int MAX_TRIES = 7;
 
-    /** So often the time for an answer stays as it is: where many join at once a peer has no room for all of them. */
+    /** Retries before the timeout starts to grow: when many nodes join at once, a peer cannot serve them all. */
     private static final int QUICK_TRIES = 3;
 
-    /** Answers in a row that brought nothing of use, and answers that left one author where it was. */
+    /** Limits on consecutive responses that bring no progress at all (idle), or none for one author (fruitless). */
     static final int MAX_IDLE = 8;
 
     static final int MAX_FRUITLESS = 6;
 
-    /** The same where everything of the author was asked for. */
+    /** The per-author limit when the whole feed was requested. */
     static final int MAX_FRUITLESS_FROM_START = 3;
 
-    /** How far back the first question about a fork goes, and how much further the next one. */
+    /** How far back the first request for a fork reaches, and the factor for each further request. */
     private static final long FIRST_BACK = 2;
 
     private static final long BACK_FACTOR = 4;
@@ -64,7 +67,7 @@ public final class Pull {
     private static final long MIN_TIMEOUT_MILLIS = 40;
     private static final long MAX_TIMEOUT_MILLIS = 1_000;
 
-    /** An answer that has begun and stands still for half a round trip and this has lost the rest of it. */
+    /** If a partial response stalls for half a round trip plus this time, the rest counts as lost. */
     private static final long GRACE_MILLIS = 10;
 
     private static final long MAX_GRACE_MILLIS = 60;
@@ -74,19 +77,22 @@ public final class Pull {
     private final Map<NodeId, Helper> helperOf = new HashMap<>();
     private long lastQuestion;
 
-    /** One author that is asked for. */
+    /** An author whose entries are being pulled. */
     private static final class Target {
         long upTo;
-        /** Its feed has forked: what is missing may begin anywhere, and is looked for further and further back. */
+        /**
+         * Whether its feed has forked. The missing part may then begin anywhere, so the search reaches further and
+         * further back.
+         */
         boolean forked;
 
-        /** Where the branch that is not here has been followed to. */
+        /** How far the missing branch has been followed. */
         long position;
 
         long back;
         long seen;
 
-        /** Others wait for it. */
+        /** Requested first, because other entries depend on it. */
         boolean first;
 
         boolean asked;
@@ -132,14 +138,14 @@ public final class Pull {
         }
     }
 
-    /** A question to be sent. */
+    /** A request to send. */
     record Ask(NodeId peer, InetSocketAddress address, Want want) {}
 
     /**
-     * A helper that has given everything it was asked for.
+     * A helper that has delivered everything requested.
      *
-     * @param gained whether any of it was of use
-     * @param digest of its ledger
+     * @param gained whether any of it was useful
+     * @param digest the digest of its ledger
      */
     record Finished(NodeId peer, InetSocketAddress address, boolean gained, long digest) {}
 
@@ -147,7 +153,7 @@ public final class Pull {
         this.feeds = feeds;
     }
 
-    /** A number that changes with whatever comes of the author. */
+    /** A value that changes with every new entry of the author. */
     private long stateOf(NodeId author) {
         return feeds.digests().contribution(author);
     }
@@ -156,15 +162,15 @@ public final class Pull {
         return !helpers.isEmpty();
     }
 
-    /** Of how many authors something is asked for. */
+    /** The number of authors being pulled. */
     int targets() {
         return helperOf.size();
     }
 
     /**
-     * The peer has something of the author that is not here.
+     * Records that the peer has entries of the author that are missing here.
      *
-     * @param needed whether an entry that the peer has just sent waits for it
+     * @param needed whether an entry that the peer has just sent depends on them
      * @return false when there is no room to remember it
      */
     boolean told(NodeId peer, InetSocketAddress address, Head head, boolean needed, long now) {
@@ -200,7 +206,7 @@ public final class Pull {
         return true;
     }
 
-    /** A datagram of an answer has come, and its entries are in the ledger. */
+    /** Called for each datagram of a response, after its entries are in the ledger. */
     void received(NodeId peer, SyncEntries entries, long now) {
         Helper helper = helpers.get(peer);
         if (helper == null) {
@@ -222,7 +228,7 @@ public final class Pull {
         }
     }
 
-    /** The answer is over. */
+    /** Ends the helper's current request. */
     private void close(Helper helper, boolean complete) {
         helper.question = 0;
         helper.receivedNumbers = 0;
@@ -254,9 +260,7 @@ public final class Pull {
         helper.idle = progress ? 0 : helper.idle + 1;
     }
 
-    /**
-     * What came, or would come, builds on something else than what is here: the place where it parts is further back.
-     */
+    /** The peer's entries build on a different branch from the local one, so the fork point is further back. */
     private void lookBack(NodeId author, Target target) {
         if (!target.forked) {
             target.forked = true;
@@ -269,7 +273,7 @@ public final class Pull {
         return !target.forked && feeds.rank(author) >= target.upTo;
     }
 
-    /** An entry of the author has come from the peer. */
+    /** Records that an entry of the author arrived from the peer. */
     void came(NodeId author, long sequence, NodeId peer) {
         Helper helper = helperOf.get(author);
         Target target = helper == null ? null : helper.targets.get(author);
@@ -278,7 +282,7 @@ public final class Pull {
         }
     }
 
-    /** Questions that are to be asked now. */
+    /** The requests to send now. */
     List<Ask> due(long now) {
         List<Ask> asks = new ArrayList<>();
         for (Helper helper : List.copyOf(helpers.values())) {
@@ -317,7 +321,7 @@ public final class Pull {
                     target.stateWhenAsked = stateOf(author);
                     long position = target.forked ? target.position : feeds.headSequence(author);
                     long after = position - target.back;
-                    // What a checkpoint keeps may lie anywhere before it.
+                    // The entries that a checkpoint keeps may be anywhere before it.
                     target.after = target.back > 0 && after < feeds.base(author) ? 0 : Math.max(0, after);
                     target.seen = 0;
                     ranges.add(new Range(author, target.after, target.upTo));
@@ -332,7 +336,7 @@ public final class Pull {
         return Optional.of(new Ask(helper.peer, helper.address, new Want(helper.question, ranges)));
     }
 
-    /** Helpers of whom nothing is left to ask; they are forgotten with this. */
+    /** Removes and returns the helpers with nothing left to request. */
     List<Finished> finished() {
         List<Finished> finished = new ArrayList<>();
         for (Helper helper : List.copyOf(helpers.values())) {

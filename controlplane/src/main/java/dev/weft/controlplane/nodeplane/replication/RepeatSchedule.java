@@ -5,21 +5,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is told again, and when. Telling all in one hop misses those whose datagram gets lost, and rounds take a second
- * to reach the last of them. That is quick enough for most news, but whoever is accused though it lives wants to be
- * shown as alive at once, and it happens so seldom that telling it six times costs nothing.
+ * Schedules the repeats of a broadcast. A one-hop broadcast misses peers whose datagram is lost, and gossip rounds take
+ * a second to reach the last of them. That is fast enough for most entries, but a falsely accused node should show as
+ * alive immediately, and this is so rare that sending six times costs nothing.
  *
- * @param <T> what is told
+ * @param <T> the item that is sent
  */
 public final class RepeatSchedule<T> {
-    /** So long after the first time. */
+    /** The delays, counted from the first send. */
     public static final List<Long> AGAIN_MILLIS = List.of(100L, 200L, 300L, 500L, 700L);
 
     private @Nullable T subject;
     private long toldAt;
     private int next = AGAIN_MILLIS.size();
 
-    /** It was just told for the first time; what was told before is out of date. */
+    /** Starts the schedule for an item that was just sent, replacing the previous item. */
     void on(T told, long now) {
         subject = told;
         toldAt = now;
@@ -35,7 +35,7 @@ public final class RepeatSchedule<T> {
         return next < AGAIN_MILLIS.size() ? toldAt + AGAIN_MILLIS.get(next) : Long.MAX_VALUE;
     }
 
-    /** What is to be told now; whoever is late tells it once and not several times in a row. */
+    /** The item to send now, if any; overdue repeats are merged into one. */
     Optional<T> due(long now) {
         if (now < nextWakeMillis()) {
             return Optional.empty();

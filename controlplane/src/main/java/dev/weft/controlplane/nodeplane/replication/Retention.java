@@ -8,12 +8,16 @@ import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.RetentionConfig;
 
 /**
- * Keeps the ledger bounded: says now and then which own entries no longer matter, and drops what others have let go.
+ * Keeps the ledger bounded: periodically checkpoints this node's feed, and prunes the entries that others have
+ * released.
  */
 public final class Retention {
     private static final int MIN_CHECKPOINT_ENTRIES = 20;
 
-    /** After so many own entries the next look does not wait: others take few more without a checkpoint. */
+    /**
+     * After this node has written this many entries, the next check runs immediately: peers accept only a limited
+     * number without a checkpoint.
+     */
     private static final int MAX_CHECKPOINT_ENTRIES = LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT / 4;
 
     private final NodeId self;
@@ -22,7 +26,7 @@ public final class Retention {
     private final Ledger ledger;
     private final EntryIntake intake;
     private long nextAt = Long.MAX_VALUE;
-    /** The number of the last own entry when that was last looked at. */
+    /** The number of this node's last entry at the previous check. */
     private long seen;
 
     public Retention(NodeId self, CoreClock clock, RetentionConfig config, Ledger ledger, EntryIntake intake) {
@@ -33,7 +37,7 @@ public final class Retention {
         this.intake = intake;
     }
 
-    /** Looks at once: one that always ends before the period is over would write without end. */
+    /** Checks immediately; otherwise the feed of a node that always stops within one period would grow forever. */
     public void start() {
         nextAt = clock.millis();
     }
@@ -47,14 +51,15 @@ public final class Retention {
     }
 
     /**
-     * Another machine with this node's key may be far ahead, whatever is written here: that is no reason to look again.
+     * Another machine with this node's key may stay far ahead whatever is written here, which must not trigger another
+     * check.
      */
     private boolean isCrowded() {
         long from = Math.max(seen, last());
         return nextAt != Long.MAX_VALUE && ledger.feeds().headSequence(self) >= from + MAX_CHECKPOINT_ENTRIES;
     }
 
-    /** Where another machine has written with this node's key, the newest checkpoint may be any of both. */
+    /** If another machine has written with this node's key, the newest checkpoint may come from either. */
     private long last() {
         return Checkpoints.newest(ledger.feeds(), self);
     }
@@ -72,7 +77,7 @@ public final class Retention {
         intake.prune(config.retentionMillis());
     }
 
-    /** Sooner where there are many authors: what they wrote since their checkpoints is held of all of them. */
+    /** Lower when there are many authors, since every author's entries since its last checkpoint are held. */
     private long checkpointEntries() {
         int authors = Math.max(1, ledger.feeds().authors().size());
         return Math.min(

@@ -5,29 +5,32 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * What a starting node has heard about its own feed. It writes only once it knows that it holds the whole of it: a
- * machine restored from a backup would otherwise write a second entry with a number that it has used before.
+ * Tracks what a starting node has learned about its own feed. The node writes only once it knows that it holds the
+ * whole feed: a machine restored from a backup would otherwise reuse a sequence number.
  *
- * <p>Done when {@link #ENOUGH_ANSWERS} peers (or all that were asked) have answered and everything they told of is
- * here, or when the time is over: it is shorter once anybody has answered, and longer while a peer says that it holds
- * more. Who has never heard of the network has written nothing but its admission: one answer is enough. Once an entry
- * of its own that it lacks was seen it waits as long as somebody shows it: to write would be to fork, and whoever shows
- * that entry can give the ones before it. When nobody does any more, it may be that nobody can. Where the feed has
- * forked already it does not wait: what contradicts the own entries cannot be had before this node may ask for it.
+ * <p>Startup is done when {@link #ENOUGH_ANSWERS} peers (or all that were asked) have responded and all entries they
+ * reported have arrived, or on a timeout. The timeout is shorter once any peer has responded, and longer while a peer
+ * claims to hold more. A newcomer has written only its admission, so one response is enough.
+ *
+ * <p>Once the node sees one of its own entries that it lacks, it waits as long as a peer keeps presenting it: writing
+ * would fork the feed, and that peer can supply the earlier entries. When no peer presents it any more, they may be
+ * unobtainable. If the feed has already forked, the node does not wait, since it cannot get the conflicting entries
+ * until it is allowed to request them.
  */
 public final class Startup {
     public static final int ENOUGH_ANSWERS = 3;
     public static final int MAX_ASKED = 5;
     public static final long ASK_AGAIN_MILLIS = 150;
     /**
-     * So long after the first answer the others may take: they are asked once more in that time, and who is down would
-     * keep this node from its work.
+     * How long to wait for more responses after the first: enough for one retry, without letting a peer that is down
+     * delay the start.
      */
     static final long OTHERS_MILLIS = 200;
 
     private static final int PATIENCE_FACTOR = 6;
     /**
-     * Of many peers only a few are asked at a time: so long it may take until one is among them that shows it again.
+     * Only a few peers are asked at a time, so it may take this many recovery periods to reach one that presents the
+     * entry again.
      */
     private static final int PROOF_FACTOR = 20;
 
@@ -45,7 +48,7 @@ public final class Startup {
     private boolean forked;
 
     /**
-     * Begins to ask.
+     * Starts querying peers.
      *
      * @param peers how many can be asked
      * @param isNewcomer whether this node holds nothing but its admission
@@ -64,13 +67,13 @@ public final class Startup {
         highestTold = Math.max(highestTold, headSequence);
     }
 
-    /** An entry of the own feed was seen, with its signature. */
+    /** Records that a validly signed entry of this node's feed was seen. */
     public void proven(long sequence, long now) {
         highestProven = Math.max(highestProven, sequence);
         provenAt = now;
     }
 
-    /** An entry of the own feed was seen that contradicts one that is here: to write makes it no worse. */
+    /** Records that an entry of this node's feed contradicts a local one, so writing cannot make things worse. */
     public void contradicted() {
         forked = true;
     }

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 
 /** Carries the messages of {@link SyncEngine} and {@link Pull} to and from peers. */
 public final class SyncDialogue implements EntryIntake.Needs {
-    /** A question that leads to further ones is answered only when there is room for all of them. */
+    /** A request that leads to follow-up requests is answered only if the rate limit allows all of them. */
     private static final int MIN_ROOM = SyncEngine.MAX_QUESTIONS;
 
     private final NodeId self;
@@ -41,9 +41,9 @@ public final class SyncDialogue implements EntryIntake.Needs {
     }
 
     /**
-     * A dialogue of one node with all others.
+     * Creates one node's dialogue with all its peers.
      *
-     * @param mayBegin asked when this node would begin a dialogue by itself
+     * @param mayBegin consulted before this node initiates a sync
      */
     public SyncDialogue(
             NodeId self,
@@ -70,20 +70,20 @@ public final class SyncDialogue implements EntryIntake.Needs {
         starts.ledgerChanged(clock.millis());
     }
 
-    /** Asks a peer for all that this node, which has just joined, lacks. */
+    /** Asks a peer for everything that this node lacks just after joining. */
     public void startJoined(NodeId peer, InetSocketAddress to, long theirDigest) {
         starts.joined(clock.millis());
         start(peer, to, theirDigest);
     }
 
-    /** A datagram of the peer was opened; nothing of what it says is in the ledger yet. */
+    /** Called when a datagram from the peer has been opened, before its entries are in the ledger. */
     public void heardFrom(NodeId peer) {
         if (isDead.test(peer)) {
             starts.returned(peer);
         }
     }
 
-    /** A peer has told its digest. */
+    /** Compares a peer's digest with the local one, and may start a sync. */
     public void compare(NodeId peer, InetSocketAddress from, long digest) {
         boolean free = !pull.isActive() || starts.hasReturned(peer);
         if (free && starts.shouldStart(peer, engine.digest(), digest, clock.millis()) && mayBegin.getAsBoolean()) {
@@ -91,7 +91,7 @@ public final class SyncDialogue implements EntryIntake.Needs {
         }
     }
 
-    /** Asks the peer what it has that is not here. */
+    /** Asks the peer for the entries that are missing here. */
     void start(NodeId peer, InetSocketAddress to, long theirDigest) {
         outbox.count("sync.started");
         starts.started(peer, engine.digest(), theirDigest, clock.millis());
@@ -122,7 +122,7 @@ public final class SyncDialogue implements EntryIntake.Needs {
             List<Head> missing = engine.missing(heads.heads());
             List<Packet> beyond = engine.beyond(heads, starts.room(peer, clock.millis()));
             send(peer, from, beyond.isEmpty() && missing.isEmpty() ? engine.nothing() : beyond);
-            // What another peer was asked for a moment ago would come twice.
+            // Entries just requested from another peer would arrive twice.
             if (!starts.isAsking(clock.millis())) {
                 told(peer, from, missing);
             }
@@ -130,10 +130,10 @@ public final class SyncDialogue implements EntryIntake.Needs {
     }
 
     /**
-     * Two that ask each other at once would both tell everything. The one with the higher id answers, and so hears what
-     * the other lacks.
+     * Two nodes whose requests cross would both send everything. So only the one with the higher id responds, and
+     * learns what the other lacks.
      *
-     * @param whole whether the question is about everything, so it is no part of an answer
+     * @param whole whether the request covers everything, and so is not part of a response
      */
     private boolean yields(NodeId peer, boolean whole) {
         boolean crossed = whole && starts.isAsking(peer, clock.millis());
@@ -156,7 +156,7 @@ public final class SyncDialogue implements EntryIntake.Needs {
         }
     }
 
-    /** Entries of a sync have come, and are in the ledger. */
+    /** Called after the entries of a sync datagram are in the ledger. */
     public void received(NodeId peer, InetSocketAddress from, SyncEntries entries) {
         pull.received(peer, entries, clock.millis());
         if (entries.question() == 0 && entries.number() == entries.of()) {
@@ -165,13 +165,13 @@ public final class SyncDialogue implements EntryIntake.Needs {
         }
     }
 
-    /** An entry needs others of the author, up to that number, which the sender has. */
+    /** An entry depends on the author's entries up to that number, which the sender has. */
     @Override
     public void missing(NodeId author, long sequence, NodeId sender, InetSocketAddress from) {
         told(sender, from, new Head(author, sequence, 0), true);
     }
 
-    /** An entry has come, with whatever message. */
+    /** Called for every entry received, whatever message carried it. */
     @Override
     public void came(NodeId author, long sequence, NodeId sender) {
         pull.came(author, sequence, sender);
@@ -187,7 +187,7 @@ public final class SyncDialogue implements EntryIntake.Needs {
         }
     }
 
-    /** Of how many authors something is being pulled. */
+    /** The number of authors being pulled. */
     public int targets() {
         return pull.targets();
     }
@@ -196,7 +196,7 @@ public final class SyncDialogue implements EntryIntake.Needs {
         return pull.nextWakeMillis();
     }
 
-    /** Asks for what is due. */
+    /** Sends the requests that are due. */
     public void wake(long now) {
         for (Pull.Ask ask : pull.due(now)) {
             outbox.count("sync.asked");

@@ -26,22 +26,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What two nodes say to each other to make their ledgers equal. Whoever sees a digest that differs from its own asks
- * with its heads, or, when these are too many for one datagram, with the digests of its buckets; the other goes into
- * the buckets that differ until what is left fits. Nothing is remembered between two questions but where to go on:
- * every answer may be lost or repeated, and the next question finds what is still missing. An answer is never larger
- * than its maximum; the next one begins where this one ended, so that everything has its turn.
+ * The protocol by which two nodes reconcile their ledgers. A node that sees a different digest sends its heads or, if
+ * they do not fit into one datagram, its bucket digests; the peer descends into the buckets that differ until the heads
+ * fit. The only state kept between requests is where to resume: any response may be lost or duplicated, and the next
+ * request finds what is still missing. Responses are bounded in size, and each resumes where the last one ended, so
+ * that nothing is starved.
  */
 public final class SyncEngine {
-    /** Questions that may follow from one about buckets. */
+    /** Maximum follow-up requests to one bucket request. */
     static final int MAX_QUESTIONS = 8;
 
-    /** Authors of whom a peer is told at a time that there is more. */
+    /** Maximum authors reported to a peer at a time as having more entries. */
     static final int MAX_AHEAD = 4 * Heads.MAX_HEADS;
 
     private static final int MESSAGE_BYTES = 40;
 
-    /** An entry takes more than so many bytes: its signature alone has 64. */
+    /** A lower bound on the size of an entry: its signature alone takes 64 bytes. */
     private static final int MIN_ENTRY_BYTES = 64;
 
     private static final int MAX_ENTRIES_IN_PACKET = SealedDatagrams.MAX_PACKET_BYTES / MIN_ENTRY_BYTES;
@@ -57,12 +57,12 @@ public final class SyncEngine {
         this.feeds = feeds;
     }
 
-    /** Of all that is held here. */
+    /** The digest of all held entries. */
     long digest() {
         return feeds.digest();
     }
 
-    /** Asks a peer what it has that is not here. */
+    /** The request that asks a peer for the entries missing here. */
     Message question() {
         DigestTree tree = feeds.digests();
         return tree.size() <= Heads.MAX_HEADS ? heads(Bucket.ALL.first(), Bucket.ALL.last()) : buckets(Bucket.ALL);
@@ -83,7 +83,10 @@ public final class SyncEngine {
         return new Head(author, feeds.rank(author), feeds.digests().contribution(author));
     }
 
-    /** Asks about the parts of the bucket that differ: by heads where they fit into a datagram, else by their parts. */
+    /**
+     * Requests for the parts of the bucket that differ: their heads if those fit into a datagram, otherwise their
+     * sub-buckets.
+     */
     List<Message> compare(Buckets theirs) {
         long[] own = feeds.digests().childDigests(theirs.bucket());
         List<Part> parts = new ArrayList<>();
@@ -134,7 +137,7 @@ public final class SyncEngine {
         }
     }
 
-    /** Those of the heads of which the sender has something that is not here. */
+    /** The heads for which the sender has entries that are missing here. */
     List<Head> missing(List<Head> theirs) {
         return theirs.stream()
                 .filter(head -> isAhead(head, head(head.author())))
@@ -148,8 +151,8 @@ public final class SyncEngine {
     }
 
     /**
-     * What the sender of these heads lacks: the entries, when they fit into so many datagrams; else heads, so that it
-     * asks for them as it can take them.
+     * The entries that the sender of these heads lacks, if they fit into {@code packets} datagrams; otherwise heads, so
+     * that it can pull at its own pace.
      */
     List<Packet> beyond(Heads theirs, int packets) {
         Map<NodeId, Head> known = new HashMap<>();
@@ -187,7 +190,7 @@ public final class SyncEngine {
         return answer.size() <= packets ? answer : have(ahead);
     }
 
-    /** The authors between two ids, first those where the last list ended. */
+    /** The authors between two ids, starting where the last list ended. */
     private List<NodeId> rotated(NodeId from, NodeId to) {
         if (nextAhead.compareTo(from) <= 0 || nextAhead.compareTo(to) > 0) {
             return List.copyOf(feeds.authors(from, to));
@@ -209,10 +212,10 @@ public final class SyncEngine {
     }
 
     /**
-     * What was asked for, as far as it fits. One entry of each author, then the next of each: so a lost datagram holds
-     * up few. First entries of feeds lead, in the order of time: an admission is of no use before its inviter's.
+     * The requested entries, as many as fit. Authors are interleaved, so that a lost datagram holds up few entries. The
+     * first entries of feeds come first, in time order, since an admission is useless before its inviter's.
      *
-     * @param packets how many datagrams, at most
+     * @param packets the maximum number of datagrams
      */
     public List<Packet> answer(Want want, int packets) {
         int window = Math.min(packets, windowPackets);
@@ -240,7 +243,7 @@ public final class SyncEngine {
         return packets(want.question(), packed.subList(0, Math.min(packed.size(), window)));
     }
 
-    /** Of a pruned feed also the base, which may be later than what the peer knows of. */
+    /** For a pruned feed, includes the base, which may be newer than the peer knows. */
     private List<Entry> wanted(Range range, int limit, long turn) {
         long last = Math.max(range.upTo(), feeds.base(range.author()));
         return feeds.after(range.author(), range.after(), limit, turn).stream()
@@ -248,12 +251,12 @@ public final class SyncEngine {
                 .toList();
     }
 
-    /** Says that nothing follows. */
+    /** An empty response. */
     List<Packet> nothing() {
         return packets(0, List.of());
     }
 
-    /** At least one, so that who asked need not wait for what is not there. */
+    /** Returns at least one packet, so that the requester does not wait for entries that do not exist. */
     private List<Packet> packets(long question, List<List<Entry>> packed) {
         int of = Math.max(1, packed.size());
         List<Packet> packets = new ArrayList<>();
@@ -265,16 +268,17 @@ public final class SyncEngine {
         return packets;
     }
 
-    /** An entry and the latest time that its feed has shown up to it. */
+    /** An entry and the latest time in its feed up to that entry. */
     private record Dated(Entry entry, long latest) {
         static final Comparator<Dated> ORDER =
                 Comparator.comparingLong(Dated::latest).thenComparing(dated -> dated.entry.ref());
     }
 
     /**
-     * So that what an entry builds on comes before it. A feed stays in its own order even when its times go back.
+     * Sorts by time, so that each entry follows those it builds on. A feed keeps its own order even if its times go
+     * back.
      *
-     * @param entries each author's in order
+     * @param entries in feed order for each author
      */
     private static List<List<Entry>> inOrderOfTime(List<Entry> entries) {
         Map<NodeId, Long> latest = new HashMap<>();

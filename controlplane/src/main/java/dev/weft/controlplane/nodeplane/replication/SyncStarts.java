@@ -7,30 +7,30 @@ import dev.weft.controlplane.time.TokenBucket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When this node asks a peer whose digest differs, and how much of a peer's questions it answers. One question is open
- * at a time: what two peers would send at once would come twice.
+ * Decides when to sync with a peer whose digest differs, and rate-limits responses to peers. Only one request is open
+ * at a time, since two peers would send the same entries.
  */
 public final class SyncStarts {
-    /** Peers that are remembered; who was forgotten may ask and be asked as if for the first time. */
+    /** Maximum peers tracked; an evicted peer is treated as new. */
     static final int MAX_PEERS = 1_024;
 
-    /** Questions of one peer that are answered in one second. */
+    /** Maximum requests answered per peer and second. */
     public static final int MAX_QUESTIONS_PER_SECOND = 64;
 
-    /** Datagrams that answer one peer in a second, and at once. */
+    /** Rate and burst limits for response datagrams to one peer. */
     public static final int PEER_PACKETS_PER_SECOND = 640;
 
     public static final int PEER_PACKETS_AT_ONCE = 64;
 
-    /** Datagrams that answer all peers in a second, and at once. */
+    /** Rate and burst limits for response datagrams to all peers together. */
     static final int PACKETS_PER_SECOND = 4_000;
 
     static final int PACKETS_AT_ONCE = 512;
 
-    /** While nothing changes on either side the time between two questions doubles so often. */
+    /** How many times the retry interval doubles while neither side changes. */
     static final int MAX_DOUBLINGS = 3;
 
-    /** Who has just joined waits only so much of the usual time for gossip. */
+    /** A node that has just joined divides the usual wait for gossip by this. */
     static final int NEWCOMERS_HASTE = 3;
 
     static final long NEWCOMER_MILLIS = 1_000;
@@ -50,7 +50,7 @@ public final class SyncStarts {
         long ownDigest;
         long theirDigest;
         int doublings;
-        /** It was dead, and is heard again. */
+        /** The peer was dead and has been heard from again. */
         boolean returned;
 
         long second;
@@ -65,12 +65,12 @@ public final class SyncStarts {
         lastChangeAt = now;
     }
 
-    /** This node has just joined: much differs, and most of it is no news that gossip carries. */
+    /** This node has just joined, so it lacks many entries, most of them too old for gossip. */
     void joined(long now) {
         newcomerUntil = now + NEWCOMER_MILLIS;
     }
 
-    /** A peer that was held for dead is heard: what differs is no news that gossip carries. */
+    /** A peer considered dead is back; gossip is not carrying the entries that differ. */
     void returned(NodeId peer) {
         peer(peer).returned = true;
     }
@@ -95,7 +95,7 @@ public final class SyncStarts {
         return quiet && !isAsking(now) && now - state.startedAt >= gap;
     }
 
-    /** A question goes to the peer. */
+    /** Records a request sent to the peer. */
     void started(NodeId peer, long ownDigest, long theirDigest, long now) {
         Peer state = peer(peer);
         boolean stands = state.ownDigest == ownDigest && state.theirDigest == theirDigest;
@@ -107,19 +107,19 @@ public final class SyncStarts {
         askedAt = now;
     }
 
-    /** The peer asks; this node need not. */
+    /** The peer has started a sync, so this node need not. */
     void asks(NodeId peer, long now) {
         peer(peer).startedAt = now;
     }
 
-    /** The peer's answer is here. */
+    /** Records the peer's response. */
     void answered(NodeId peer) {
         if (peer.equals(asked)) {
             asked = null;
         }
     }
 
-    /** Whether a question is open. */
+    /** Whether a request is outstanding. */
     boolean isAsking(long now) {
         return asked != null && now - askedAt < config.syncRetryMillis();
     }
@@ -128,7 +128,7 @@ public final class SyncStarts {
         return peer.equals(asked) && isAsking(now);
     }
 
-    /** Whether another question of this peer may be answered in this second. */
+    /** Whether another request from this peer may be answered in the current second. */
     boolean mayAnswer(NodeId peer, long now) {
         Peer state = peer(peer);
         if (state.second != now / 1_000) {
@@ -138,7 +138,7 @@ public final class SyncStarts {
         return ++state.questions <= MAX_QUESTIONS_PER_SECOND;
     }
 
-    /** How many datagrams may answer the peer now. */
+    /** How many response datagrams may be sent to the peer now. */
     int room(NodeId peer, long now) {
         return Math.min(peer(peer).answers.available(now), allAnswers.available(now));
     }

@@ -1,4 +1,4 @@
-/** How the entries of all members come to be the same everywhere: gossip, comparison, and what may be dropped. */
+/** Replicates all members' entries to every node: gossip, ledger comparison and pruning. */
 @NullMarked
 package dev.weft.controlplane.nodeplane.replication;
 

@@ -2,7 +2,7 @@ package dev.weft.controlplane.nodeplane.step;
 
 import dev.weft.controlplane.time.Moment;
 
-/** The time of the present step, told from outside; shared by the parts of one core. */
+/** The time of the current step, set from outside and shared by the parts of one core. */
 public final class CoreClock {
     private Moment now = new Moment(0, 0);
 

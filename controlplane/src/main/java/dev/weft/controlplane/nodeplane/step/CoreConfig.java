@@ -3,20 +3,20 @@ package dev.weft.controlplane.nodeplane.step;
 import dev.weft.controlplane.detector.DetectorConfig;
 
 /**
- * The knobs of one node's protocol.
+ * The settings of one node's protocol.
  *
  * @param detector failure detection
  * @param gossipPeriodMillis how often new entries are passed on to a few random peers; the first round follows a new
  *     entry at once
  * @param gossipPeers how many peers a round goes to
  * @param gossipFactor λ: an entry is sent about λ · log10(n + 1) times by each node
- * @param syncRetryMillis how soon after a sync with a peer another one may start with it when the ledgers still differ
- * @param syncQuietMillis how long the ledger must have been still before a differing digest starts a sync: news that
- *     gossip is still carrying needs none
- * @param syncWindowPackets how many datagrams of entries answer one question
- * @param recoveryMillis how long a starting node waits for the first peer that tells its own last entry
+ * @param syncRetryMillis minimum interval between syncs with a peer while the ledgers still differ
+ * @param syncQuietMillis how long the ledger must be unchanged before a differing digest starts a sync; entries still
+ *     spreading by gossip need none
+ * @param syncWindowPackets maximum datagrams of entries in one response
+ * @param recoveryMillis how long a starting node waits for the first peer to report the last entry of the node's feed
  * @param introductionMillis how often a node that nobody has answered yet introduces itself
- * @param retention how long the past is kept
+ * @param retention how long history is kept
  */
 public record CoreConfig(
         DetectorConfig detector,

@@ -6,7 +6,7 @@ public enum DropReason {
     TOO_SHORT("too-short"),
     WRONG_VERSION("wrong-version"),
     UNKNOWN_TYPE("unknown-type"),
-    /** More from one address than a second allows; it was not looked at. */
+    /** Exceeds the rate limit for its source address; dropped unopened. */
     SOURCE_RATE("source-rate"),
     /** Claims a sender that is not known here. */
     UNKNOWN_SENDER("unknown-sender"),
@@ -16,21 +16,21 @@ public enum DropReason {
     REPLAYED("replayed"),
     /** From an earlier run of its sender. */
     STALE_SESSION("stale-session"),
-    /** Of a node that was thrown out. */
+    /** From an expelled node. */
     REVOKED_SENDER("revoked-sender"),
-    /** Opens, but is no packet. */
+    /** Opens, but is not a valid packet. */
     MALFORMED("malformed"),
-    /** More peers than sessions are kept for. */
+    /** The limit on peer sessions has been reached. */
     TOO_MANY_PEERS("too-many-peers"),
     /** An introduction that is not accepted. */
     INTRODUCTION_REFUSED("introduction-refused"),
-    /** More introductions than a second allows. */
+    /** Exceeds the rate limit for introductions. */
     INTRODUCTION_RATE("introduction-rate"),
-    /** More pings to pass on than a node does at a time. */
+    /** Exceeds the limit on concurrent indirect pings. */
     RELAY_LIMIT("relay-limit"),
-    /** More sync than a peer may ask for in a second. */
+    /** Exceeds the peer's rate limit for sync. */
     SYNC_RATE("sync-rate"),
-    /** An entry on it is no entry. */
+    /** Carries an entry that cannot be decoded. */
     MALFORMED_ENTRY("malformed-entry");
 
     private final String word;

@@ -2,7 +2,7 @@ package dev.weft.controlplane.nodeplane.step;
 
 import org.jspecify.annotations.Nullable;
 
-/** Lets every part do its work, also when one before it fails; what the first one threw is thrown in the end. */
+/** Runs every part even if an earlier one fails, then rethrows the first exception. */
 public final class EveryPart {
     private EveryPart() {}
 

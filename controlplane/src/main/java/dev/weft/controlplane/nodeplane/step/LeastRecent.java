@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A map with a maximum: when it is full, what was not looked at for the longest time goes. */
+/** A bounded map that evicts the least recently used entry. */
 public final class LeastRecent<K, V> {
     private final int maximum;
     private final Map<K, V> values = new LinkedHashMap<>(16, 0.75f, true);

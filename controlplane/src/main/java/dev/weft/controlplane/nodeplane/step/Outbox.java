@@ -13,9 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what a step wants done, and counts. */
+/** Collects the effects of a step, and keeps the counters. */
 public final class Outbox {
-    /** Warnings in a second, and at once: what others do must not fill the disk. Those above are counted. */
+    /** Rate and burst limits for warnings, so that peers cannot fill the disk. Suppressed warnings are counted. */
     static final int WARNINGS_PER_SECOND = 10;
 
     public static final int WARNINGS_AT_ONCE = 200;
@@ -34,7 +34,7 @@ public final class Outbox {
         this.clock = clock;
     }
 
-    /** What is left of an author's feed; the last word of a step counts. */
+    /** Records what remains of an author's feed; the last call in a step wins. */
     public void prune(Pruning pruning) {
         prunings.put(pruning.author(), pruning);
     }
@@ -50,10 +50,10 @@ public final class Outbox {
     }
 
     /**
-     * Sends.
+     * Queues a datagram.
      *
-     * @param kind what it is counted as, besides the sum
-     * @param probe when this node wants to be told that the host refuses
+     * @param kind the counter to increment besides the total
+     * @param probe set if this node needs to know when the host refuses
      */
     public void send(String kind, InetSocketAddress address, byte[] datagram, Step.@Nullable Probe probe) {
         sends.add(new Step.Send(address, datagram, probe));
@@ -63,12 +63,12 @@ public final class Outbox {
         count("bytes.sent", datagram.length);
     }
 
-    /** Writes a line into the log: the event's name, then keys and values by turns. */
+    /** Logs a line: the event's name, then alternating keys and values. */
     public void log(String name, Object... keysAndValues) {
         logs.add(new Step.LogEvent(false, name, fields(keysAndValues)));
     }
 
-    /** The same, for what a person should look at. */
+    /** Like {@link #log}, for events that need the user's attention. */
     public void warn(String name, Object... keysAndValues) {
         if (warnings.take(clock.millis())) {
             logs.add(new Step.LogEvent(true, name, fields(keysAndValues)));

@@ -9,13 +9,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one step of the core wants done, in this order: store, then send.
+ * The effects of one step of the core, to be carried out in this order: store, then send.
  *
  * @param store entries to keep
- * @param prunings what need not be kept any more
- * @param sync whether they must be on the disk before anything is sent: an own entry is among them
+ * @param prunings the entries that may be dropped
+ * @param sync whether the entries must be on disk before anything is sent, because this node wrote one of them
  * @param sends datagrams
- * @param logs what to write into the log
+ * @param logs lines to log
  * @param viewChanged whether there is a new view to publish
  */
 public record Step(
@@ -26,9 +26,9 @@ public record Step(
         List<LogEvent> logs,
         boolean viewChanged) {
     /**
-     * One datagram and where it goes.
+     * A datagram and its destination.
      *
-     * @param probe when the sender wants to know that the host refuses it
+     * @param probe set if the sender needs to know when the host refuses it
      */
     public record Send(
             InetSocketAddress address,
@@ -41,9 +41,9 @@ public record Step(
     /**
      * One line of the log.
      *
-     * @param warning whether a person should look
+     * @param warning whether it needs the user's attention
      * @param name the event's name
-     * @param fields what is to be known about it, in order
+     * @param fields the event's details, in order
      */
     public record LogEvent(boolean warning, String name, Map<String, Object> fields) {}
 }

@@ -1,12 +1,10 @@
 package dev.weft.controlplane.nodeplane.step;
 
-/**
- * What happens again and again is told once a minute: who is turned away asks once a second, for as long as it runs.
- */
+/** Limits a recurring event to one log line a minute: a rejected node retries every second for as long as it runs. */
 public final class ThrottledLog {
     public static final long TOLD_AGAIN_MILLIS = 60_000;
 
-    /** Things of which it is remembered when they were told. */
+    /** Maximum events whose last log time is tracked. */
     private static final int MAX_REMEMBERED = 256;
 
     private final CoreClock clock;
@@ -16,7 +14,7 @@ public final class ThrottledLog {
         this.clock = clock;
     }
 
-    /** Whether it is to be told now. */
+    /** Whether the event should be logged now. */
     public boolean isDue(String what) {
         Long last = toldAt.get(what);
         if (last != null && clock.millis() - last < TOLD_AGAIN_MILLIS) {

@@ -1,4 +1,4 @@
-/** What every part of a node's protocol shares: the time of the present step, its outbox, settings and limits. */
+/** Shared by all parts of a node's protocol: the time of the current step, its outbox, settings and limits. */
 @NullMarked
 package dev.weft.controlplane.nodeplane.step;
 

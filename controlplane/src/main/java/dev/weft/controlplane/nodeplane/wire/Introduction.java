@@ -10,8 +10,8 @@ import dev.weft.controlplane.ledger.event.LedgerLimits;
  *
  * @param admission the first entry of the sender's feed, in wire form
  * @param headSequence the last entry of its own feed that the sender holds
- * @param voucher the first entry of somebody through whom the sender came in, for who does not know that one; else
- *     empty
+ * @param voucher the first entry of a direct or indirect inviter of the sender, for a receiver that does not know that
+ *     node; otherwise empty
  */
 public record Introduction(byte[] admission, long headSequence, byte[] voucher) {
     private static final byte[] NONE = {};

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What one sealed datagram says, besides the entries that ride on it. */
+/** The content of a sealed datagram, apart from its piggybacked entries. */
 public sealed interface Message {
-    /** The kinds of messages: their numbers in packets, and their words in the names of counters. */
+    /** The message kinds, each with its number in packets and its name in counters. */
     enum Kind {
         GOSSIP(0, "gossip"),
         PING(1, "ping"),
@@ -44,13 +44,13 @@ public sealed interface Message {
             return word;
         }
 
-        /** The one with a number; empty when this version knows none. */
+        /** The kind with that number; empty if this version does not know it. */
         static Optional<Kind> of(int number) {
             return Stream.of(values()).filter(kind -> kind.number == number).findFirst();
         }
     }
 
-    /** What counters call the datagram that introduces a node: it holds no message, as it is sealed otherwise. */
+    /** The counter name for introduction datagrams, which are sealed differently and hold no message. */
     String INTRODUCTION = "introduction";
 
     Kind kind();
@@ -104,7 +104,7 @@ public sealed interface Message {
     }
 
     /**
-     * The sender's digests of the parts of a bucket: asks the receiver to go into those that differ from its own.
+     * The sender's digests of the parts of a bucket: asks the receiver to descend into those that differ from its own.
      *
      * @param digests one for each part, in order
      */
@@ -136,14 +136,14 @@ public sealed interface Message {
     }
 
     /**
-     * What is held of one author.
+     * Summarizes one author's held entries.
      *
      * @param sequence the number of its last entry
-     * @param digest tells everything that is held of it, see {@link dev.weft.controlplane.feed.DigestTree}
+     * @param digest covers all its held entries, see {@link dev.weft.controlplane.feed.DigestTree}
      */
     record Head(NodeId author, long sequence, long digest) {}
 
-    /** Heads of authors of whom the sender has more than the receiver; more than it sends unasked. */
+    /** The heads of feeds in which the sender is ahead of the receiver, by more entries than it sends unrequested. */
     record Have(List<Head> heads) implements Message {
         public Have {
             heads = List.copyOf(heads);
@@ -158,7 +158,7 @@ public sealed interface Message {
     /**
      * Asks for entries.
      *
-     * @param question comes back with the answer; 0 when nobody waits for it
+     * @param question the request id, echoed in the response; 0 if nothing waits for it
      */
     record Want(long question, List<Range> ranges) implements Message {
         public static final int MAX_RANGES = 34;
@@ -173,15 +173,15 @@ public sealed interface Message {
         }
     }
 
-    /** Of one author the entries after {@code after}, up to and with {@code upTo}. */
+    /** One author's entries from {@code after} (exclusive) to {@code upTo} (inclusive). */
     record Range(NodeId author, long after, long upTo) {}
 
     /**
-     * Entries of which the sender thinks that the receiver lacks them.
+     * Entries that the sender believes the receiver lacks.
      *
      * @param question which {@link Want} this answers; 0 for {@link Heads}
-     * @param number which datagram of the answer this is, from 1
-     * @param of how many datagrams the answer has
+     * @param number the position of this datagram in the response, from 1
+     * @param of the number of datagrams in the response
      */
     record SyncEntries(long question, int number, int of, long digest) implements Message {
         public static final int MAX_PACKETS = 32;
@@ -205,8 +205,8 @@ public sealed interface Message {
     }
 
     /**
-     * The receiver's datagrams are dropped, as the sender knows a later session of it: of a copy of that machine, or of
-     * itself before its disk was set back. An entry of the receiver that it may not know rides on it.
+     * The sender is dropping the receiver's datagrams because it knows a later session of that node, from a clone or
+     * from before a disk rollback. Carries one of the receiver's own entries, which it may lack.
      */
     record Stale(long session) implements Message {
         @Override
@@ -216,9 +216,9 @@ public sealed interface Message {
     }
 
     /**
-     * Where the sender sees the receiver, when that is none of the places that it announces.
+     * The addresses at which the sender sees the receiver, if the receiver does not announce them.
      *
-     * @param wireguard of the session between their WireGuards; at most one
+     * @param wireguard its endpoint in their WireGuard session; at most one
      * @param control where its datagrams come from; at most one
      */
     record Sighted(List<Endpoint> wireguard, List<Endpoint> control) implements Message {
@@ -241,7 +241,7 @@ public sealed interface Message {
         }
     }
 
-    /** A relay tells both ends whether it carries their traffic: the receiver's and that of {@code other}. */
+    /** A relay tells both ends whether it carries the traffic between the receiver and {@code other}. */
     record RelayAnswer(NodeId other, boolean granted) implements Message {
         @Override
         public Kind kind() {
@@ -258,10 +258,9 @@ public sealed interface Message {
     }
 
     /**
-     * How the sender reaches the others. Of their ids only the first four bytes are told, so that half of 400 members
-     * fit.
+     * How the sender reaches its peers. Only the first four bytes of each id are sent, so that half of 400 members fit.
      *
-     * @param usual how it reaches those in no group
+     * @param usual the state of the peers that are in no group
      */
     record Tunnels(TunnelReport.State usual, List<Others> others) implements Message {
         public static final int MAX_GROUPS = 18;
@@ -272,10 +271,10 @@ public sealed interface Message {
         }
 
         /**
-         * Members that are reached in one way.
+         * Members that are reached in the same way.
          *
-         * @param relay who relays, by the beginning of its id; 0 when nobody does
-         * @param members the beginnings of their ids
+         * @param relay the relay's id prefix; 0 if there is none
+         * @param members their id prefixes
          */
         public record Others(TunnelReport.State state, int relay, List<Integer> members) {
             public Others {

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The plaintext of one sealed datagram.
  *
- * @param message what it says
+ * @param message the message it carries
  * @param entries in wire form, not yet decoded
  */
 public record Packet(Message message, List<byte[]> entries) {

@@ -1,9 +1,9 @@
 package dev.weft.controlplane.nodeplane.wire;
 
 /**
- * Which counters of one session were seen: the highest, and a window of the 1,024 up to it (RFC 6479). What is older
- * than the first one seen counts as seen: this node may have been started anew since, and a replay would tell it where
- * a peer was then.
+ * Tracks the counters seen in one session: the highest, and a window of 1,024 up to it (RFC 6479). Counters below the
+ * first one seen count as seen, because this node may have restarted since, and a replay would give it a peer's old
+ * address.
  */
 public final class ReplayWindow {
     public static final int SIZE = 1_024;
@@ -33,7 +33,7 @@ public final class ReplayWindow {
         return true;
     }
 
-    /** The counter next to the highest one whose last bits are these. */
+    /** The counter with these low bits that is closest to the highest one. */
     long nearest(int lastBits) {
         return highest + (lastBits - (int) highest);
     }

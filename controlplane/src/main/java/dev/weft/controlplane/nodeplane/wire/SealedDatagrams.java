@@ -51,16 +51,16 @@ public final class SealedDatagrams {
     /** Room for a packet in a sealed datagram. */
     public static final int MAX_PACKET_BYTES = MAX_DATAGRAM_BYTES - SEALED_HEADER_BYTES - Crypto.TAG_BYTES;
 
-    /** Peers whose key is kept; that of one that was forgotten is agreed on anew. */
+    /** Maximum cached sending keys; an evicted peer's key is derived again. */
     static final int MAX_OUTGOING = 4_096;
 
-    /** Peers with whom a secret was agreed on: for what goes there, and for each session of what comes from there. */
+    /** Maximum cached shared secrets. Each is used for sending to a peer and for every incoming session from it. */
     static final int MAX_SECRETS = MAX_OUTGOING;
 
-    /** Sessions of peers. None is ever forgotten for another one: its datagrams could be sent again. */
+    /** Maximum peer sessions. None is ever evicted, since its datagrams could then be replayed. */
     static final int MAX_INCOMING = LedgerLimits.MAX_MEMBERS;
 
-    /** Sessions that a node may have had, and entries that it may have written, without knowing of it. */
+    /** How many sessions a node may have had, or entries it may have written, without knowing. */
     public static final long MAX_LEAP = 1_000_000;
 
     private static final byte[] SEALED_INFO = "weft-datagram-1".getBytes(StandardCharsets.US_ASCII);
@@ -87,10 +87,10 @@ public final class SealedDatagrams {
             PublicKey32 peerKey, long session, byte[] salt, byte[] key, ReplayWindow window, boolean readsShort) {}
 
     /**
-     * What became of a datagram.
+     * The result of opening a datagram.
      *
      * @param plaintext empty when it was not opened
-     * @param dropReason null when it counts
+     * @param dropReason null if it is accepted
      */
     public record Opened(
             NodeId sender, byte[] plaintext, @Nullable DropReason dropReason) {
@@ -108,19 +108,19 @@ public final class SealedDatagrams {
         random.nextBytes(salt);
     }
 
-    /** Pings and answers in fewer bytes. */
+    /** The compact encoding of pings and acks. */
     public ShortDatagrams shortForm() {
         return shortForm;
     }
 
-    /** Tells the peers, by the counters of this run, that it reads the short form. */
+    /** Signals to peers, through this run's counters, that this node can read the short form. */
     public void readsShort() {
         nextCounter = Math.max(nextCounter, ShortDatagrams.FIRST_COUNTER);
     }
 
     /**
-     * Begins this run's session; before that nothing can be sealed. Later the next one, but never an earlier one: peers
-     * may have told this node to outdo what they know.
+     * Starts this run's session; nothing can be sealed before that. Later calls may advance the session but never lower
+     * it, since peers may have told this node to exceed the one they know.
      */
     public void startSession(long announcementSequence) {
         session = Math.max(session, announcementSequence);
@@ -132,9 +132,9 @@ public final class SealedDatagrams {
     }
 
     /**
-     * Somebody knows a session of this node that is not older than this run's, and drops what it sends: goes on with a
-     * later one. How far is believed is bounded by how much this node has written, so that nobody can wear the numbers
-     * out.
+     * Moves to a later session, because a peer knows one at least as new as this run's and is dropping its datagrams.
+     * The claim is trusted only up to a bound based on this node's feed length, so that no peer can exhaust the session
+     * numbers.
      */
     public void outdo(long known, long ownHead) {
         if (hasSession() && known >= session && known <= ownHead + MAX_LEAP) {
@@ -163,13 +163,13 @@ public final class SealedDatagrams {
         return incoming.get(peer);
     }
 
-    /** Those of the peers whose ids begin with these bits: hardly ever more than one. */
+    /** The sessions of the peers with this id prefix; rarely more than one. */
     Map<NodeId, Incoming> incomingFrom(int prefix) {
         long high = (long) prefix << Integer.SIZE;
         return incoming.subMap(new NodeId(high, 0), true, new NodeId(high | 0xffffffffL, -1), true);
     }
 
-    /** Empty when the peer's key is none. */
+    /** Seals a datagram; empty if the peer's key is invalid. */
     public Optional<byte[]> seal(NodeId receiver, PublicKey32 receiverKey, byte[] plaintext) {
         return seal(receiver, receiverKey, this::header, plaintext);
     }
@@ -185,7 +185,7 @@ public final class SealedDatagrams {
                 .array();
     }
 
-    /** The same behind another header, which is given the counter. */
+    /** Seals a datagram with a custom header, built from the counter. */
     Optional<byte[]> seal(NodeId receiver, PublicKey32 receiverKey, LongFunction<byte[]> headerOf, byte[] plaintext) {
         Outgoing state = outgoing.get(receiver);
         if (state == null || !state.peerKey.equals(receiverKey)) {
@@ -242,7 +242,7 @@ public final class SealedDatagrams {
             return Opened.dropped(DropReason.NOT_OPENED);
         }
         if (isStale) {
-            // Only now: whoever can merely write down a member's id gets no answer.
+            // Only after authentication, so that merely claiming a member's id gets no response.
             return new Opened(sender, plaintext, DropReason.STALE_SESSION);
         }
         if (!state.window.accept(counter)) {
@@ -262,7 +262,7 @@ public final class SealedDatagrams {
         return new Incoming(peerKey, session, salt, derived, new ReplayWindow(), readsShort);
     }
 
-    /** The same in both directions and for all sessions, and dear to compute. */
+    /** Cached: the secret is expensive to compute, and the same for both directions and all sessions. */
     private byte @Nullable [] secretWith(PublicKey32 peerKey) {
         byte[] known = secrets.get(peerKey);
         if (known != null) {
@@ -275,7 +275,7 @@ public final class SealedDatagrams {
         return secret;
     }
 
-    /** Writes an introduction; empty when the receiver's key is none. */
+    /** Seals an introduction; empty if the receiver's key is invalid. */
     public Optional<byte[]> sealIntroduction(
             NodeId receiver, PublicKey32 receiverKey, byte[] plaintext, RandomGenerator random) {
         PrivateKey32 ephemeral = PrivateKey32.random(random);
@@ -311,7 +311,7 @@ public final class SealedDatagrams {
         return plaintext == null ? Opened.dropped(DropReason.NOT_OPENED) : new Opened(sender, plaintext, null);
     }
 
-    /** Forgets a peer that is no member any more. */
+    /** Forgets the sending key for a peer that is not a member. */
     public void forget(NodeId peer) {
         outgoing.remove(peer);
     }

@@ -31,18 +31,18 @@ import java.util.function.Function;
  * so it knows the session. Whoever has forgotten it since does not answer, and the next ping of a probe is a long one.
  */
 public final class ShortDatagrams {
-    /** Where a long datagram has its version. */
+    /** The type byte, in the position where a long datagram has its version. */
     static final int PING = 2;
 
     static final int ACK = 3;
 
-    /** No run counts so far. */
+    /** No run reaches this value by counting. */
     static final long FIRST_COUNTER = 1L << 48;
 
     static final int HEADER_BYTES = 9;
 
     private static final long MAX_PROBE_ID = 0xffffffffL;
-    /** That of no ledger that has entries, so the two are compared. */
+    /** Matches no ledger that has entries, and so triggers a comparison. */
     private static final long UNKNOWN_DIGEST = 0;
 
     private static final int ACK_BYTES = Integer.BYTES;
@@ -51,10 +51,10 @@ public final class ShortDatagrams {
     private final Crypto crypto;
     private final SealedDatagrams sealed;
     private final LeastRecent<NodeId, Reader> readers = new LeastRecent<>(SealedDatagrams.MAX_OUTGOING);
-    /** What an answer without a digest refers to. */
+    /** The last ping sent to each peer, which an ack without a digest refers to. */
     private final LeastRecent<NodeId, Ping> asked = new LeastRecent<>(SealedDatagrams.MAX_OUTGOING);
 
-    /** A peer's run has answered a datagram of that session of this node. */
+    /** Records that a peer's run has answered a datagram from the given session of this node. */
     private record Reader(ReplayWindow peerRun, long ownSession) {}
 
     ShortDatagrams(Crypto crypto, SealedDatagrams sealed) {
@@ -119,7 +119,7 @@ public final class ShortDatagrams {
         return (int) (node.high() >>> Integer.SIZE);
     }
 
-    /** Opens one. */
+    /** Opens a short datagram. */
     public Opened open(byte[] datagram, Function<NodeId, Optional<PublicKey32>> controlKeyOf) {
         if (datagram.length < HEADER_BYTES + Crypto.TAG_BYTES) {
             return Opened.dropped(DropReason.TOO_SHORT);
@@ -147,7 +147,7 @@ public final class ShortDatagrams {
         return Opened.dropped(DropReason.NOT_OPENED);
     }
 
-    /** What an opened one says. */
+    /** Decodes the message in an opened datagram. */
     public Message read(byte[] datagram, NodeId sender, byte[] text) throws MalformedException {
         ByteBuffer buffer = ByteBuffer.wrap(text);
         if (text.length != FULL_BYTES && (datagram[0] == PING || text.length != ACK_BYTES)) {

@@ -6,9 +6,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /**
- * How many datagrams are looked at from where, decided before anything is opened. Where a member was heard from has a
- * share of its own; all others share one, of which no host gets the whole. So a flood from outside cannot keep members
- * out, with as many forged addresses as it likes; who forges a member's address takes that member's share alone.
+ * Rate-limits datagrams by source before they are opened. Each address that a member was heard from has its own budget;
+ * all other sources share one, which no single host can use up. So an outside flood cannot lock members out, however
+ * many addresses it forges, and forging a member's address consumes only that member's budget.
  */
 public final class SourceLimits {
     /** Addresses that members were heard from. */
@@ -17,7 +17,7 @@ public final class SourceLimits {
     static final int MEMBER_PER_SECOND = 1_000;
     public static final int MEMBER_AT_ONCE = 2_000;
 
-    /** Other hosts that are told apart. */
+    /** Maximum other hosts that are tracked individually. */
     static final int MAX_STRANGERS = 1_024;
 
     static final int STRANGER_PER_SECOND = 1_000;
@@ -29,7 +29,7 @@ public final class SourceLimits {
     private final LeastRecent<InetAddress, TokenBucket> strangers = new LeastRecent<>(MAX_STRANGERS);
     private final TokenBucket allStrangers = new TokenBucket(STRANGERS_PER_SECOND, STRANGERS_AT_ONCE);
 
-    /** Whether a datagram from there may be opened. */
+    /** Whether a datagram from this address may be opened. */
     public boolean allows(InetSocketAddress from, long now) {
         TokenBucket member = members.get(from);
         if (member != null) {
@@ -40,7 +40,7 @@ public final class SourceLimits {
         return stranger.take(now) && allStrangers.take(now);
     }
 
-    /** A member's datagram from there was opened. */
+    /** Records that a member's datagram from this address was opened. */
     public void isMember(InetSocketAddress from) {
         TokenBucket unused = members.getOrMake(from, source -> new TokenBucket(MEMBER_PER_SECOND, MEMBER_AT_ONCE));
     }

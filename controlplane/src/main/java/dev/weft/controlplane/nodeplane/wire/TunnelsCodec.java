@@ -12,7 +12,7 @@ import java.util.List;
 
 /** The fields of {@link Tunnels}: {@code usual, [[state, relay, members], …]}. */
 final class TunnelsCodec {
-    /** States have numbers of their own, whatever their order in the source. */
+    /** Fixes the states' wire numbers, independent of their order in the source. */
     private static final List<State> STATES = List.of(State.UNKNOWN, State.UP, State.DOWN, State.RELAYED);
 
     private static final long MAX_PREFIX = 0xffffffffL;

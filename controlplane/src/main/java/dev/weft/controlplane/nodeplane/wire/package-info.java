@@ -1,4 +1,4 @@
-/** Datagrams between nodes: their messages, their bytes, their seal, and how many are looked at. */
+/** Datagrams between nodes: their messages, encoding, sealing and rate limits. */
 @NullMarked
 package dev.weft.controlplane.nodeplane.wire;
 
