@@ -8,56 +8,54 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Whatever tells the agent who the members are. The agent depends on nothing else of a control plane.
+ * The agent's source of membership information. The agent depends on no other part of a control plane.
  *
  * <p>Thread safety: all methods may be called from any thread. Listeners run on the control plane's own thread, one at
- * a time and in order; a listener hands the work to a thread of its own and returns at once.
+ * a time and in order; a listener must hand its work to another thread and return immediately.
  */
 public interface ControlPlane extends AutoCloseable {
 
-    /** What this node believes now. Never blocks. */
+    /** Returns this node's current snapshot. Never blocks. */
     Snapshot snapshot();
 
     /**
      * Calls the listener for every later change, beginning with the current snapshot (and no events).
      *
-     * @return closes the subscription
+     * @return a handle for closing the subscription
      */
     Subscription subscribe(Listener listener);
 
     /**
-     * Announces the facts of this node, when they differ from what it announced last.
+     * Announces this node's facts if they differ from its last announcement.
      *
      * @return completes with the snapshot that includes them, once they are stored durably
      */
     CompletableFuture<Snapshot> announce(LocalFacts facts);
 
     /**
-     * Takes note of what the data plane sees of the others: they are told where they are seen, and this node looks for
-     * a relay for those that it cannot reach. Returns at once.
+     * Records the data plane's observations of other members. This node reports to each member the address at which it
+     * is seen, and looks for relays to the members it cannot reach. Returns immediately.
      */
     default void see(DataPath path) {}
 
-    /**
-     * What came of the probes inside the tunnels, by member; empty when this control plane sends none. Never blocks.
-     */
+    /** Returns the results of the in-tunnel probes by member; empty if this control plane sends none. Never blocks. */
     default Map<NodeId, TunnelProbe> tunnelProbes() {
         return Map.of();
     }
 
     /**
-     * How each member reaches the others, as it said last. Each call asks those anew that have not been asked for some
-     * seconds, so that a later one knows more; without calls nobody is asked.
+     * Returns each member's latest report on how it reaches the others. Each call also queries the members that have
+     * not been queried for a few seconds, so a later call returns more. Without calls, no member is queried.
      *
-     * @return empty when this control plane does not ask
+     * @return empty if this control plane does not survey tunnels
      */
     default CompletableFuture<Map<NodeId, TunnelReport>> surveyTunnels() {
         return CompletableFuture.completedFuture(Map.of());
     }
 
     /**
-     * Members whose agent answers inside the tunnel alone, although the tunnel itself is a direct one: a firewall
-     * closes the port of the control plane. Never blocks.
+     * Returns the members whose agent responds only inside the tunnel even though the tunnel is direct, which means
+     * that a firewall blocks the control plane's port. Never blocks.
      */
     default Set<NodeId> closedPorts() {
         return Set.of();
@@ -71,26 +69,26 @@ public interface ControlPlane extends AutoCloseable {
     CompletableFuture<String> invite(InviteRequest request);
 
     /**
-     * Withdraws an invite: nobody else may join with it; who has joined stays.
+     * Withdraws an invite, so that no more nodes can join with it. Nodes that have already joined remain members.
      *
-     * @param name what {@link dev.weft.controlplane.identity.Invite#name} says, or the beginning of it
+     * @param name the invite's {@link dev.weft.controlplane.identity.Invite#name}, or a prefix of it
      * @return how many have joined with it; fails with {@link ControlPlaneException} when this node may not withdraw it
      */
     CompletableFuture<Integer> withdrawInvite(String name);
 
     /**
-     * Throws a node out. Everybody stops talking to it; its entries after the cut count for nothing, and who joined
-     * with an invite that it issued after the cut is out, too.
+     * Revokes a node. All members stop talking to it, its entries after the cut are void, and nodes that joined with an
+     * invite it issued after the cut are excluded too.
      *
-     * @param node whom
-     * @param cut number of its last entry that counts, at least 1; when empty the last one known here
-     * @return completes with the snapshot that shows it, once that is stored durably; fails with
-     *     {@link ControlPlaneException} when this node may not revoke that one
+     * @param node the node to revoke
+     * @param cut the number of its last valid entry, at least 1; if empty, the last entry known locally
+     * @return completes with the snapshot that shows the revocation, once it is stored durably; fails with
+     *     {@link ControlPlaneException} if this node may not revoke {@code node}
      */
     CompletableFuture<Snapshot> revoke(NodeId node, OptionalLong cut);
 
     /**
-     * Signs access rules in the place of those that this node has signed before.
+     * Signs access rules, replacing those that this node signed earlier.
      *
      * @param text see {@link SignedRules#text}
      * @param trialMillis see {@link SignedRules#trialMillis}
@@ -101,39 +99,42 @@ public interface ControlPlane extends AutoCloseable {
     }
 
     /**
-     * Leaves the network for good: stores and spreads a {@code Left} entry.
+     * Leaves the network permanently by storing and spreading a {@code Left} entry.
      *
-     * @return completes once the entry is stored and was sent to some peers, or there is nobody to send it to
+     * @return completes once the entry has been stored and sent to some peers, if there are any
      */
     CompletableFuture<Snapshot> leave();
 
     /**
-     * Copies what this node holds, to be looked at elsewhere.
+     * Copies this node's ledger for inspection elsewhere.
      *
      * @return fails with {@link ControlPlaneException} when this control plane keeps no ledger
      */
     CompletableFuture<LedgerCopy> ledger();
 
-    /** Counters and sizes for people and metrics. Never blocks. */
+    /** Returns counters and sizes for display and metrics. Never blocks. */
     ControlPlaneStatus status();
 
-    /** Stops without leaving: to the others this node fails until it is back. Blocks until the store is closed. */
+    /**
+     * Stops without leaving, so other members see this node as failed until it returns. Blocks until the store is
+     * closed.
+     */
     @Override
     void close();
 
-    /** Hears every change of the view. */
+    /** Receives every change of the view. */
     @FunctionalInterface
     interface Listener {
         /**
-         * Takes note of a change.
+         * Handles a change.
          *
          * @param snapshot the view after the change
-         * @param events what changed since the snapshot before, in order; empty when only details changed
+         * @param events the changes since the previous snapshot, in order; empty if only details changed
          */
         void changed(Snapshot snapshot, List<MembershipEvent> events);
     }
 
-    /** A running subscription. */
+    /** An active subscription. */
     @FunctionalInterface
     interface Subscription extends AutoCloseable {
         @Override

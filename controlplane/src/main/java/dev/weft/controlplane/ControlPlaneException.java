@@ -1,6 +1,6 @@
 package dev.weft.controlplane;
 
-/** A request to a control plane that cannot be carried out; the message names the cause and the way out. */
+/** Thrown when a control plane cannot carry out a request. The message gives the cause and the remedy. */
 public final class ControlPlaneException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

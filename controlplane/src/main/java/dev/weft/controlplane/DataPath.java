@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What this machine's data plane knows of the paths to the others.
+ * The state of the paths to other members, as seen by this machine's data plane.
  *
- * @param sessions members with which there is a session now, and the address at which each is seen
- * @param unreached members to whom no direct path was found within the time for it
- * @param quiet those of the sessions to which something was sent, and nothing has come back for some seconds
+ * @param sessions members with a current session, and the address at which each is seen
+ * @param unreached members to which no direct path was found in time
+ * @param quiet members with a session that were sent traffic but have sent nothing back for a few seconds
  */
 public record DataPath(SortedMap<NodeId, Endpoint> sessions, SortedSet<NodeId> unreached, SortedSet<NodeId> quiet) {
-    /** Nothing is known. */
+    /** No path information. */
     public static final DataPath NONE = new DataPath(new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
 
     public DataPath {

@@ -20,7 +20,7 @@ public record Endpoint(InetAddress address, int port) implements Comparable<Endp
     }
 
     /**
-     * Reads {@code 192.0.2.1:51820} or {@code [2001:db8::1]:51820}. Never asks a name server.
+     * Parses {@code 192.0.2.1:51820} or {@code [2001:db8::1]:51820}. Never queries DNS.
      *
      * @throws IllegalArgumentException when the text is not of that form
      */
@@ -46,9 +46,9 @@ public record Endpoint(InetAddress address, int port) implements Comparable<Endp
     }
 
     /**
-     * Reads a literal IPv4 or IPv6 address. Never asks a name server.
+     * Parses a literal IPv4 or IPv6 address. Never queries DNS.
      *
-     * @throws IllegalArgumentException when the text is no literal address
+     * @throws IllegalArgumentException if the text is not a literal address
      */
     public static InetAddress parseAddress(String text) {
         return AddressText.parse(text);

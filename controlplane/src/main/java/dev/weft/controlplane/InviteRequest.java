@@ -3,11 +3,11 @@ package dev.weft.controlplane;
 import java.time.Duration;
 
 /**
- * What an invite shall allow.
+ * The terms of a requested invite.
  *
  * @param validity from now; 1 minute to 365 days
  * @param uses how many nodes may join with it; 1 to 10,000
- * @param admin whether those who join with it may invite others
+ * @param admin whether nodes that join with it may invite others
  */
 public record InviteRequest(Duration validity, int uses, boolean admin) {
     public static final int MAX_USES = 10_000;

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that a node held at one moment, for whoever wants to look at it at leisure and on another thread.
+ * A point-in-time copy of a node's ledger that can be inspected later, on another thread.
  *
  * @param self the node that holds it
- * @param view what follows from the entries alone; what the node shows may differ, see {@link Snapshot}
- * @param entries all verified entries that count, author by author, each author's in order
- * @param outcasts who came in by an invite that counts no more, and so is in no view, and the entry that made it so
+ * @param view the view derived from the entries alone; the view that the node shows may differ, see {@link Snapshot}
+ * @param entries all verified entries that count, grouped by author and in order
+ * @param outcasts nodes that appear in no view because their invite no longer counts, each with the entry that voided
+ *     it
  */
 public record LedgerCopy(NodeId self, View view, List<Entry> entries, Map<NodeId, Entry> outcasts) {
     public LedgerCopy {
@@ -19,7 +20,7 @@ public record LedgerCopy(NodeId self, View view, List<Entry> entries, Map<NodeId
         outcasts = Map.copyOf(outcasts);
     }
 
-    /** What people call the node; the short form of its id when it is no member. */
+    /** Returns the node's name, or its short id if it is not a member. */
     public String nameOf(NodeId node) {
         return view.member(node).map(Member::name).orElse(node.shortText());
     }

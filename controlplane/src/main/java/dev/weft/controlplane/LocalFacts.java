@@ -5,7 +5,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 
 /**
- * What this node says of itself to the network.
+ * The facts that this node announces about itself.
  *
  * @param name see {@link NodeName}
  * @param wireguardKey the public key of its WireGuard interface

@@ -12,10 +12,10 @@ import java.util.List;
  * One node as the ledger describes it. The same ledger gives the same member on every node.
  *
  * @param id the node
- * @param name what people call it; need not be unique
+ * @param name its display name; need not be unique
  * @param status its membership state
  * @param incarnation sequence number of its newest entry about itself; only grows
- * @param since time of the entry that put it into this status, by its author's clock; for people only
+ * @param since time of the entry that put it into this status, by its author's clock; for display only
  * @param cause the entry that put it into this status
  * @param admin whether it may issue invites
  * @param meshIp4 its address inside the mesh; null only when the range has no address left
@@ -23,9 +23,9 @@ import java.util.List;
  * @param wireguardKey its WireGuard public key
  * @param endpoints where its WireGuard may be reached, best first
  * @param controlEndpoints where its control plane may be reached, best first
- * @param services what it offers, by name
- * @param forked whether it signed contradicting entries: its state was cloned or rolled back, or it lies
- * @param inviter whose invite it joined with; null for the founder, and where that is not told
+ * @param services the services it offers, by name
+ * @param forked whether it signed conflicting entries: its state was cloned or rolled back, or it is lying
+ * @param inviter the issuer of the invite it joined with; null for the founder, or if not reported
  */
 public record Member(
         NodeId id,
@@ -49,7 +49,7 @@ public record Member(
         services = List.copyOf(services);
     }
 
-    /** As version 0.1 had it: programs that were compiled against it name all of these. */
+    /** The constructor of version 0.1, for programs compiled against that version. */
     public Member(
             NodeId id,
             String name,
@@ -83,7 +83,7 @@ public record Member(
                 null);
     }
 
-    /** The same, as somebody else judges it. */
+    /** Returns a copy with the given status. */
     public Member withStatus(MemberStatus other) {
         return other == status
                 ? this

@@ -2,27 +2,27 @@ package dev.weft.controlplane;
 
 import java.util.Locale;
 
-/** The membership state of a node, as the control plane says; the state of its tunnel is another fact. */
+/** A node's membership state according to the control plane. The state of its tunnel is separate. */
 public enum MemberStatus {
     ALIVE,
     SUSPECT,
     DEAD,
     LEFT,
     REVOKED,
-    /** A member, and nobody has looked whether it lives: what a static control plane says of all others. */
+    /** A member whose liveness is not checked. A static control plane reports this for all other members. */
     UNKNOWN;
 
-    /** Alive, suspect or unknown: packets to it should still find a way. */
+    /** Alive, suspect or unknown: packets should still be routed to the member. */
     public boolean isPresent() {
         return this == ALIVE || this == SUSPECT || this == UNKNOWN;
     }
 
-    /** Present, and nobody has doubts. */
+    /** Present and not suspected. */
     public boolean isUndoubted() {
         return this == ALIVE || this == UNKNOWN;
     }
 
-    /** The word people and JSON see: {@code alive}, {@code suspect}, … */
+    /** The name used in output and JSON: {@code alive}, {@code suspect}, … */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

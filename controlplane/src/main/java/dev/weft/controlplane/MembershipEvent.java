@@ -3,10 +3,10 @@ package dev.weft.controlplane;
 import java.util.Locale;
 
 /**
- * One change of one member.
+ * A change to one member.
  *
  * @param kind what happened
- * @param member the member after the change; {@link Member#cause()} is the entry that brought it
+ * @param member the member after the change; {@link Member#cause()} is the entry that caused it
  */
 public record MembershipEvent(Kind kind, Member member) {
     /** What happened to a member. */
@@ -19,7 +19,7 @@ public record MembershipEvent(Kind kind, Member member) {
         UPDATED,
         REVOKED;
 
-        /** The event's name for programs: {@code member-joined}, … */
+        /** The machine-readable event name: {@code member-joined}, … */
         public String word() {
             return "member-" + name().toLowerCase(Locale.ROOT);
         }

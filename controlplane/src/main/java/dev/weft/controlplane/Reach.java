@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How the others reach this node and it them, as far as members have told it.
+ * How this node and the other members reach each other, based on their reports.
  *
- * @param observed where others see this node's WireGuard: at most one address of each family. Behind a NAT that is none
- *     of its own
+ * @param observed where others see this node's WireGuard; at most one address per family. Behind a NAT, these are not
+ *     the node's own addresses
  * @param observedControl the same for its control plane
- * @param relays members that are reached through another one, and through whom; the other end has chosen the same
- * @param silent members that answered inside their tunnel, and do not answer there any more
- * @param ipv4Only members that answer inside their tunnel, but not by IPv6: a firewall drops it
+ * @param relays the relay for each relayed member; the other end has chosen the same relay
+ * @param silent members that have stopped responding inside their tunnel
+ * @param ipv4Only members that respond inside their tunnel, but not over IPv6 because a firewall drops it
  */
 public record Reach(
         List<Endpoint> observed,
@@ -24,7 +24,7 @@ public record Reach(
         SortedMap<NodeId, NodeId> relays,
         SortedSet<NodeId> silent,
         SortedSet<NodeId> ipv4Only) {
-    /** Nobody has told anything. */
+    /** No member has reported anything. */
     public static final Reach NONE = new Reach(List.of(), List.of(), new TreeMap<>(), new TreeSet<>());
 
     public Reach {
@@ -35,7 +35,7 @@ public record Reach(
         ipv4Only = Collections.unmodifiableSortedSet(new TreeSet<>(ipv4Only));
     }
 
-    /** One where IPv6 gets through wherever IPv4 does. */
+    /** Creates an instance with no IPv4-only members. */
     public Reach(
             List<Endpoint> observed,
             List<Endpoint> observedControl,

@@ -8,40 +8,41 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something a node offers on its mesh address.
+ * A service that a node offers on its mesh address.
  *
  * @param name {@code [a-z0-9-]}, at most 32 characters
  * @param port 1 to 65535
  * @param attributes at most 8 short texts (key ≤ 32, value ≤ 128 characters)
  */
 public record Service(String name, int port, Map<String, String> attributes) {
-    /** Whoever announces it carries the traffic of members that cannot reach each other. */
+    /** A node that announces this service relays traffic between members that cannot reach each other. */
     public static final String RELAY = "weft-relay";
 
-    /** An attribute of it: which families it passes on. */
+    /** An attribute of {@link #RELAY}: the address families that the node forwards. */
     public static final String RELAY_PASSES = "passes";
 
-    /** An attribute of {@link #MESH}: which families its mesh interface has. */
+    /** An attribute of {@link #MESH}: the address families of the node's mesh interface. */
     public static final String MESH_CARRIES = "carries";
 
     public static final String IPV4_ONLY = "ipv4";
     public static final String IPV4_AND_IPV6 = "ipv4,ipv6";
 
-    /** What the mesh itself is like at this node; announced only where that is not what others expect. */
+    /** Properties of the mesh itself at this node; announced only if they differ from what other members assume. */
     public static final String MESH = "weft-mesh";
 
     /**
-     * An attribute of it: for how many milliseconds its agent may stand still, because the machine is slow and just
-     * starts.
+     * An attribute of {@link #MESH}: how many milliseconds the agent may stall because its machine is slow and still
+     * starting.
      */
     public static final String MESH_STANDSTILL = "standstillMillis";
 
-    /** An attribute of it: on which control plane its agent is, where that is not the decentralized one. */
+    /** An attribute of {@link #MESH}: the control plane that the agent uses, unless it is the decentralized one. */
     public static final String MESH_PLANE = "plane";
 
     /**
-     * An attribute of it: {@link #RULES_ENFORCED} where access rules bind this node and it enforces them,
-     * {@link #RULES_ABLE} where none do and it could. Older agents know no rules and say nothing.
+     * An attribute of {@link #MESH}: {@link #RULES_ENFORCED} if access rules bind this node and it enforces them,
+     * {@link #RULES_ABLE} if none bind it but it could enforce them. Older agents do not support rules and omit the
+     * attribute.
      */
     public static final String MESH_RULES = "rules";
 
@@ -53,7 +54,7 @@ public record Service(String name, int port, Map<String, String> attributes) {
     public static final int MAX_VALUE_LENGTH = 128;
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?");
 
-    /** An attribute that should be a number of milliseconds, as somebody else has written it; 0 when it is none. */
+    /** Parses another node's attribute as a number of milliseconds; returns 0 if it is not a valid number. */
     public static long number(@Nullable String value) {
         return value != null && value.matches("[0-9]{1,9}") ? Long.parseLong(value) : 0;
     }

@@ -5,13 +5,13 @@ import dev.weft.controlplane.identity.NodeId;
 import java.time.Instant;
 
 /**
- * Access rules that a member has signed. They bind that member, and whoever came in by it.
+ * Access rules signed by a member. They bind that member and every node that joined through it.
  *
- * @param author who has signed them
+ * @param author the signer
  * @param entry the last of the entries that hold them
- * @param since when that was, by the author's clock; for people only
- * @param trialMillis after how long they lapse unless the author keeps them; 0 when they do not
- * @param text what {@code controlplane.rules.RuleFile} reads, with ids for names
+ * @param since when they were signed, by the author's clock; for display only
+ * @param trialMillis the time after which they expire unless the author keeps them; 0 for no expiry
+ * @param text the rules in the format of {@code controlplane.rules.RuleFile}, with ids instead of names
  */
 public record SignedRules(NodeId author, EntryRef entry, Instant since, long trialMillis, String text) {
     public boolean isTrial() {

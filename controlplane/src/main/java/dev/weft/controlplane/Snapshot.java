@@ -3,30 +3,30 @@ package dev.weft.controlplane;
 import dev.weft.controlplane.identity.NodeId;
 
 /**
- * What one node believes at one moment.
+ * One node's knowledge of the network at one moment.
  *
- * @param version grows by one with every change of the view on this node since it started; compare only on one node
+ * @param version the number of view changes on this node since it started; not comparable across nodes
  * @param self this node
- * @param standing how this node stands to the network
- * @param view who is in the network. The same ledger gives the same view on every node, except that a verdict of others
- *     is shown as a suspicion until this node has checked it by itself
- * @param reach how others reach this node and it them; a change of it alone leaves the version as it is
+ * @param standing this node's own membership state
+ * @param view the members of the network. The same ledger gives the same view on every node, except that another
+ *     member's verdict is shown as a suspicion until this node has verified it
+ * @param reach how this node and the others reach each other; a change to this alone does not increment the version
  */
 public record Snapshot(long version, NodeId self, Standing standing, View view, Reach reach) {
-    /** Of a node that nobody has told anything. */
+    /** Creates a snapshot without reachability information. */
     public Snapshot(long version, NodeId self, Standing standing, View view) {
         this(version, self, standing, view, Reach.NONE);
     }
 
-    /** How this node stands to the network. */
+    /** This node's own membership state. */
     public enum Standing {
         /** Has an admission, but no member has answered yet and the network's genesis is not known. */
         JOINING("joining"),
         /** Knows the network. */
         MEMBER("member"),
-        /** Left for good; a new invite is needed to come back. */
+        /** Has left permanently; rejoining requires a new invite. */
         LEFT("left"),
-        /** Was thrown out; a new invite is needed to come back. */
+        /** Was revoked; rejoining requires a new invite. */
         REVOKED("revoked");
 
         private final String word;
@@ -35,7 +35,7 @@ public record Snapshot(long version, NodeId self, Standing standing, View view, 
             this.word = word;
         }
 
-        /** What people and programs read. */
+        /** The name used in human- and machine-readable output. */
         public String word() {
             return word;
         }

@@ -3,13 +3,13 @@ package dev.weft.controlplane;
 import java.util.OptionalLong;
 
 /**
- * What came of probes inside the tunnel to a member.
+ * The results of probes sent inside the tunnel to a member.
  *
- * @param roundTripMillis of the last one that was answered, at least 1; empty when none was
- * @param unansweredProbes how many have not been answered since
+ * @param roundTripMillis the round-trip time of the last answered probe, at least 1; empty if none was answered
+ * @param unansweredProbes the number of unanswered probes since then
  */
 public record TunnelProbe(OptionalLong roundTripMillis, int unansweredProbes) {
-    /** So many unanswered ones in a row, sent within some seconds, mean that nothing gets through. */
+    /** This many consecutive unanswered probes, sent within a few seconds, mean that no traffic gets through. */
     public static final int SILENT_PROBES = 5;
 
     /** Whether nothing gets through. */

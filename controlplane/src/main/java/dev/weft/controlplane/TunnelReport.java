@@ -6,14 +6,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How one member reaches the others, in its own words.
+ * A member's own report on how it reaches the others.
  *
- * @param usual how it reaches all that are named in neither map
- * @param others whom it reaches otherwise, but for those in {@code relays}
- * @param relays whom it reaches through another member, and through whom
+ * @param usual the tunnel state for all members that are in neither map
+ * @param others members with a different tunnel state, except those in {@code relays}
+ * @param relays the relay for each relayed member
  */
 public record TunnelReport(State usual, SortedMap<NodeId, State> others, SortedMap<NodeId, NodeId> relays) {
-    /** What a member says of one tunnel. */
+    /** The reported state of one tunnel. */
     public enum State {
         UP("up"),
         DOWN("down"),
@@ -27,7 +27,7 @@ public record TunnelReport(State usual, SortedMap<NodeId, State> others, SortedM
             this.word = word;
         }
 
-        /** What people and programs read. */
+        /** The name used in human- and machine-readable output. */
         public String word() {
             return word;
         }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who is in the network and in which state: a pure function of the ledger.
+ * The members of the network and their states: a pure function of the ledger.
  *
  * @param network the network's id
- * @param networkName what people call it; empty until the genesis entry is known
+ * @param networkName the display name; empty until the genesis entry is known
  * @param ipv4Range the range of the IPv4 mesh addresses
  * @param ipv6Range the /48 of the IPv6 mesh addresses
  * @param members ordered by node id
- * @param rules access rules that members have signed: of each author the newest that are no trial, then later trials
+ * @param rules the signed access rules: each author's newest permanent rules, followed by any later trials
  */
 public record View(
         NetworkId network,
@@ -29,12 +29,12 @@ public record View(
         rules = List.copyOf(rules);
     }
 
-    /** One without access rules. */
+    /** Creates a view without access rules. */
     public View(NetworkId network, String networkName, Ipv4Range ipv4Range, Ipv6Range ipv6Range, List<Member> members) {
         this(network, networkName, ipv4Range, ipv6Range, members, List.of());
     }
 
-    /** The same with other members, or members judged otherwise. */
+    /** Returns a copy with different members or member statuses. */
     public View withMembers(List<Member> others) {
         return new View(network, networkName, ipv4Range, ipv6Range, others, rules);
     }

@@ -1,4 +1,4 @@
-/** Who is in the network: the contract between a control plane and everything that acts on it. */
+/** Network membership: the contract between a control plane and everything that acts on it. */
 @NullMarked
 package dev.weft.controlplane;
 

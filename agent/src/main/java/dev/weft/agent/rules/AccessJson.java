@@ -7,22 +7,22 @@ import java.util.List;
  *
  * @param from the sender
  * @param to the receiver
- * @param port 0 when none was asked for
- * @param allowed whether it may; without a port, whether it may reach any
- * @param ports all that it may reach, as in a rule; {@code all} or {@code none}
- * @param reasons what each author says who says anything; all have to allow it
- * @param wayOut what would change it
+ * @param port 0 if the query names no port
+ * @param allowed whether access is allowed; without a port, whether any port is allowed
+ * @param ports all allowed ports in rule syntax, or {@code all} or {@code none}
+ * @param reasons the decision of each author whose rules apply; all of them must allow the access
+ * @param wayOut how to change the outcome
  */
 public record AccessJson(
         String from, String to, int port, boolean allowed, String ports, List<ReasonJson> reasons, String wayOut) {
     /**
-     * What one author says.
+     * The decision of one author's rules.
      *
-     * @param author its name
-     * @param entry the entry that holds its rules; empty for those in its settings
-     * @param since RFC 3339, when it has signed them; empty likewise
-     * @param allows whether it allows it
-     * @param line of its rules; 0 when no line allows it
+     * @param author the author's name
+     * @param entry the entry that holds the rules; empty for rules from the settings
+     * @param since when the rules were signed (RFC 3339); empty for rules from the settings
+     * @param allows whether the rules allow the access
+     * @param line the number of the deciding line; 0 if there is none
      * @param text the line, or why there is none
      */
     public record ReasonJson(String author, String entry, String since, boolean allows, int line, String text) {}

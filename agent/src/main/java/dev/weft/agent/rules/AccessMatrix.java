@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Who gets in where, now and then; what is the same for several members is one row. */
+/** Which members may reach which, before and after a rule change. Members with the same access share a row. */
 final class AccessMatrix {
     private final View view;
     private final Rulebook now;

@@ -3,21 +3,22 @@ package dev.weft.agent.rules;
 import java.util.List;
 
 /**
- * What rules would come to, together with those of others. Members of whom nothing is said are open to all.
+ * The effect that proposed rules would have, combined with other authors' rules. Members that are not listed are open
+ * to all.
  *
- * @param rows who would get in where
+ * @param rows the resulting access
  * @param open members that would not enforce the rules that bind them
- * @param cut TCP connections of this machine that are open now and would end
+ * @param cut this machine's open TCP connections that the rules would end
  */
 public record RulesCheckJson(List<RowJson> rows, List<String> open, List<String> cut) {
     /**
-     * The same for some senders and some receivers.
+     * The access from a group of senders to a group of receivers.
      *
      * @param to the receivers
-     * @param from the senders by name; none where it is about all others
-     * @param others whether it is about all others, and members that come later
-     * @param ports as in a rule; {@code all} or {@code none}
-     * @param before the same as it is now
+     * @param from the senders' names; empty if {@code others} is true
+     * @param others whether the row covers all other senders, including future members
+     * @param ports the allowed ports in rule syntax, or {@code all} or {@code none}
+     * @param before the ports that the current rules allow
      */
     public record RowJson(List<String> to, List<String> from, boolean others, String ports, String before) {}
 }

@@ -1,26 +1,26 @@
 package dev.weft.agent.rules;
 
 /**
- * Access rules, as the interface shows and signs them. May be called from any thread, and may take seconds. What makes
- * no sense is an {@link IllegalArgumentException} that says what helps.
+ * Shows and signs access rules for the HTTP interface. Methods may be called from any thread and may take seconds.
+ * Invalid input causes an {@link IllegalArgumentException} that explains the fix.
  */
 public interface RulesControl {
-    /** All that are in force. */
+    /** Returns all rules in force. */
     RulesJson state();
 
-    /** What these would change; signs nothing. */
+    /** Reports what the rules would change, without signing them. */
     RulesCheckJson check(RulesRequestJson request);
 
-    /** Signs them in the place of those that this machine has signed before. */
+    /** Signs the rules, replacing those that this machine signed earlier. */
     RulesJson apply(RulesRequestJson request);
 
-    /** Signs the ones on trial for good. */
+    /** Makes the trial rules permanent by signing them again. */
     RulesJson keep();
 
     /**
      * Whether one member may reach a port of another, and why.
      *
-     * @param port 0 for none in particular
+     * @param port 0 for any port
      */
     AccessJson explain(String from, String to, int port);
 }

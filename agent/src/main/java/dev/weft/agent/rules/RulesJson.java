@@ -3,22 +3,22 @@ package dev.weft.agent.rules;
 import java.util.List;
 
 /**
- * The access rules that are in force. Members are written as in rules: by name, or by id where several have that name.
+ * The access rules in force. Members are identified as in rules: by name, or by id if the name is ambiguous.
  *
  * @param rules by author
- * @param trouble why this machine does not enforce those that bind it; empty when it does
- * @param open members that do not say that they enforce the rules that bind them
+ * @param trouble why this machine does not enforce the rules that bind it; empty if it does
+ * @param open members that are bound by rules but do not report enforcing them
  */
 public record RulesJson(List<SignedJson> rules, String trouble, List<String> open) {
     /**
-     * Those of one author.
+     * One author's rules.
      *
      * @param id 26 characters
-     * @param author its name
-     * @param entry the entry that holds them, as in the ledger; empty for those in this machine's settings
-     * @param since RFC 3339, when they were signed; empty likewise
-     * @param trialSecondsLeft when they lapse; 0 when they are no trial
-     * @param binds whose incoming traffic they are about
+     * @param author the author's name
+     * @param entry the ledger entry that holds the rules; empty for rules from this machine's settings
+     * @param since when the rules were signed (RFC 3339); empty for rules from the settings
+     * @param trialSecondsLeft the time until the rules expire; 0 if they are not on trial
+     * @param binds the members whose incoming traffic the rules govern
      * @param text the lines
      */
     public record SignedJson(

@@ -3,11 +3,11 @@ package dev.weft.agent.rules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rules that somebody has written.
+ * Rules submitted by a user.
  *
- * @param text all of the file
- * @param file what it is called in messages; null: rules
- * @param trialSeconds after how long they lapse unless they are kept; null: they do not
+ * @param text the contents of the file
+ * @param file the file name for messages; null means "rules"
+ * @param trialSeconds the time after which the rules expire unless they are kept; null for no expiry
  */
 public record RulesRequestJson(
         @Nullable String text,

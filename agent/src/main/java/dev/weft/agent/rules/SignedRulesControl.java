@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers questions about access rules from what the members have signed, and signs those of this machine. */
+/** Answers queries about the access rules that members have signed, and signs this machine's rules. */
 public final class SignedRulesControl implements RulesControl {
     private static final long SIGN_WITHIN_SECONDS = 15;
 
@@ -50,7 +50,7 @@ public final class SignedRulesControl implements RulesControl {
         View view = snapshot.view();
         MemberNames names = new MemberNames(view);
         Rulebook rulebook = access.rulebook(view);
-        // Those of this machine's settings are signed by nobody, and stand only there.
+        // Rules from this machine's settings are unsigned and exist only locally.
         Stream<Word> settings = rulebook.into(snapshot.self()).words().stream().filter(word -> word.signed() == null);
         return new RulesJson(
                 Stream.concat(settings, rulebook.words().stream())
@@ -61,11 +61,11 @@ public final class SignedRulesControl implements RulesControl {
                 open(rulebook, snapshot, names));
     }
 
-    /** Where rules are not enforced. */
+    /** Returns warnings about rules that are not enforced. */
     public List<String> warnings() {
         Snapshot snapshot = controlPlane.snapshot();
         MemberNames names = new MemberNames(snapshot.view());
-        // Who could enforce them does so in a moment.
+        // A member that is able to enforce the rules will do so shortly.
         List<String> others = open(access.rulebook(snapshot.view()), snapshot, names, true, Service::couldEnforceRules);
         List<String> warnings = new ArrayList<>();
         access.own().unclear(snapshot.view()).forEach(unclear -> warnings.add("[rules] in weft.toml: " + unclear));
@@ -118,10 +118,10 @@ public final class SignedRulesControl implements RulesControl {
     }
 
     /**
-     * Members that rules bind, and that stay open.
+     * Returns the members that are bound by rules but do not enforce them.
      *
      * @param enforces whether this machine enforces them
-     * @param others the same of others, by their services
+     * @param others tests whether another member enforces them, given its services
      */
     private static List<String> open(
             Rulebook rulebook,
@@ -216,7 +216,7 @@ public final class SignedRulesControl implements RulesControl {
         NodeId receiver = MemberFinder.in(view).find(to.toLowerCase(Locale.ROOT));
         Incoming incoming = access.rulebook(view).into(receiver);
         PortSet open = incoming.from(sender);
-        // Without a port, the question is about any: the first that is open says why.
+        // A query without a port means any port, so the first open port provides the explanation.
         int asked = port > 0 ? port : open.isEmpty() ? 1 : open.ranges().get(0).first();
         boolean allowed = port > 0 ? open.contains(port) : !open.isEmpty();
         List<ReasonJson> reasons = incoming.why(sender, asked).stream()

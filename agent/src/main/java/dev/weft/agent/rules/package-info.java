@@ -1,4 +1,4 @@
-/** The access rules as commands and the interface show, check and sign them. */
+/** Shows, checks and signs access rules for the commands and the HTTP interface. */
 @NullMarked
 package dev.weft.agent.rules;
 

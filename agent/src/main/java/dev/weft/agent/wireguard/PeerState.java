@@ -8,12 +8,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A peer as WireGuard has it.
+ * A peer as reported by WireGuard.
  *
  * @param key its public key
  * @param endpoint where packets to it go
  * @param allowedIps which addresses are behind it
- * @param latestHandshakeSeconds since 1970; 0 when there never was one
+ * @param latestHandshakeSeconds since 1970; 0 if there has been no handshake
  * @param receivedBytes since it was added
  * @param sentBytes since it was added
  * @param keepaliveSeconds 0 when off
@@ -26,14 +26,14 @@ public record PeerState(
         long receivedBytes,
         long sentBytes,
         int keepaliveSeconds) {
-    /** WireGuard gives up a session without a new handshake after this time (its REJECT_AFTER_TIME). */
+    /** WireGuard expires a session after this long without a new handshake (its REJECT_AFTER_TIME). */
     public static final long SESSION_SECONDS = 180;
 
     public PeerState {
         allowedIps = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(allowedIps));
     }
 
-    /** The same with another time of its latest handshake. */
+    /** Returns a copy with the given handshake time. */
     public PeerState withLatestHandshake(long seconds) {
         return seconds == latestHandshakeSeconds
                 ? this
@@ -49,7 +49,7 @@ public record PeerState(
         return latestHandshakeSeconds > 0;
     }
 
-    /** Whether there is a session that WireGuard has not given up. */
+    /** Whether the peer has an unexpired session. */
     public boolean hasSession(long nowSeconds) {
         return hasHandshake() && nowSeconds - latestHandshakeSeconds <= SESSION_SECONDS;
     }

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * What was made of texts that come again in every round. It holds few more than the last round had.
+ * Caches the parsed values of strings that recur in every round. The cache stays close to the size of the last round.
  *
- * @param <T> what a text stands for
+ * @param <T> the type of a parsed value
  */
 final class Remembered<T> {
-    /** So many times the texts of a round are held at most. */
+    /** The maximum cache size, as a multiple of the lookups in one round. */
     private static final int MAX_ROUNDS = 2;
 
     private final Function<String, T> reader;
@@ -21,13 +21,13 @@ final class Remembered<T> {
         this.reader = reader;
     }
 
-    /** @throws IllegalArgumentException when the reader does */
+    /** @throws IllegalArgumentException if the reader throws it */
     T of(String text) {
         asked++;
         return known.computeIfAbsent(text, reader);
     }
 
-    /** When too many of them did not come in this round, all are forgotten. */
+    /** Clears the cache if too many of its strings went unused in this round. */
     void endRound() {
         if (known.size() > MAX_ROUNDS * asked) {
             known.clear();

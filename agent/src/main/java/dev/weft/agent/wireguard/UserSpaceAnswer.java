@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what a WireGuard that is a process says of its interface: lines {@code name=value}, first the interface's, then
- * each peer's, which begin with its key. It gives the same as {@link WireGuardDump} does of {@code wg}: a peer with a
- * line that is not as it should be is left out and reported, the rest counts. Pre-shared keys are not passed on.
+ * Parses the interface state reported by a userspace WireGuard: {@code name=value} lines, first for the interface, then
+ * for each peer, starting with its key. The result matches what {@link WireGuardDump} produces from {@code wg}: a peer
+ * with a malformed line is skipped and reported, and the rest is used. Pre-shared keys are not passed on.
  *
- * <p>It is asked every other second, and of hundreds of peers hardly anything has changed then: a peer whose lines are
- * the same as before is not read again.
+ * <p>The state is polled every other second, and even with hundreds of peers little changes in between, so a peer whose
+ * lines are unchanged is not parsed again.
  */
 public final class UserSpaceAnswer {
     /** "public_key=" and the key. */
@@ -30,10 +30,13 @@ public final class UserSpaceAnswer {
     private final Crypto crypto = SodiumCrypto.orPortable();
     private final Remembered<IpPrefix> prefixes = new Remembered<>(IpPrefix::parse);
     private final Remembered<Endpoint> endpoints = new Remembered<>(WireGuardDump::endpoint);
-    /** Only the private key is told, and the public one takes long to compute: it is kept for the next answer. */
+    /**
+     * WireGuard reports only the private key. Deriving the public key is slow, so the pair is cached for the next
+     * response.
+     */
     private @Nullable KeyPair known;
 
-    /** The peers of the last answer, by their first line. */
+    /** The peers of the last response, keyed by their first line. */
     private Map<String, Told> before = Map.of();
 
     /** A peer, and the lines that it was read from. */

@@ -35,7 +35,8 @@ final class UserSpacePart {
     }
 
     /**
-     * Takes the lines from there on up to the next peer's key, and returns where that begins, or the end of the text.
+     * Parses the lines from {@code start} up to the next peer's key. Returns the offset of that key's line, or the end
+     * of the text.
      */
     int read(String text, int start) {
         int from = start;
@@ -115,7 +116,7 @@ final class UserSpacePart {
         return Optional.ofNullable(privateKey);
     }
 
-    /** Empty when a line of it is not as it should be. */
+    /** Empty if one of the peer's lines is malformed. */
     Optional<PeerState> peer() {
         return malformed || key == null
                 ? Optional.empty()

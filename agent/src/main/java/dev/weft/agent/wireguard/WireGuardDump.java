@@ -12,14 +12,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reads {@code wg show NAME dump}: a line for the interface, then one a peer, fields between tabs. A line that is not
- * as it should be is left out and reported, the rest counts. The private key and the pre-shared keys are skipped at
- * once.
+ * Parses {@code wg show NAME dump}: one line for the interface, then one per peer, with tab-separated fields. A
+ * malformed line is skipped and reported, and the rest is used. The private key and the pre-shared keys are discarded
+ * immediately.
  */
 public final class WireGuardDump {
     private static final int INTERFACE_FIELDS = 4;
     private static final int PEER_FIELDS = 8;
-    /** What stands for "nothing there". */
+    /** The placeholder for an absent value. */
     private static final String NONE = "(none)";
 
     private static final String OFF = "off";
@@ -64,7 +64,7 @@ public final class WireGuardDump {
                 fields[7].equals(OFF) ? 0 : number(fields[7], 65535));
     }
 
-    /** A link-local one carries its interface, {@code [fe80::1%eth0]:51820}, which is left out. */
+    /** Parses an endpoint, dropping the interface name from a link-local one such as {@code [fe80::1%eth0]:51820}. */
     static Endpoint endpoint(String text) {
         return Endpoint.parse(text.indexOf('%') < 0 ? text : text.replaceFirst("%[^\\]]*\\]", "]"));
     }

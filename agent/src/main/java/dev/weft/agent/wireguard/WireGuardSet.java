@@ -10,16 +10,19 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Settings for an interface and its peers: as one {@code wg set} call, or several when there is more than one can hold,
- * or as lines for a WireGuard that is a process, which costs none. Arguments can be seen by every user, so the private
- * key is none of them.
+ * Settings for an interface and its peers, rendered either as a {@code wg set} command (several if they do not fit in
+ * one) or as lines for a userspace WireGuard, which needs no command. Every user can see command arguments, so they
+ * never include the private key.
  */
 public final class WireGuardSet {
-    /** Linux takes 2 MiB of arguments, with a pointer for each: this many leave room, and hold some 4,000 peers. */
+    /**
+     * Linux allows 2 MiB of arguments, including a pointer for each. This many arguments leave headroom and cover about
+     * 4,000 peers.
+     */
     static final int MAX_WORDS = 40_000;
 
     private final List<String> beginning;
-    /** What belongs together: the interface's own settings, then one group a peer. */
+    /** Arguments that must stay together: the interface's own settings, then one group per peer. */
     private final List<List<String>> groups = new ArrayList<>();
 
     private final StringBuilder lines = new StringBuilder();
@@ -33,7 +36,7 @@ public final class WireGuardSet {
         return add("listen-port", String.valueOf(port));
     }
 
-    /** The words after this one speak of that peer; it is added when it is not there. */
+    /** Selects the peer that the following settings apply to, adding it if it does not exist. */
     public WireGuardSet peer(PublicKey32 key) {
         groups.add(new ArrayList<>());
         line("public_key", HexFormat.of().formatHex(key.toBytes()));
@@ -59,7 +62,7 @@ public final class WireGuardSet {
         return add("allowed-ips", ranges.stream().map(IpPrefix::toString).collect(Collectors.joining(",")));
     }
 
-    /** @param seconds 0 switches it off */
+    /** @param seconds 0 disables the keepalive */
     public WireGuardSet keepalive(int seconds) {
         line("persistent_keepalive_interval", seconds);
         return add("persistent-keepalive", String.valueOf(seconds));
@@ -84,7 +87,7 @@ public final class WireGuardSet {
         return commands;
     }
 
-    /** All of it in the text form of WireGuard's cross-platform interface. */
+    /** Returns all settings in the text format of WireGuard's cross-platform interface. */
     public String lines() {
         return lines.toString();
     }

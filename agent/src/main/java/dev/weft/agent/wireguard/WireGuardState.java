@@ -8,19 +8,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A WireGuard interface as WireGuard has it, without its secrets.
+ * An interface as reported by WireGuard, without its secrets.
  *
- * @param publicKey its own key; empty as long as none was set
+ * @param publicKey the interface's key; empty until one is set
  * @param listenPort its UDP port
  * @param peers by public key
- * @param malformed what could not be read, for people; never the text itself, which may hold a key
+ * @param malformed human-readable descriptions of the parts that could not be parsed; never the raw text, which may
+ *     contain a key
  */
 public record WireGuardState(
         Optional<PublicKey32> publicKey,
         int listenPort,
         SortedMap<PublicKey32, PeerState> peers,
         List<String> malformed) {
-    /** Nothing is set up. */
+    /** Returns the state of an unconfigured interface. */
     public static WireGuardState empty() {
         return new WireGuardState(Optional.empty(), 0, new TreeMap<>(), List.of());
     }

@@ -1,4 +1,4 @@
-/** What WireGuard is told and what it says: configuration values and the parser of its dump. */
+/** WireGuard's input and output: configuration values and the parser for its dump. */
 @NullMarked
 package dev.weft.agent.wireguard;
 

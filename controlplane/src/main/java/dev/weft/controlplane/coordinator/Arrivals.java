@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Entries as the coordinator sent them. The owner of the ledger checks them; what is plainly wrong is left out here, as
- * it says something of the coordinator.
+ * Entries received from the coordinator. The ledger's owner verifies them; obviously invalid ones are filtered out
+ * here, because they indicate a faulty coordinator.
  *
- * @param entries that may hold
- * @param fault what is wrong with others, for people; empty when nothing is
+ * @param entries the entries that may be valid
+ * @param fault explains to the user why other entries were dropped; empty if none were
  */
 record Arrivals(List<Entry> entries, String fault) {
     static Arrivals of(List<byte[]> wires, NetworkId network) {

@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class ClientCore {
-    /** After so long without an answer another session is tried. */
+    /** The client tries a new session after this long without a response. */
     static final long SILENT_MILLIS = 5_000;
 
-    /** Entries are on their way for so long, usually much less. */
+    /** How long entries may be in transit; they usually take much less. */
     static final long DIFFERENT_MILLIS = 1_500;
 
     private static final long FIRST_RETRY_MILLIS = 1_000;
@@ -41,7 +41,7 @@ final class ClientCore {
 
     private static final long RETRY_AT_ONCE_MILLIS = 100;
 
-    /** In a large network not all compare at once, as the first one brings what most of them lack. */
+    /** Staggers comparisons in a large network, because the first comparison supplies what most members lack. */
     private static final long SPREAD_MILLIS_PER_MEMBER = 2;
 
     private final CoordinatorAddress coordinator;
@@ -65,9 +65,9 @@ final class ClientCore {
     private long theirDigest;
 
     /**
-     * A client that begins to connect.
+     * Creates a client that starts connecting.
      *
-     * @param statuses empty; where it keeps what the coordinator says of the others
+     * @param statuses an empty map in which the client keeps the statuses that the coordinator reports
      */
     ClientCore(
             CoordinatorAddress coordinator,
@@ -95,7 +95,7 @@ final class ClientCore {
         return standing.state();
     }
 
-    /** Whether the coordinator has confirmed that it forgets this machine. */
+    /** Whether the coordinator has confirmed that it no longer tracks this machine. */
     boolean isGone() {
         return isGone;
     }
@@ -104,14 +104,14 @@ final class ClientCore {
         return outgoing.take();
     }
 
-    /** When {@link #wake} has something to do. */
+    /** The time at which {@link #wake} is next due. */
     long nextWakeMillis() {
         Reporting current = reporting;
         long report = current == null ? Long.MAX_VALUE : current.nextAt();
         return asked != null ? report : Math.min(report, Math.min(registerAt, compareAt));
     }
 
-    /** Does what is due. */
+    /** Runs any work that is due. */
     void wake(Moment now) {
         Reporting current = reporting;
         if (current != null && now.millis() >= current.nextAt()) {
@@ -133,7 +133,7 @@ final class ClientCore {
         outgoing.ask(next);
     }
 
-    /** This machine has other entries than before. */
+    /** Called when this machine's entries have changed. */
     void entriesChanged(Moment now) {
         Reporting current = reporting;
         if (current != null) {
@@ -141,7 +141,7 @@ final class ClientCore {
         }
     }
 
-    /** The coordinator shall not judge this machine any more. */
+    /** Asks the coordinator to stop tracking this machine's liveness. */
     void leave(Moment now) {
         Reporting current = reporting;
         isGone = current == null;
@@ -150,7 +150,7 @@ final class ClientCore {
         }
     }
 
-    /** A datagram came in. */
+    /** Handles an incoming datagram. */
     void receive(byte[] bytes, Moment now) {
         Reporting current = reporting;
         if (current == null) {
@@ -159,13 +159,13 @@ final class ClientCore {
         try {
             Datagram datagram = Datagram.decode(bytes);
             if (datagram.kind() == Datagram.Kind.STRANGER && current.isOf(datagram)) {
-                // Anybody can say so: the session goes on until there is another one.
+                // Anyone can forge this datagram, so keep the session until a new one replaces it.
                 registerAt = Math.min(registerAt, now.millis() + random.nextLong(FIRST_RETRY_MILLIS));
             } else {
                 current.open(datagram, now.millis()).ifPresent(update -> take(current, update, now));
             }
         } catch (MalformedException e) {
-            // What comes from elsewhere says nothing about the coordinator.
+            // A stray datagram says nothing about the coordinator.
             return;
         }
     }
@@ -178,7 +178,7 @@ final class ClientCore {
         theirDigest = update.digest();
         Map<NodeId, Heard> changes = namesOf(update);
         if (changes == null) {
-            // This machine has got something new since it reported: the next report says so.
+            // This machine has gained entries since its last report; the next report reflects them.
             current.soon(now.millis());
         } else if (current.follow(update, now.millis())) {
             var unused = entryExchange.take(update.entries(), outgoing);
@@ -197,7 +197,10 @@ final class ClientCore {
         standing.look(now, current.heartbeatMillis(), entryExchange);
     }
 
-    /** Null when machines are named by places that only who holds the same entries knows. */
+    /**
+     * Resolves the status changes to node ids. Returns null if they use places that cannot be resolved because the two
+     * sides hold different entries.
+     */
     private @Nullable Map<NodeId, Heard> namesOf(Update update) {
         Map<Integer, Heard> byPlace = update.statuses().byPlace();
         if (byPlace.isEmpty()) {
@@ -232,7 +235,7 @@ final class ClientCore {
             entryExchange.isEqual();
             standing.equal(true, now);
         } else if (compareAt == Long.MAX_VALUE) {
-            // Whoever has just come lacks much, and that is not on its way.
+            // A newly connected client lacks many entries, and they are not already in transit.
             long members =
                     standing.wasEqual() ? local.read(feeds -> feeds.authors().size()) : 0;
             long usual = standing.wasEqual() ? DIFFERENT_MILLIS : 0;
@@ -241,7 +244,7 @@ final class ClientCore {
         }
     }
 
-    /** A request was answered, or not. */
+    /** Handles the response to a request, or its failure. */
     void answered(Answer answer, Moment now) {
         Ask question = asked;
         asked = null;
@@ -253,7 +256,7 @@ final class ClientCore {
             return;
         }
         if (!answer.isGood()) {
-            // An old token, or a store that is full: the next round tries again, and reports tell the rest.
+            // A stale token or a full store: the next round retries, and the reports reveal the cause.
             return;
         }
         try {
@@ -290,7 +293,10 @@ final class ClientCore {
         standing.look(now, 0, entryExchange);
     }
 
-    /** Half of the time for certain, the rest by chance: thousands of machines try again at the same coordinator. */
+    /**
+     * Adds jitter, with half of the delay fixed and the rest random, because thousands of machines retry against the
+     * same coordinator.
+     */
     private long spread(long millis) {
         return millis / 2 + random.nextLong(millis / 2 + 1);
     }

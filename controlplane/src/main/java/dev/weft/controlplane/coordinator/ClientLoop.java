@@ -77,7 +77,7 @@ final class ClientLoop {
         return state;
     }
 
-    /** Does something with the core on its thread; when far too much waits, nothing. */
+    /** Runs a command on the core's thread. Drops the command if the queue is full. */
     void submit(Consumer<Moment> command) {
         boolean unused = commands.offer(command);
         selector.wakeup();
@@ -87,7 +87,7 @@ final class ClientLoop {
         return core;
     }
 
-    /** Says goodbye, and waits until that is confirmed. */
+    /** Notifies the coordinator that this machine is leaving it, and waits for confirmation. */
     void leave(long atMostMillis) {
         submit(core::leave);
         try {
@@ -117,14 +117,14 @@ final class ClientLoop {
                 Answer answer = answer(ask);
                 commands.put(now -> {
                     if (ask.path().equals(RegistrationClient.PATH)) {
-                        // Perhaps nothing came back because this machine has another address than its socket.
+                        // Responses may have stopped because this machine's address no longer matches the socket's.
                         connectedTo = null;
                     }
                     core.answered(answer, now);
                 });
                 selector.wakeup();
             } catch (InterruptedException e) {
-                // Only stop() does so.
+                // Only stop() interrupts this thread.
                 return;
             }
         }
@@ -188,7 +188,7 @@ final class ClientLoop {
                     return;
                 }
             } catch (IOException e) {
-                // The host answers that nobody listens: the coordinator is away, as its silence says, too.
+                // The host reports that the port is closed. The coordinator is down, which its silence also shows.
                 return;
             }
             byte[] datagram = new byte[buffer.flip().remaining()];
@@ -207,7 +207,7 @@ final class ClientLoop {
         }
         Ask ask = step.ask();
         if (ask != null) {
-            // There is never more than one.
+            // At most one request is ever pending.
             boolean unused = asks.offer(ask);
         }
         if (!step.entries().isEmpty()) {
@@ -246,7 +246,7 @@ final class ClientLoop {
         try {
             int unused = open.write(ByteBuffer.wrap(datagram));
         } catch (IOException e) {
-            // No route now, or an address that this machine has no more: the next report goes by a new socket.
+            // No route, or this machine has lost the address: send the next report from a new socket.
             connectedTo = null;
         }
     }

@@ -5,11 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a coordinator is and how it proves that it is the one.
+ * A coordinator's address and the key that authenticates it.
  *
- * @param host name or address; of IPv6 without brackets
- * @param port of HTTPS (TCP) and heartbeats (UDP)
- * @param key {@code sha256//} and the base64 of SHA-256 of its public TLS key, as {@code curl --pinnedpubkey} takes it
+ * @param host a name or address; IPv6 without brackets
+ * @param port the port for HTTPS (TCP) and heartbeats (UDP)
+ * @param key {@code sha256//} followed by the base64 SHA-256 hash of its public TLS key, the format of {@code curl
+ *     --pinnedpubkey}
  */
 public record CoordinatorAddress(String host, int port, String key) {
     public static final int DEFAULT_PORT = 51825;
@@ -27,10 +28,10 @@ public record CoordinatorAddress(String host, int port, String key) {
     }
 
     /**
-     * Reads what the settings say.
+     * Parses the values from the settings.
      *
      * @param place {@code host}, {@code host:port} or {@code [address]:port}
-     * @throws IllegalArgumentException with a message for people
+     * @throws IllegalArgumentException with a message for the user
      */
     public static CoordinatorAddress parse(String place, String key) {
         Matcher matcher = PLACE.matcher(place);
@@ -52,7 +53,7 @@ public record CoordinatorAddress(String host, int port, String key) {
         }
     }
 
-    /** Whether it is the machine itself that the address leads to. Never asks a name server. */
+    /** Whether the host is a loopback address. Never queries DNS. */
     public boolean isLoopback() {
         return host.equals("localhost") || host.matches("127(\\.[0-9]+){3}") || host.equals("::1");
     }

@@ -15,9 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A machine's connection to its coordinator: reports that the machine is alive, and keeps the entries of both in step.
- * It has threads of its own, tries again by itself as long as it takes, and never throws because of what the
- * coordinator does.
+ * A machine's connection to its coordinator. Reports that the machine is alive and keeps the entries of both sides in
+ * sync. It runs its own threads, retries indefinitely, and never throws because of the coordinator's behavior.
  */
 public final class CoordinatorClient implements AutoCloseable {
     private static final long GOODBYE_MILLIS = 1_000;
@@ -28,28 +27,28 @@ public final class CoordinatorClient implements AutoCloseable {
         this.loop = loop;
     }
 
-    /** Called on one thread of the client, one at a time and in order; returns soon. */
+    /** Callbacks run on one of the client's threads, one at a time and in order, and must return quickly. */
     public interface Listener {
         /**
-         * Entries that the coordinator has and this machine lacks, in an order in which they can be taken. Nobody has
-         * checked them. What is not taken is offered again.
+         * Delivers unverified entries that the coordinator has and this machine lacks, in an order in which they can be
+         * accepted. Entries that are not accepted are offered again.
          */
         void entries(List<Entry> entries);
 
         /**
-         * Who is alive, suspect or dead by the heartbeats that the coordinator gets; after every change, and all at
-         * once.
+         * Reports which members are alive, suspect or dead according to the heartbeats that the coordinator receives.
+         * Called with the full set after every change.
          *
-         * @param statuses of those that report to it, or did; it has no opinion of others
-         * @param asOf when it said so, by this machine's clock
+         * @param statuses covers only the members that report to the coordinator, or used to
+         * @param asOf when the coordinator reported them, by this machine's clock
          */
         void statuses(Map<NodeId, MemberStatus> statuses, Instant asOf);
 
-        /** After every change of phase or text. */
+        /** Called whenever the phase or text changes. */
         void state(CoordinatorState state);
     }
 
-    /** Begins to connect, and returns at once. */
+    /** Starts connecting and returns immediately. */
     public static CoordinatorClient start(
             CoordinatorAddress coordinator,
             IdentityKeys keys,
@@ -70,9 +69,9 @@ public final class CoordinatorClient implements AutoCloseable {
     }
 
     /**
-     * Compares, and changes nothing on either side. Takes some seconds at most.
+     * Compares the entries of both sides without changing either. Takes a few seconds at most.
      *
-     * @throws CoordinatorException when the coordinator cannot be reached, is another one, or refuses this machine
+     * @throws CoordinatorException if the coordinator is unreachable, is not the expected one, or refuses this machine
      */
     public static Preview preview(
             CoordinatorAddress coordinator, IdentityKeys keys, NetworkId network, LocalEntries entries)
@@ -83,19 +82,19 @@ public final class CoordinatorClient implements AutoCloseable {
         return new Previewer(coordinator, network, entries, link::ask).look(registrationClient, SystemTime.now());
     }
 
-    /** How things stand; never blocks. */
+    /** Returns the current state. Never blocks. */
     public CoordinatorState state() {
         return loop.state();
     }
 
-    /** Says that this machine holds entries that the coordinator may lack. Returns at once. */
+    /** Signals that this machine holds entries that the coordinator may lack. Returns immediately. */
     public void entriesChanged() {
         loop.submit(loop.core()::entriesChanged);
     }
 
     /**
-     * Ends like {@link #close}, but tells the coordinator first that it shall not judge this machine any more: for a
-     * machine that changes its control plane. Takes a second when the coordinator does not answer.
+     * Like {@link #close}, but first asks the coordinator to stop tracking this machine's liveness. Meant for a machine
+     * that switches control planes. Takes one second if the coordinator does not respond.
      */
     public void leave() {
         loop.leave(GOODBYE_MILLIS);
@@ -103,8 +102,8 @@ public final class CoordinatorClient implements AutoCloseable {
     }
 
     /**
-     * Stops reporting and waits until the listener is called no more. To the coordinator this machine is silent from
-     * now on.
+     * Stops reporting and waits until the listener is no longer called. From then on, the coordinator sees this machine
+     * as silent.
      */
     @Override
     public void close() {

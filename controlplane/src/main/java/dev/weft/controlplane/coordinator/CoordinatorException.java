@@ -1,6 +1,6 @@
 package dev.weft.controlplane.coordinator;
 
-/** A coordinator that cannot be used, with a message for people: the cause and the way out. */
+/** Thrown when a coordinator cannot be used. The message gives the user the cause and the remedy. */
 public final class CoordinatorException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -3,38 +3,39 @@ package dev.weft.controlplane.coordinator;
 import java.time.Instant;
 
 /**
- * How a machine stands to its coordinator.
+ * The state of a machine's connection to its coordinator.
  *
- * @param phase what is the case
- * @param since when that began
- * @param asOf when the coordinator last answered: how old its statuses are; {@link Instant#EPOCH} when it never has
- * @param text for people: the cause, and the way out where there is one; empty when all is well
+ * @param phase the current phase
+ * @param since when the phase began
+ * @param asOf when the coordinator last responded, which dates its statuses; {@link Instant#EPOCH} if it never has
+ * @param text explains the cause and any remedy to the user; empty when all is well
  */
 public record CoordinatorState(Phase phase, Instant since, Instant asOf, String text) {
-    /** What can be the case. */
+    /** The phases of the connection. */
     public enum Phase {
-        /** Has not answered since the client was started. */
+        /** The coordinator has not responded since the client started. */
         CONNECTING,
-        /** Answers; one side still lacks entries of the other. */
+        /** The coordinator responds, but one side still lacks some of the other's entries. */
         CATCHING_UP,
-        /** Answers, and both hold the same entries. */
+        /** The coordinator responds, and both sides hold the same entries. */
         IN_STEP,
-        /** Does not answer any more, or cannot store anything. */
+        /** The coordinator has stopped responding, or cannot store a registration. */
         AWAY,
-        /**
-         * Answers that it will have nothing to do with this machine: it serves another network, or this machine is out.
-         */
+        /** The coordinator refuses this machine: it serves another network, or this machine is no longer a member. */
         REFUSED,
-        /** Is caught: another key, a list without entries that it had confirmed, entries that do not hold. */
+        /**
+         * The coordinator was caught misbehaving: it presents the wrong key, omits entries that it had confirmed, or
+         * sends invalid entries.
+         */
         DISTRUSTED
     }
 
-    /** Whether both hold the same entries. */
+    /** Whether both sides hold the same entries. */
     public boolean inStep() {
         return phase == Phase.IN_STEP;
     }
 
-    /** Whether it says who is alive now. */
+    /** Whether the coordinator is currently reporting liveness. */
     public boolean isHeard() {
         return phase == Phase.IN_STEP || phase == Phase.CATCHING_UP;
     }

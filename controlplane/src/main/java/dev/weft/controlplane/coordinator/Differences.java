@@ -20,17 +20,17 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * What the coordinator has and this machine lacks, and the other way round.
+ * The differences between the coordinator's entries and this machine's.
  *
- * @param wanted feeds of which the coordinator has something that is not here, by author; and its digest of each
- * @param lacking feeds of which it lacks something, and the digest here
- * @param after from which entry on it lacks them
+ * @param wanted feeds in which this machine lacks entries, by author, with the coordinator's digest of each
+ * @param lacking feeds in which the coordinator lacks entries, with the local digest of each
+ * @param after for each of those feeds, the number after which the coordinator lacks entries
  */
 record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<NodeId, Long> after) {
-    /** Whoever lacks more of one gets it in the next round. */
+    /** Any further entries of a feed are sent in the next round. */
     private static final int MAX_ENTRIES_OF_FEED = 1_000;
 
-    /** Of one feed. */
+    /** The wanted part of one feed. */
     record Want(long after, long digest) {}
 
     static Compare question(FeedSet feeds) {
@@ -40,12 +40,12 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
                 .toList());
     }
 
-    /** How far a feed goes there. */
+    /** The head of a feed at the coordinator. */
     private record Head(long number, long digest) {
         static final Head NONE = new Head(0, 0);
     }
 
-    /** Compares with what the coordinator has answered. */
+    /** Compares the local entries with the coordinator's response. */
     static Differences read(LocalEntries local, Compared theirs) throws MalformedException {
         Map<NodeId, Head> heads = new TreeMap<>();
         List<Bucket> parts = new ArrayList<>();
@@ -85,7 +85,7 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
         if (digest == ownDigest) {
             return;
         }
-        // With equal numbers both may have something that the other lacks: all of it is exchanged.
+        // With equal numbers, each side may have entries that the other lacks, so the whole feed is exchanged.
         if (number >= ownNumber) {
             wanted.put(author, new Want(number == ownNumber ? 0 : ownNumber, digest));
         }
@@ -95,14 +95,14 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
         }
     }
 
-    /** Asks for what is wanted, after what has come. */
+    /** Builds a request for the wanted entries that have not arrived yet. */
     Wanted request() {
         List<After> feeds = new ArrayList<>();
         wanted.forEach((author, want) -> feeds.add(new After(author.toString(), want.after())));
         return new Wanted(feeds);
     }
 
-    /** Some of what is wanted has come. */
+    /** Records that some of the wanted entries have arrived. */
     void came(List<Entry> entries) {
         for (Entry entry : entries) {
             wanted.computeIfPresent(
@@ -111,7 +111,7 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
         }
     }
 
-    /** What the coordinator lacks, each after what it builds on. */
+    /** Returns the entries that the coordinator lacks, in dependency order. */
     List<Entry> lackingEntries(FeedSet feeds) {
         List<Entry> first = new ArrayList<>();
         List<Entry> further = new ArrayList<>();

@@ -19,15 +19,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes both sides hold the same when their digests differ: one request finds out where, one fetches what is lacking
- * here, one brings what is lacking there. Then the next round looks again.
+ * Synchronizes both sides when their digests differ: one request locates the differences, one fetches the entries that
+ * this machine lacks, and one uploads those that the coordinator lacks. The next round then compares again.
  */
 final class EntryExchange {
     static final String COMPARE = "/v1/compare";
     static final String WANTED = "/v1/entries/wanted";
     static final String ENTRIES = "/v1/entries";
 
-    /** Of a round, for what is fetched; each brings up to 1,000 entries. */
+    /** The maximum number of fetch requests per round; each returns up to 1,000 entries. */
     private static final int MAX_REQUESTS = 60;
 
     private final NetworkId network;
@@ -40,7 +40,7 @@ final class EntryExchange {
     private List<Entry> toBring = List.of();
     private boolean isRefused;
     private String doubt = "";
-    /** Of what it sent last. */
+    /** The fault found in the entries that the coordinator sent last. */
     private String fault = "";
 
     private String progress = "";
@@ -50,19 +50,19 @@ final class EntryExchange {
         this.local = local;
     }
 
-    /** What the coordinator is caught at; empty when nothing. */
+    /** Describes the coordinator's detected misbehavior; empty if there is none. */
     String doubt() {
         return fault.isEmpty() ? doubt : fault;
     }
 
-    /** What is being done. */
+    /** Describes the current activity. */
     String progress() {
         return progress;
     }
 
-    /** Both hold the same. */
+    /** Called when both sides hold the same entries. */
     void isEqual() {
-        // What it has lost once it may lose again and again: that is no accident either.
+        // Keep the record of uploads: if the coordinator loses the same entries repeatedly, that is no accident either.
         offered.clear();
         doubt = "";
         fault = "";
@@ -70,9 +70,9 @@ final class EntryExchange {
     }
 
     /**
-     * Entries that the coordinator has sent.
+     * Handles entries sent by the coordinator.
      *
-     * @return those that may hold
+     * @return the entries that may be valid
      */
     List<Entry> take(List<byte[]> wires, Outgoing outgoing) {
         if (wires.isEmpty()) {
@@ -89,9 +89,9 @@ final class EntryExchange {
     }
 
     /**
-     * Takes the answer to a request of a round.
+     * Handles the response to one of the round's requests.
      *
-     * @return the next one; empty when the round is over
+     * @return the next request; empty when the round is over
      */
     Optional<Ask> answered(Ask ask, Answer answer, Outgoing outgoing) throws MalformedException {
         return switch (ask.path()) {

@@ -7,9 +7,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Remembers what the coordinator was given or has offered, to notice when that changes nothing. A feed whose digest is
- * still the same after it was exchanged {@link #MAX_EXCHANGES} times is no accident: whoever was restored from an old
- * copy takes it the first time.
+ * Tracks the feeds sent to or offered by the coordinator, to detect exchanges that have no effect. It is no accident if
+ * a feed's digest is unchanged after {@link #MAX_EXCHANGES} exchanges: a side that was merely restored from an old copy
+ * accepts the entries the first time.
  */
 final class FruitlessExchanges {
     static final int MAX_EXCHANGES = 3;
@@ -20,7 +20,7 @@ final class FruitlessExchanges {
 
     private record Exchanged(long digest, int times) {}
 
-    /** The feed was exchanged, and all went well as far as one can see. */
+    /** Records an apparently successful exchange of the feed. */
     void exchanged(NodeId feed, long digest) {
         Exchanged before = byFeed.get(feed);
         int times = before != null && before.digest() == digest ? before.times() : 0;
@@ -29,7 +29,7 @@ final class FruitlessExchanges {
         }
     }
 
-    /** Whose feeds are still different. */
+    /** Returns the authors whose feeds still differ after {@link #MAX_EXCHANGES} exchanges. */
     SortedSet<NodeId> stubborn(Map<NodeId, Long> stillDifferent) {
         TreeSet<NodeId> stubborn = new TreeSet<>();
         stillDifferent.forEach((feed, digest) -> {

@@ -16,12 +16,12 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Requests to the coordinator, one at a time. Of the addresses of its name, the first one that answers is used. */
+/** Sends requests to the coordinator, one at a time, using the first address of its host name that responds. */
 final class HttpsLink {
     private static final int CONNECT_MILLIS = 4_000;
     private static final int READ_MILLIS = 20_000;
 
-    /** All that a coordinator may answer at a time: 1,000 entries, or the heads of 20,000 feeds. */
+    /** Fits the largest valid response: 1,000 entries, or the heads of 20,000 feeds. */
     private static final int MAX_BODY_BYTES = 4 << 20;
 
     private final CoordinatorAddress coordinator;
@@ -33,7 +33,7 @@ final class HttpsLink {
         this.sockets = PinnedKey.sockets(coordinator.key());
     }
 
-    /** Where it answered last; null before it has. */
+    /** The address at which the coordinator last responded; null until it has. */
     @Nullable
     InetSocketAddress reached() {
         return reached;
@@ -64,7 +64,7 @@ final class HttpsLink {
             URL url = new URL("https://" + host + ":" + coordinator.port() + ask.path());
             HttpsURLConnection connection = (HttpsURLConnection) url.openConnection(Proxy.NO_PROXY);
             connection.setSSLSocketFactory(sockets);
-            // The key is what counts: it is known before, and a name proves nothing besides.
+            // The key is pinned in advance, so checking the host name would prove nothing more.
             connection.setHostnameVerifier((name, session) -> true);
             connection.setConnectTimeout(CONNECT_MILLIS);
             connection.setReadTimeout(READ_MILLIS);

@@ -3,13 +3,14 @@ package dev.weft.controlplane.coordinator;
 import dev.weft.controlplane.feed.FeedSet;
 import java.util.function.Function;
 
-/** What the owner of a machine's entries lends to the client of a coordinator. */
+/** Gives a coordinator's client read access to the machine's entries. */
 public interface LocalEntries {
     /**
-     * Runs the reader where the entries may be read, and returns what it says. It changes nothing, keeps no reference
-     * to the feeds, and takes milliseconds at most. May be called from any thread, and waits for its turn.
+     * Runs the reader where the entries can be read safely, and returns its result. The reader must not modify or
+     * retain the feeds, and must finish within milliseconds. May be called from any thread; blocks until the reader has
+     * run.
      *
-     * @throws IllegalStateException when their owner has ended
+     * @throws IllegalStateException if the owner of the entries has stopped
      */
     <T> T read(Function<FeedSet, T> reader);
 }

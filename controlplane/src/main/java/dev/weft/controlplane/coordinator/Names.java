@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What people call members, for texts that name them. */
+/** Looks up member names for use in messages. */
 final class Names {
     private static final int MAX_NAMED = 3;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what the client's core wants done. */
+/** Collects the actions that the client's core requests. */
 final class Outgoing {
     private List<byte[]> datagrams = new ArrayList<>();
     private List<Entry> entries = new ArrayList<>();
@@ -17,20 +17,20 @@ final class Outgoing {
     private @Nullable Ask ask;
 
     /**
-     * A request over HTTPS; the next one follows when this one is answered.
+     * An HTTPS request. The next one is sent only after this one is answered.
      *
-     * @param path what is asked
+     * @param path the URL path
      * @param body JSON
      * @param token empty for the registration
      */
     record Ask(String path, byte[] body, String token) {}
 
     /**
-     * What came of a request.
+     * The result of a request.
      *
-     * @param status of HTTP; 0 when there was no answer
+     * @param status the HTTP status; 0 if there was no response
      * @param body JSON
-     * @param failure why there was none
+     * @param failure why there was no response
      */
     record Answer(int status, byte[] body, Failure failure, String reason) {
         static Answer none(Failure failure, String reason) {
@@ -46,14 +46,14 @@ final class Outgoing {
     enum Failure {
         NONE,
         UNREACHABLE,
-        /** Somebody answers who has not the coordinator's key. */
+        /** The server does not have the coordinator's key. */
         OTHER_KEY
     }
 
     /**
-     * What one step wants done.
+     * The actions of one step.
      *
-     * @param statuses null when they are as before; to be copied, as the core goes on changing them
+     * @param statuses null if unchanged; must be copied, because the core keeps modifying the map
      */
     record Step(
             List<byte[]> datagrams,

@@ -11,11 +11,11 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts exactly one TLS key, whatever the certificate around it says. */
+/** Trusts exactly one TLS key, regardless of the rest of the certificate. */
 final class PinnedKey extends X509ExtendedTrustManager {
     private final String key;
 
-    /** Somebody answers who has another key. */
+    /** Thrown when the server presents a different key. */
     static final class OtherKeyException extends CertificateException {
         private static final long serialVersionUID = 1L;
 

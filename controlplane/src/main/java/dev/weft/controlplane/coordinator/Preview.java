@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * What a coordinator holds, compared with what this machine holds.
+ * A comparison of a coordinator's entries with this machine's.
  *
- * @param missingHere entries that only the coordinator has, in an order in which they can be taken; not yet checked
- * @param missingThere authors of whom the coordinator lacks something: it gets that when this machine begins to use it
- * @param members how many members it has heard of
+ * @param missingHere unverified entries that only the coordinator has, in an order in which they can be accepted
+ * @param missingThere authors with entries that the coordinator lacks; it receives them once this machine starts using
+ *     it
+ * @param members how many members the coordinator knows
  * @param heard how many of them report to it now
  */
 public record Preview(List<Entry> missingHere, SortedSet<NodeId> missingThere, int members, int heard) {

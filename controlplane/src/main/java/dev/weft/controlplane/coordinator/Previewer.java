@@ -15,12 +15,9 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/**
- * Finds out what a coordinator holds that is not here, and the other way round, without changing anything on either
- * side.
- */
+/** Compares a coordinator's entries with this machine's, without changing either side. */
 final class Previewer {
-    /** Each brings up to 1,000 entries. */
+    /** Each request returns up to 1,000 entries. */
     private static final int MAX_REQUESTS = 60;
 
     private final CoordinatorAddress coordinator;

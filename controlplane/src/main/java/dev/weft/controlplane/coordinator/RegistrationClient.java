@@ -24,11 +24,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Registers this machine, and knows why that did not work. */
+/** Registers this machine with the coordinator and explains any failure. */
 final class RegistrationClient {
     static final String PATH = "/v1/register";
 
-    /** So many inviters, up to the founder, are shown to a coordinator that may know nobody yet. */
+    /**
+     * Limits the chain of inviters, leading to the founder, that is sent to a coordinator in case it knows no members
+     * yet.
+     */
     private static final int MAX_SHOWN = 100;
 
     private final CoordinatorAddress coordinator;
@@ -40,12 +43,12 @@ final class RegistrationClient {
     private long lastNumber;
 
     /**
-     * What came of a registration.
+     * The result of a registration.
      *
      * @param registered empty when it failed
-     * @param phase what the failure means
-     * @param text for people
-     * @param again whether to try again at once
+     * @param phase the phase that the failure implies
+     * @param text a message for the user
+     * @param again whether to retry immediately
      */
     record Outcome(Optional<Registered> registered, CoordinatorState.Phase phase, String text, boolean again) {
         private static Outcome failed(CoordinatorState.Phase phase, String text) {
@@ -68,9 +71,9 @@ final class RegistrationClient {
     }
 
     /**
-     * Asks to be registered.
+     * Builds a registration request.
      *
-     * @param visit whether only to read
+     * @param visit whether to request read access only
      */
     Ask request(boolean visit, Moment now) {
         lastNumber = Math.max(lastNumber + 1, now.wallMillis());
@@ -82,7 +85,7 @@ final class RegistrationClient {
                 "");
     }
 
-    /** The first entries of this machine, of who invited it, and so on. */
+    /** Returns the first entries of this machine, its inviter, that node's inviter, and so on. */
     private static List<byte[]> lineage(FeedSet feeds, NodeId self) {
         List<byte[]> shown = new ArrayList<>();
         Set<NodeId> seen = new HashSet<>();

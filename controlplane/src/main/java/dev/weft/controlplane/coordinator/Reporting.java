@@ -15,25 +15,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One session: reports each second, again at once when no answer comes, and takes updates that are new and sealed by
- * whom it registered with.
+ * One session with the coordinator. Reports every second, retries promptly if there is no response, and accepts only
+ * updates that are new and sealed by the coordinator it registered with.
  */
 final class Reporting {
-    /** A report that is not answered by then is lost, as long as nobody knows how long an answer takes. */
+    /** Until the round-trip time is known, a report counts as lost after this long without a response. */
     static final long MAX_RETRY_MILLIS = 250;
 
     private static final long MIN_RETRY_MILLIS = 50;
 
-    /** Times the last round trip; each further retry waits twice as long. */
+    /** The retry delay as a multiple of the last round-trip time; each further retry waits twice as long. */
     private static final int PATIENCE = 3;
 
-    /** Reports of one second that may be lost before the next one waits for its time. */
+    /** The number of fast retries of a lost report before the client waits for the next regular heartbeat. */
     static final int MAX_RETRIES = 4;
 
-    /** What comes together is answered together. */
+    /** A short delay, so that events that arrive together trigger one report. */
     private static final long SOON_MILLIS = 20;
 
-    /** So often the same own entries are sent when the coordinator does not take them. */
+    /** How many times this machine sends the same entries of its own if the coordinator does not accept them. */
     private static final int MAX_REPEATS = 5;
 
     private final Crypto crypto;
@@ -42,7 +42,7 @@ final class Reporting {
     private final long heartbeatMillis;
     private long counter;
     private long beatAt;
-    /** The first report since the last answer. */
+    /** The counter of the first report since the last response. */
     private long unansweredFrom = 1;
 
     private int unanswered;
@@ -56,7 +56,7 @@ final class Reporting {
     private long lastUpdate;
     private long entries;
     private long statuses;
-    /** How far the coordinator holds this machine's feed. */
+    /** How much of this machine's feed the coordinator holds. */
     private long ownThere = Long.MAX_VALUE;
 
     private int repeats;
@@ -70,7 +70,7 @@ final class Reporting {
         this.nextAt = now;
     }
 
-    /** Goes on where the session before has ended: the coordinator is mostly the same. */
+    /** Resumes where the previous session ended, since the coordinator is usually the same. */
     void continueFrom(Reporting before) {
         run = before.run;
         entries = before.entries;
@@ -85,12 +85,12 @@ final class Reporting {
         return heartbeatMillis;
     }
 
-    /** Reports soon, whatever the time of the next report. */
+    /** Brings the next report forward. */
     void soon(long now) {
         nextAt = Math.min(nextAt, now + SOON_MILLIS);
     }
 
-    /** Something is new here: when this machine has written it, the coordinator gets it soon. */
+    /** Called when there are new local entries. If this machine wrote them, they are sent to the coordinator soon. */
     void changed(long now) {
         repeats = 0;
         if (hasOwnNews()) {
@@ -114,7 +114,7 @@ final class Reporting {
                 && stranger.counter() <= counter;
     }
 
-    /** The report that is due. */
+    /** Builds the report that is due. */
     byte[] report(long now) {
         if (now >= beatAt + heartbeatMillis) {
             beatAt = now;
@@ -145,7 +145,7 @@ final class Reporting {
                 .encode();
     }
 
-    /** What this machine has written and the coordinator lacks, as far as it fits. */
+    /** Returns this machine's own entries that the coordinator lacks, as many as fit. */
     private List<byte[]> ownNews() {
         List<Entry> lacking = ownThere == Long.MAX_VALUE || repeats >= MAX_REPEATS
                 ? List.of()
@@ -165,7 +165,9 @@ final class Reporting {
         return fitting;
     }
 
-    /** Opens an update; empty when it is not one, not new or not sealed by the coordinator. */
+    /**
+     * Opens an update. Returns empty if the datagram is not an update, is stale, or was not sealed by the coordinator.
+     */
     Optional<Update> open(Datagram datagram, long now) {
         boolean isSameRun = updateKey != null && datagram.context() == run;
         if (datagram.kind() != Datagram.Kind.UPDATE
@@ -183,7 +185,7 @@ final class Reporting {
             boolean answers = update.answers() >= unansweredFrom && update.answers() <= counter;
             if (!isSameRun) {
                 if (!answers) {
-                    // Sent before the coordinator was started again, and by somebody else now.
+                    // A replay of an update sent before the coordinator restarted.
                     return Optional.empty();
                 }
                 begin(datagram.context(), key, update);
@@ -204,7 +206,10 @@ final class Reporting {
         }
     }
 
-    /** Where its log stands now; what came into it before, the digests tell. */
+    /**
+     * Starts following a new run at the current end of its log; the digests reveal any earlier entries that are
+     * missing.
+     */
     private void begin(long newRun, byte[] key, Update update) {
         updateKey = key;
         lastUpdate = 0;
@@ -217,9 +222,9 @@ final class Reporting {
     }
 
     /**
-     * Moves on to where the update ends.
+     * Advances to the end of the update.
      *
-     * @return whether it follows what came before; else something was lost, and comes again
+     * @return whether the update follows the previous one without a gap; if not, the lost part will be resent
      */
     boolean follow(Update update, long now) {
         if (update.own() != ownThere) {
@@ -227,7 +232,7 @@ final class Reporting {
         }
         ownThere = update.own();
         if (update.log().from() > entries && local.read(feeds -> feeds.digest()) == update.digest()) {
-            // Whoever holds the same is sent nothing of the log.
+            // A machine that already holds the same entries is not sent the log.
             entries = update.log().from();
         }
         boolean follows =

@@ -5,9 +5,9 @@ import dev.weft.controlplane.coordinator.protocol.Update.Notice;
 import dev.weft.controlplane.time.Moment;
 import java.time.Instant;
 
-/** Puts into one state, and into words, what is known of the coordinator. */
+/** Summarizes what is known about the coordinator as one state and a message. */
 final class Standing {
-    /** So many heartbeats without an answer, and it is away. */
+    /** The coordinator counts as away after this many unanswered heartbeats. */
     private static final int MAX_MISSED = 3;
 
     private static final long DEFAULT_HEARTBEAT_MILLIS = 1_000;
@@ -15,13 +15,13 @@ final class Standing {
     private final CoordinatorAddress coordinator;
     private CoordinatorState state;
     private boolean everHeard;
-    /** By the last update or the last registration. */
+    /** The time of the last update or registration. */
     private long answeredAt;
 
     private boolean isOnlyRegistered;
     private long heardWallMillis;
     private Notice notice = Notice.NONE;
-    /** Why it cannot be used: found out by the last registration. */
+    /** Why the coordinator cannot be used, according to the last registration. */
     private Phase failure = Phase.CONNECTING;
 
     private String failureText;
@@ -44,13 +44,13 @@ final class Standing {
         return everHeard;
     }
 
-    /** Whether both sides have held the same at any time. */
+    /** Whether both sides have ever held the same entries. */
     boolean wasEqual() {
         return wasEqual;
     }
 
     /**
-     * The coordinator has sent an update.
+     * Records an update from the coordinator.
      *
      * @return whether it was away before
      */
@@ -88,7 +88,7 @@ final class Standing {
         wasEqual |= equal;
     }
 
-    /** Works out the state. */
+    /** Recomputes the state. */
     void look(Moment now, long heartbeatMillis, EntryExchange entryExchange) {
         long patience = MAX_MISSED * (heartbeatMillis == 0 ? DEFAULT_HEARTBEAT_MILLIS : heartbeatMillis);
         boolean isSilent = !everHeard || now.millis() - answeredAt > patience;

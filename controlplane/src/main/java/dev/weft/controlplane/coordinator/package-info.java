@@ -1,6 +1,6 @@
 /**
- * A machine's side of the coordinator, a central service that stores and forwards entries and judges who is alive. The
- * machine trusts it with nothing: what it may do is to be late or away.
+ * The client for the coordinator, a central service that stores and forwards entries and judges which members are
+ * alive. The machine does not trust the coordinator, which can at worst be slow or unavailable.
  */
 @NullMarked
 package dev.weft.controlplane.coordinator;

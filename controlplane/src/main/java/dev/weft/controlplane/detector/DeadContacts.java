@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** When this node tries which of the dead again, so that partitions heal by themselves. Never while nobody is dead. */
+/** Schedules attempts to contact dead members, so that partitions heal automatically. Idle while no member is dead. */
 final class DeadContacts {
     private final DetectorConfig config;
     private final RandomGenerator random;
@@ -30,7 +30,7 @@ final class DeadContacts {
         return nextAt;
     }
 
-    /** Whom to try now, if it is time. */
+    /** Returns the member to contact, if an attempt is due. */
     Optional<NodeId> due(long now, Membership members) {
         if (now < nextAt) {
             return Optional.empty();

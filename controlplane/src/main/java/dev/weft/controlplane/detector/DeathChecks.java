@@ -8,22 +8,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Verdicts that this node has checked by itself. At the heal of a partition the other side's verdicts arrive before
- * their refutations; a node that was reachable all the time must not be shown as dead because of them. So a verdict of
- * others is checked by own probes: until one fails, or the node refutes, it is shown as a suspicion. A probe that has
- * failed while the node was only suspected counts, unless something came from the node since. Silence proves nothing as
- * long as the node could not have refuted to this one: it may stand still for a moment, and its refutation be on its
- * way.
+ * Tracks which verdicts this node has verified itself. When a partition heals, the other side's verdicts arrive before
+ * their refutations, and they must not make a member that was reachable throughout appear dead. This node therefore
+ * verifies other members' verdicts with its own probes, and shows each as a suspicion until a probe fails or the member
+ * refutes it. A probe that failed while the member was only suspected counts, unless the member has been heard from
+ * since. Silence proves nothing until a refutation has had time to reach this node: the member may be stalled briefly,
+ * or its refutation may be in transit.
  */
 final class DeathChecks {
     private final Map<NodeId, Incarnation> confirmed = new TreeMap<>();
     private final Map<NodeId, Long> open = new TreeMap<>();
     private final Map<NodeId, Doubt> doubts = new TreeMap<>();
 
-    /** Since when this node knows that anybody doubts that life. */
+    /** When this node first learned that the incarnation is in doubt. */
     private record Doubt(Incarnation life, long since) {}
 
-    /** Somebody doubts the node. */
+    /** Records that the node is suspected or declared dead. */
     void doubt(NodeId node, Incarnation life, long now) {
         Doubt known = doubts.get(node);
         if (known == null || !known.life.equals(life)) {
@@ -31,13 +31,16 @@ final class DeathChecks {
         }
     }
 
-    /** Its host refuses this node, or it was dead before this node started: there is nobody to be waited for. */
+    /**
+     * Confirms the death without waiting, because the node's host refused a probe or the node was dead before this one
+     * started.
+     */
     void settle(NodeId node, Incarnation life) {
         doubts.put(node, new Doubt(life, Long.MIN_VALUE / 2));
         confirm(node, life);
     }
 
-    /** Whether this node has known of the doubt for so long. */
+    /** Whether this node has known of the doubt for at least {@code millis}. */
     boolean isDoubtedFor(NodeId node, long millis, long now) {
         Doubt known = doubts.get(node);
         return known != null && now - known.since >= millis;
@@ -52,7 +55,7 @@ final class DeathChecks {
         return life.equals(confirmed.get(node));
     }
 
-    /** Wants the node probed at that time. */
+    /** Schedules a probe of the node for the given time. */
     void check(NodeId node, long at) {
         open.put(node, at);
     }
@@ -61,12 +64,12 @@ final class DeathChecks {
         return open.containsKey(node);
     }
 
-    /** There is no verdict (any more) to be checked; that this node could not reach it stays known. */
+    /** Cancels any pending check of a verdict, but remembers if the node was unreachable. */
     void close(NodeId node) {
         open.remove(node);
     }
 
-    /** The node is neither dead nor suspected any more, or was heard after all. */
+    /** Forgets a node that is no longer dead or suspected, or that was heard from after all. */
     void forget(NodeId node) {
         confirmed.remove(node);
         open.remove(node);

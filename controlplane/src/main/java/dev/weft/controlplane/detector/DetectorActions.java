@@ -3,28 +3,28 @@ package dev.weft.controlplane.detector;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 
-/** What the detector wants done; carried out by the node that it is part of. */
+/** The actions that the detector requests from the node that hosts it. */
 public interface DetectorActions {
     /**
-     * Sends a ping; the answer comes back by {@link FailureDetector#acknowledged}.
+     * Sends a ping; the response arrives through {@link FailureDetector#acknowledged}.
      *
-     * @param again whether the target has answered neither of two: perhaps it does not know this node (any more). Set
-     *     for one ping of a probe
+     * @param again whether two pings have gone unanswered, in which case the target may not know this node, or may have
+     *     forgotten it. Set on only one ping per probe
      */
     void ping(NodeId target, long probeId, boolean again);
 
-    /** Asks a helper to ping the target and to pass the answer on: {@link FailureDetector#acknowledgedByHelper}. */
+    /** Asks a helper to ping the target and forward the response; see {@link FailureDetector#acknowledgedByHelper}. */
     void askToPing(NodeId helper, NodeId target, long probeId);
 
-    /** Tries whether a dead member is back. */
+    /** Checks whether a dead member is back. */
     void contact(NodeId dead);
 
-    /** Puts a suspicion into the own feed. */
+    /** Appends a suspicion to this node's feed. */
     void suspect(NodeId target, Evidence evidence);
 
-    /** Puts a verdict into the own feed. */
+    /** Appends a verdict to this node's feed. */
     void declareDead(NodeId target);
 
-    /** This node agrees with a verdict: from now on the node is shown as dead. */
+    /** Reports that this node has confirmed a verdict; the target is shown as dead from now on. */
     void confirmedDead(NodeId target);
 }

@@ -1,44 +1,47 @@
 package dev.weft.controlplane.detector;
 
 /**
- * The knobs of failure detection. {@link #DEFAULT} fits machines in one building and over the internet.
+ * The settings of failure detection. {@link #DEFAULT} suits machines both in one building and across the internet.
  *
- * @param probePeriodMillis one member is probed per period (in a small mesh more, see {@link #roundMillis}); bounds
- *     traffic (two datagrams per period and node) and the mean wait until a dead member is first missed. 100 to 60,000
- * @param probeTimeoutMillis how long a direct answer may take before others are asked to try, as long as nothing is
- *     known of any peer's round-trip time, and the most while little is known of this one's. 10 to 10,000
- * @param probeTimeoutMinMillis the least that is ever waited, however quick the peer was: a scheduler's or a
- *     collector's pause is longer than a local round trip. 10 to 10,000
- * @param probeTimeoutMaxMillis the most that is ever waited, however slow it was. Not below the minimum, to 60,000
- * @param indirectTimeoutMillis how long the answers by way of helpers may take after that. 10 to 10,000
- * @param helpers how many others are asked to try; 3 keep a lossy link from looking like a death (SWIM, section 4.1). 0
- *     to 16
- * @param pingRepeats how often the ping is repeated in that time, at even distances; helpers are asked with the first
- *     repetition. Where links lose a share p of all datagrams, each lets a probe of a live member fail 1 − (1 − p)²
- *     times as often: with 7, and 20 % lost, in 1 of 50,000 probes instead of 1 of 40. 0 to 32
- * @param suspicionMinMillis how long a suspicion lasts at least before a verdict: the suspect's time to refute. With
- *     the time of the probe before it more than 2 s, so that a member that stood still for so long is not pronounced
- *     dead. Scaled with max(1, log10(n) / 2), because news takes longer to go round in a large mesh. 100 to 600,000
- * @param suspicionMaxMillis how long it lasts at most, when nobody confirms it; scaled with max(1, log10 n). Not below
- *     the minimum, to 600,000
- * @param confirmers how many further accusers bring the time down to the minimum (Lifeguard, section IV-B). 0 to 16
- * @param deadContactPeriodMillis how often each member tries one dead member again, so that a healed partition closes
- *     by itself. In a large mesh with few dead more seldom: see {@link #deadContactMillis}. 100 to 600,000
- * @param refusedTimeoutMillis how long a target whose host has refused is given to answer after all: by way of helpers,
- *     or because the refusal was forged; four round trips, where these are known and less. 10 to 10,000
- * @param refusedSuspicionMillis how long a suspicion lasts that {@link #REFUSALS_NEEDED} members hold because the host
- *     refused them: the process is gone, so there is nobody to refute; enough for an answer to come. Scaled with max(1,
- *     log10 n). 10 to 600,000
- * @param eagerConfirmers how many members probe a suspect at once when they hear of it: those nearest by hash, so that
- *     nobody has to agree on them. In a mesh of at most that many, all. 1 to 64
- * @param stallMillis a node that is this late with its own work stood still (a pause, an overloaded machine, a
- *     suspended VM): it gives everybody the lost time back before it accuses. 10 to 60,000
- * @param startQuietMillis for so long a node that has just started accuses nobody whose silence is the only evidence,
- *     and a newcomer may be silent: see {@link StartQuiet}. 0 to 600,000
- * @param verdictStaggerMillis the accusers pronounce the verdict in the order of their ids, this far apart, so that
- *     usually one entry is written and not one by each. 0 to 10,000
- * @param isolationMillis for so long a node that hears nobody at all accuses nobody whose silence is the only evidence:
- *     see {@link Isolation}. 0 to 600,000
+ * @param probePeriodMillis one member is probed per period (more in a small mesh, see {@link #roundMillis}); bounds the
+ *     traffic (two datagrams per period and node) and the mean time until a dead member first misses a probe. 100 to
+ *     60,000
+ * @param probeTimeoutMillis how long to wait for a direct response before involving helpers, while no peer's round-trip
+ *     time is known; also the upper limit while the target has few samples. 10 to 10,000
+ * @param probeTimeoutMinMillis the minimum timeout, however fast the peer has been, because a scheduler or GC pause is
+ *     longer than a local round trip. 10 to 10,000
+ * @param probeTimeoutMaxMillis the maximum timeout, however slow the peer has been. From the minimum to 60,000
+ * @param indirectTimeoutMillis how much longer to wait for responses through helpers. 10 to 10,000
+ * @param helpers how many other members are asked to ping the target; 3 keep a lossy link from looking like a death
+ *     (SWIM, section 4.1). 0 to 16
+ * @param pingRepeats how many times the ping is repeated, at even intervals, during the indirect timeout; helpers are
+ *     asked with the first repeat. At a datagram loss rate p, each repeat multiplies the chance that a probe of a live
+ *     member fails by 1 − (1 − p)²: with 7 repeats and 20 % loss, 1 in 50,000 probes fails instead of 1 in 40. 0 to 32
+ * @param suspicionMinMillis the minimum duration of a suspicion before a verdict, which is the suspect's time to
+ *     refute. Together with the preceding probe it exceeds 2 s, so that a member that stalls for that long is not
+ *     declared dead. Scaled by max(1, log10(n) / 2), because news spreads more slowly in a large mesh. 100 to 600,000
+ * @param suspicionMaxMillis the duration of a suspicion that no other member confirms; scaled by max(1, log10 n). From
+ *     the minimum to 600,000
+ * @param confirmers how many additional accusers reduce the duration to the minimum (Lifeguard, section IV-B). 0 to 16
+ * @param deadContactPeriodMillis how often each member tries to contact one dead member, so that the sides of a healed
+ *     partition rejoin automatically. Less often in a large mesh with few dead members: see {@link #deadContactMillis}.
+ *     100 to 600,000
+ * @param refusedTimeoutMillis how long to keep waiting after the target's host has refused a ping, in case the target
+ *     responds through helpers or the refusal was forged; four round trips if that time is known and shorter. 10 to
+ *     10,000
+ * @param refusedSuspicionMillis the duration of a suspicion once the host has refused {@link #REFUSALS_NEEDED} members.
+ *     The process is gone and cannot refute, so this only needs to cover one response. Scaled by max(1, log10 n). 10 to
+ *     600,000
+ * @param eagerConfirmers how many members probe a suspect as soon as they learn of the suspicion. They are the nearest
+ *     by hash, so choosing them needs no coordination. In a mesh of at most this size, all members do. 1 to 64
+ * @param stallMillis a node that is this late with its own work has stalled (a pause, an overloaded machine, a
+ *     suspended VM), and credits the lost time to all members before accusing any. 10 to 60,000
+ * @param startQuietMillis how long a newly started node makes no accusations based on silence alone, and how long a
+ *     newcomer may be silent: see {@link StartQuiet}. 0 to 600,000
+ * @param verdictStaggerMillis the accusers issue the verdict in id order, this far apart, so that usually only one of
+ *     them writes an entry. 0 to 10,000
+ * @param isolationMillis how long a node that hears from no member makes no accusations based on silence alone: see
+ *     {@link Isolation}. 0 to 600,000
  */
 public record DetectorConfig(
         long probePeriodMillis,
@@ -62,51 +65,54 @@ public record DetectorConfig(
     public static final DetectorConfig DEFAULT = new DetectorConfig(
             1_000, 300, 150, 1_500, 400, 3, 7, 1_750, 3_000, 3, 1_000, 100, 60, 100, 4, 150, 2_000, 5_000);
 
-    /** A refusal can be forged, so one alone shortens nothing. */
+    /** A refusal can be forged, so a single one does not shorten a suspicion. */
     public static final int REFUSALS_NEEDED = 2;
 
     /**
-     * After so many answers a peer may be waited for longer than {@code probeTimeoutMillis}; before, they may be
-     * chance.
+     * After this many responses, a peer's timeout may exceed {@code probeTimeoutMillis}; fewer samples could be
+     * outliers.
      */
     static final int TRUSTED_ANSWERS = 3;
 
-    /** From so many members on a round of the schedule lasts a whole period. */
+    /** With at least this many members, a round of the schedule lasts a full period. */
     static final int WHOLE_ROUND_MEMBERS = 20;
 
-    /** So much of a period it lasts at least. */
+    /** The shortest round, as a fraction of the period. */
     private static final double LEAST_ROUND = 0.5;
 
     private static final long MIN_PERIOD_MILLIS = 100;
 
     /**
-     * A helper says after that time that the target has not answered: half of {@code indirectTimeoutMillis}, so that it
-     * arrives.
+     * A helper reports after this long that the target has not responded. Half of {@code indirectTimeoutMillis}, so
+     * that the report arrives in time.
      */
     public static final long NACK_MILLIS = 200;
 
-    /** A helper passes on no answer that comes later: it is of no use to anybody. */
+    /** A helper does not forward responses that take longer than this, because they are no longer useful. */
     public static final long RELAY_MILLIS = 2_000;
 
-    /** So little a node can come to trust itself (Lifeguard, section IV-A): it waits 8 times as long. */
+    /** The worst local health score (Lifeguard, section IV-A), at which a node waits 8 times as long. */
     static final int MAX_HEALTH_SCORE = 7;
 
-    /** However slow a member calls itself, a suspicion about it lasts no more than this longer. */
+    /** The most by which a member can extend a suspicion by announcing that it is slow. */
     public static final long MAX_STANDSTILL_MILLIS = 10_000;
 
-    /** Of one node at one time; a suspicion that finds no room is taken up by the next regular round. */
+    /** The limit on a node's concurrent probes. A suspicion over the limit is left to the next regular round. */
     static final int MAX_PROBES = 64;
 
-    /** So many round trips an answer by way of a helper may take: two, and the moment before the helper is asked. */
+    /** The round trips allowed for a response through a helper: two, plus the delay before the helper is asked. */
     static final double HELPED_ROUND_TRIPS = 2.5;
 
-    /** The least that a target whose host has refused is given: a scheduler's slice or two. */
+    /** The minimum wait after the target's host has refused: one or two scheduler time slices. */
     static final long MIN_REFUSED_TIMEOUT_MILLIS = 15;
 
-    /** Who is not near the suspect probes it after two to three such parts of the least time that a suspicion lasts. */
+    /**
+     * The minimum suspicion time is split into this many parts. A member that is not near the suspect probes it after
+     * two to three of them.
+     */
     static final int CHECK_SHARE = 5;
 
-    /** So many members at most try one dead member in a period. */
+    /** The maximum number of members that contact one dead member per period. */
     static final int MAX_CONTACTS = 16;
 
     public DetectorConfig {
@@ -137,8 +143,8 @@ public record DetectorConfig(
     }
 
     /**
-     * How long a round of the schedule lasts: period · min(1, max(0.5, n / 20)). In a small mesh the wait for the first
-     * probe is a large part of detection, and more than nearly nothing is still little.
+     * How long a round of the schedule lasts: period · min(1, max(0.5, n / 20)). In a small mesh, the wait for the
+     * first probe is a large part of the detection time, and the extra traffic is negligible.
      *
      * @param members how many present members there are, this node included
      */
@@ -169,22 +175,22 @@ public record DetectorConfig(
         return Math.round(maximum - (maximum - minimum) * share);
     }
 
-    /** The least time of a suspicion without refusals, in a mesh of so many. */
+    /** The minimum duration of a suspicion without refusals, for the given mesh size. */
     long suspicionMinMillis(int members) {
         return Math.round(suspicionMinMillis * Math.max(1.0, Math.log10(members) / 2));
     }
 
-    /** For so long somebody who is silent may merely stand still: three quarters of the least time of a suspicion. */
+    /** How long a silent member may be merely stalled: three quarters of the minimum suspicion time. */
     long standstillMillis(int members) {
         return suspicionMinMillis(members) * 3 / 4;
     }
 
     /**
-     * How long a member waits between two tries of dead ones: the period · max(1, n / (16 · d)), so that a dead member
-     * is tried by about 16 in a period, however many live. Its machine is not flooded when it comes back.
+     * The interval between a member's attempts to contact dead members: period · max(1, n / (16 · d)). About 16 members
+     * contact each dead one per period regardless of mesh size, so its machine is not flooded when it comes back.
      *
      * @param members how many present members there are, this node included
-     * @param dead how many dead there are
+     * @param dead how many dead members there are
      */
     long deadContactMillis(int members, int dead) {
         double perDead = dead == 0 ? 0 : members / (double) dead;

@@ -7,21 +7,25 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * When the pings of others are due here. By the {@link ProbeSchedule} each member pings each other one every n − 1
- * rounds, at the same moment of a round. One that stays out says of its sender what an unanswered one says of its
- * target, and costs nothing: then this node pings the sender. So in each round two moments can show a death, not one.
+ * Tracks when other members' pings are due. Under the {@link ProbeSchedule}, each member pings every other member once
+ * in n − 1 rounds, at the same point in the round. A missing ping says as much about its sender as an unanswered one
+ * does about its target, and costs nothing to detect; this node then pings the sender. Each round thus offers two
+ * chances to detect a death instead of one.
  */
 final class ExpectedPings {
-    /** In a large mesh pings of one sender are minutes apart, and mostly somebody else notices first. */
+    /** In a large mesh, one sender's pings are minutes apart, and another member usually notices first. */
     static final int MAX_MEMBERS = 20;
 
-    /** A ping that comes so much earlier or later is the one that was expected. */
+    /** A ping within this margin of the expected time counts as the expected ping. */
     static final long TOLERANCE_MILLIS = 50;
 
-    /** So long this node waits for it: to ping somebody in vain costs little. */
+    /** How long to wait for an overdue ping; short, because an unnecessary ping is cheap. */
     static final long PATIENCE_MILLIS = 25;
 
-    /** After so many that stayed out in a row there is none to be expected: the sender's clock was set, say. */
+    /**
+     * After this many consecutive misses, pings are no longer expected; the sender's clock may have been adjusted, for
+     * example.
+     */
     private static final int MAX_MISSED = 2;
 
     private final Map<NodeId, Expected> expected = new TreeMap<>();
@@ -29,7 +33,7 @@ final class ExpectedPings {
 
     private static final class Expected {
         long at;
-        /** One has come when it was expected; before, there may be another reason for a ping. */
+        /** Whether a ping has arrived at the expected time. Until then, the pings may be unrelated to the schedule. */
         boolean isRegular;
 
         int missed;
@@ -39,7 +43,7 @@ final class ExpectedPings {
         }
     }
 
-    /** What is known fits another number of members no more. */
+    /** Discards the expectations if the number of members has changed. */
     private boolean isUsable(int members, long roundMillis) {
         long now = members > MAX_MEMBERS ? 0 : (members - 1) * roundMillis;
         if (now != periodMillis) {
@@ -49,7 +53,7 @@ final class ExpectedPings {
         return now > 0;
     }
 
-    /** A ping has come. */
+    /** Records an incoming ping. */
     void pinged(NodeId sender, int members, long roundMillis, long now) {
         if (!isUsable(members, roundMillis)) {
             return;
@@ -69,7 +73,7 @@ final class ExpectedPings {
         }
     }
 
-    /** Whose ping has stayed out; asked once for each. */
+    /** Returns the members whose ping is overdue. Each miss is returned only once. */
     List<NodeId> missing(int members, long roundMillis, long now) {
         List<NodeId> missing = new ArrayList<>();
         if (now < nextMillis() || !isUsable(members, roundMillis)) {

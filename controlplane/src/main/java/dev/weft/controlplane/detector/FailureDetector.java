@@ -61,7 +61,7 @@ public final class FailureDetector {
     private final Opinions opinions;
     private final DeadContacts contacts;
     private boolean running;
-    /** How far the wall clock was ahead of the monotonic one when this node last did something. */
+    /** The wall clock's offset from the monotonic clock when the detector last ran. */
     private long wallAhead;
 
     public FailureDetector(
@@ -80,7 +80,7 @@ public final class FailureDetector {
         this.contacts = new DeadContacts(config, random);
     }
 
-    /** Begins to probe. Who is dead now was so when this node last ran, and counts as checked. */
+    /** Starts probing. Members that are dead now were already dead when this node last ran, and count as verified. */
     public void start(long now, long wallMillis) {
         running = true;
         wallAhead = wallMillis - now;
@@ -100,17 +100,17 @@ public final class FailureDetector {
         deaths.clear();
     }
 
-    /** Whether a member that the ledger calls dead is to be shown so: see {@link DeathChecks}. */
+    /** Whether a member that is dead in the ledger should be shown as dead; see {@link DeathChecks}. */
     public boolean isShownDead(NodeId node) {
         return !running || !deaths.isOpen(node);
     }
 
-    /** 0 when this node is well, up to 7 when it is slow itself. */
+    /** The local health score: 0 if this node is healthy, up to 7 if it is slow itself. */
     public int healthScore() {
         return health.score();
     }
 
-    /** When {@link #wake} has something to do; {@link Long#MAX_VALUE} when never. */
+    /** The time at which {@link #wake} is next due; {@link Long#MAX_VALUE} if never. */
     public long nextWakeMillis() {
         if (!running) {
             return Long.MAX_VALUE;
@@ -119,7 +119,7 @@ public final class FailureDetector {
         return Math.min(next, Math.min(suspicions.nextMillis(), deaths.nextMillis()));
     }
 
-    /** Does what is due. */
+    /** Runs any work that is due. */
     public void wake(long now, long wallMillis) {
         if (!running) {
             return;
@@ -136,10 +136,10 @@ public final class FailureDetector {
         contacts.due(now, members).ifPresent(actions::contact);
     }
 
-    /** What this node has not heard while it stood still is no evidence against anybody. */
+    /** Silence while this node was stalled is not evidence against any member. */
     private void noticeStall(long now, long wallMillis) {
-        // While a machine is suspended its monotonic clock stands still. A wall clock that was set looks the same, and
-        // costs as much as one suspicion lasts.
+        // The monotonic clock stops while a machine is suspended. A wall-clock adjustment looks the same, and costs at
+        // most the duration of one suspicion.
         long asleepMillis = Math.min(wallMillis - now - wallAhead, config.suspicionMaxMillis());
         wallAhead = wallMillis - now;
         long lateMillis = Math.max(now - nextWakeMillis(), asleepMillis);
@@ -151,19 +151,19 @@ public final class FailureDetector {
         probes.resume(now);
     }
 
-    /** Somebody has pinged this node. */
+    /** Records a ping from another member. */
     public void pinged(NodeId sender, long now) {
         rounds.pinged(sender, now);
     }
 
-    /** The target itself has answered the probe. */
+    /** Handles the target's direct response to a probe. */
     public void acknowledged(NodeId target, long probeId, long now) {
         if (probes.acknowledged(target, probeId, now)) {
             checkAgain(target, now);
         }
     }
 
-    /** The target has answered a helper of the probe. */
+    /** Handles the target's response through a helper. */
     public void acknowledgedByHelper(NodeId target, long probeId, long now) {
         if (probes.acknowledgedByHelper(target, probeId, now)) {
             checkAgain(target, now);
@@ -176,10 +176,10 @@ public final class FailureDetector {
         }
     }
 
-    /** Something else than the answer has come from it: it lives, even if it does not hear this node. */
+    /** Records a message other than a probe response. The sender is alive, even if it cannot hear this node. */
     public void heardFrom(NodeId node, long now) {
         if (isolation.heard(now)) {
-            // Whoever is being probed has not heard this node until now, either.
+            // The targets of open probes could not hear this node until now either.
             probes.resume(now);
         }
         startQuiet.heardFrom(node, now);
@@ -190,18 +190,24 @@ public final class FailureDetector {
         }
     }
 
-    /** A helper has tried in vain: so at least the helper hears this node, and this node the helper. */
+    /**
+     * Records that a helper could not reach the target, which at least shows that the helper and this node can reach
+     * each other.
+     */
     public void triedInVain(NodeId target, long probeId) {
         probes.triedInVain(target, probeId);
     }
 
-    /** The target's host has answered that nobody listens on the port. May be forged, so it only hurries the probe. */
+    /**
+     * Handles a report from the target's host that the port is closed. It may be forged, so it only speeds up the
+     * probe.
+     */
     public void refused(NodeId target, long probeId, long now) {
         if (!probes.isOpen(target, probeId)) {
             return;
         }
         if (isVerdictToBeChecked(target)) {
-            // Others pronounced it on evidence of their own, and its host says the same.
+            // Other members issued the verdict on their own evidence, and the host confirms it.
             probes.forget(target);
             conclude(target, Evidence.REFUSED, false, now);
         } else {
@@ -209,7 +215,7 @@ public final class FailureDetector {
         }
     }
 
-    /** Something in the ledger about this member has changed. */
+    /** Called when the ledger's information about the member has changed. */
     public void review(NodeId node, long now) {
         if (!running) {
             return;
@@ -257,7 +263,8 @@ public final class FailureDetector {
     }
 
     /**
-     * The nearest at once; all others only when it lasts, so that a verdict finds them with an opinion of their own.
+     * The nearest members probe immediately. The others probe only if the suspicion persists, so that they have their
+     * own evidence when a verdict arrives.
      */
     private void checkSuspicion(NodeId node, long now) {
         if (isEagerConfirmer(node)) {
@@ -292,7 +299,9 @@ public final class FailureDetector {
         }
     }
 
-    /** The members nearest to the suspect by hash, so that every one of them knows that it is one. */
+    /**
+     * Whether this node is among the members nearest to the suspect by hash, which each member can determine locally.
+     */
     private boolean isEagerConfirmer(NodeId suspect) {
         List<NodeId> present = members.present();
         return present.size() <= config.eagerConfirmers()
@@ -318,13 +327,13 @@ public final class FailureDetector {
                     && opinions.isSuspect(target)
                     && !opinions.isAccuser(target)
                     && !opinions.enoughAccuse(target)) {
-                // Those who accused it are gone.
+                // The target's accusers are gone.
                 probes.begin(target, now);
             }
         });
     }
 
-    /** Nobody could reach the target. */
+    /** Handles a probe that failed to reach the target. */
     private void conclude(NodeId target, Evidence evidence, boolean mayAccuse, long now) {
         MemberStatus status = members.status(target).orElse(MemberStatus.LEFT);
         boolean isChecked = isVerdictToBeChecked(target);
@@ -355,7 +364,10 @@ public final class FailureDetector {
         }
     }
 
-    /** Whether it has been doubted here for so long that a mere standstill is over, or others were refused, too. */
+    /**
+     * Whether this node has known of the doubt for longer than a mere stall would last, or the host has refused other
+     * members too.
+     */
     private boolean couldRefute(NodeId target, long now) {
         return members.refusals(target) >= DetectorConfig.REFUSALS_NEEDED
                 || deaths.isDoubtedFor(
@@ -370,10 +382,10 @@ public final class FailureDetector {
     private void expireSuspicions(long now) {
         for (NodeId target : suspicions.due(now)) {
             if (!opinions.isSuspect(target)) {
-                // It is no member any more, because of somebody else's entry.
+                // Another node's entry has ended the target's membership.
                 suspicions.forget(target);
             } else if (opinions.isAccuser(target) && !suspicions.wasHeard(target)) {
-                // If the verdict should not count, another one is of no more use at once.
+                // If the verdict turns out not to count, repeating it immediately would not help.
                 suspicions.postponeUntil(target, now + config.probePeriodMillis());
                 actions.declareDead(target);
             } else {

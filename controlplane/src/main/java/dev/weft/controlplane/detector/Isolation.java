@@ -1,9 +1,9 @@
 package dev.weft.controlplane.detector;
 
 /**
- * Whether this node hears nobody at all. Then its own link is far more likely cut than everybody else's, and what it
- * would say against them would only have to be refuted when it is back. It does accuse them in the end: all may be gone
- * indeed, and who is cut off for long wants to see it.
+ * Detects when this node hears from no member at all. Its own link is then far more likely to be down than all the
+ * others, and its accusations would only have to be refuted once it is back. It does accuse them eventually: they may
+ * really all be gone, and a long outage should be visible.
  */
 final class Isolation {
     private final DetectorConfig config;
@@ -14,13 +14,13 @@ final class Isolation {
         this.config = config;
     }
 
-    /** This node has only just started. */
+    /** Called when this node starts. */
     void start(long now) {
         heardAt = now;
         isLikely = false;
     }
 
-    /** Something has come from a member; whether this node seemed to be cut off until now. */
+    /** Records a message from a member, and returns whether this node appeared to be cut off until now. */
     boolean heard(long now) {
         boolean wasLikely = isLikely;
         start(now);
@@ -28,8 +28,8 @@ final class Isolation {
     }
 
     /**
-     * Whether a probe that nobody answered says more of this node than of the target: not even the helpers have said
-     * anything, nor anybody else since they were asked.
+     * Whether an unanswered probe points to this node rather than the target: since the helpers were asked, neither
+     * they nor any other member has been heard from.
      */
     boolean explains(Probe probe, long now) {
         isLikely = probe.askedHelpers > 0 && heardAt < probe.askedAt && now - heardAt < config.isolationMillis();

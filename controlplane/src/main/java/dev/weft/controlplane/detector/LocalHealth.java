@@ -1,10 +1,10 @@
 package dev.weft.controlplane.detector;
 
 /**
- * How much this node distrusts itself (Lifeguard's local health multiplier, Dadgar et al., section IV-A): 0 is well;
- * every sign that it is slow itself adds, every answered probe halves it. It waits (score + 1) times as long. Other
- * than there, it does not probe less often: that would spare it one datagram a second, and make it slow to recover its
- * trust.
+ * How much this node distrusts itself (Lifeguard's local health multiplier, Dadgar et al., section IV-A). A score of 0
+ * is healthy; every sign that the node itself is slow raises the score, and every answered probe halves it. Timeouts
+ * are multiplied by (score + 1). Unlike in Lifeguard, the node does not probe less often: that would save one datagram
+ * per second but slow the score's recovery.
  */
 final class LocalHealth {
     private int score;

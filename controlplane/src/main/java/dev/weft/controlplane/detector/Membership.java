@@ -6,32 +6,32 @@ import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import java.util.List;
 import java.util.Optional;
 
-/** What the detector asks about the members; answered from the ledger. */
+/** The detector's queries about members, answered from the ledger. */
 public interface Membership {
-    /** All present members (alive or suspect) but this node, in the order of ids. */
+    /** All present members (alive or suspect) except this node, in id order. */
     List<NodeId> present();
 
     /** All members that are dead. */
     List<NodeId> dead();
 
-    /** Empty when it is no member. */
+    /** The node's status; empty if it is not a member. */
     Optional<MemberStatus> status(NodeId node);
 
-    /** Its present life; empty when it is no member. */
+    /** The node's current incarnation; empty if it is not a member. */
     Optional<Incarnation> incarnation(NodeId node);
 
-    /** Who suspects its present life, in the order of ids. */
+    /** The members that suspect the node's current incarnation, in id order. */
     List<NodeId> accusers(NodeId node);
 
-    /** How many of the accusers were told by its host that nobody listens there. */
+    /** How many of the accusers were told by the node's host that the port is closed. */
     int refusals(NodeId node);
 
-    /** Whether it has said anything since it was let in. */
+    /** Whether the node has announced itself since its admission. */
     default boolean hasAnnounced(NodeId node) {
         return true;
     }
 
-    /** For how long it may stand still, as it says of itself; 0 for nearly all. */
+    /** How long the node has announced that it may stall; 0 for almost all nodes. */
     default long standstillMillis(NodeId node) {
         return 0;
     }

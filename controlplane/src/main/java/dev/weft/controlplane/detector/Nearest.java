@@ -4,9 +4,9 @@ import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 
 /**
- * The members nearest to one of them: by the exclusive or of the first halves of the ids, which are hashes. Every
- * member finds out by itself whether it is among them, without a look at all the others: who is nearer shares more
- * leading bits, and in the order of ids those stand together.
+ * Finds the members nearest to a given member, by the XOR of the first halves of their ids, which are hashes. Each
+ * member can determine whether it is among them without scanning all the others: nearer ids share more leading bits, so
+ * they are adjacent in id order.
  */
 final class Nearest {
     private Nearest() {}
@@ -14,15 +14,15 @@ final class Nearest {
     /**
      * Whether at most {@code count} − 1 of the others are nearer.
      *
-     * @param others in the order of ids, without {@code self}
+     * @param others in id order, without {@code self}
      */
     static boolean includes(List<NodeId> others, NodeId self, NodeId target, int count) {
         long own = distance(self, target);
         if (own == 0) {
             return true;
         }
-        // What shares the bits above the highest one in which self and target differ is one run; what also shares that
-        // bit with the target is nearer.
+        // Ids that share the bits above the highest bit in which self and target differ form one contiguous run; those
+        // that also share that bit with the target are nearer.
         long block = Long.highestOneBit(own);
         int from = lowerBound(others, target.high() & -block);
         int to = upperBound(others, target.high() | (block - 1));
@@ -45,7 +45,7 @@ final class Nearest {
         return node.high() ^ target.high();
     }
 
-    /** The first place whose id is not lower. */
+    /** Returns the index of the first id whose first half is not below {@code high}. */
     private static int lowerBound(List<NodeId> ids, long high) {
         int low = 0;
         int end = ids.size();

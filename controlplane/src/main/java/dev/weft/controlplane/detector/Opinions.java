@@ -4,7 +4,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 
-/** What this node and the others think of a member, by the ledger. */
+/** Queries about a member's status and accusers, according to the ledger. */
 final class Opinions {
     private final NodeId self;
     private final DetectorConfig config;
@@ -28,12 +28,12 @@ final class Opinions {
         return members.status(node).map(MemberStatus::isPresent).orElse(false);
     }
 
-    /** Whether this node itself has accused it. */
+    /** Whether this node has accused the target. */
     boolean isAccuser(NodeId target) {
         return members.accusers(target).contains(self);
     }
 
-    /** Whether one more accuser would change nothing, and somebody is left to pronounce the verdict. */
+    /** Whether another accuser would change nothing, and at least one accuser is still present to issue the verdict. */
     boolean enoughAccuse(NodeId target) {
         List<NodeId> accusers = members.accusers(target);
         boolean enough =

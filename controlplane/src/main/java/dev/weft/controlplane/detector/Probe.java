@@ -4,27 +4,27 @@ import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try to reach a member: first directly, then also by way of others while the ping is repeated. Where datagrams are
- * lost a single ping says little; repeating it costs nothing where they are not, because an answer ends the probe.
+ * One attempt to reach a member: first directly, then also through helpers while the ping is repeated. On a lossy link
+ * a single ping says little; on a good link the repeats cost nothing, because a response ends the probe.
  */
 final class Probe {
     private static final long NOT_ASKED = Long.MAX_VALUE;
 
     final long id;
     final long startedAt;
-    /** The life of the target that it doubts; null when it is no member. */
+    /** The incarnation being probed; null if the target is not a member. */
     final @Nullable Incarnation life;
 
     long deadline;
     boolean indirect;
-    /** It was pinged more than once: an answer may be to any of these. */
+    /** Whether more than one ping was sent, so that a response could belong to any of them. */
     boolean isRepeated;
 
     boolean refused;
     boolean heard;
     /** When helpers were asked. */
     long askedAt = NOT_ASKED;
-    /** It accuses nobody: see {@link Probes#check}. */
+    /** Whether the probe is only a check, which leads to no accusation; see {@link Probes#check}. */
     boolean isCheck;
 
     int askedHelpers;
@@ -40,7 +40,7 @@ final class Probe {
         this.isCheck = isCheck;
     }
 
-    /** From now on for so long, with so many more pings at even distances. */
+    /** Starts the indirect phase, which lasts {@code millis} and sends {@code repeats} more pings at even intervals. */
     void goIndirect(long now, long millis, int repeats) {
         indirect = true;
         isRepeated = true;
@@ -63,7 +63,7 @@ final class Probe {
         planRepeat(now);
     }
 
-    /** The node stood still: the rest begins anew. */
+    /** Restarts the timeout after this node has stalled. */
     void resume(long now, long millis) {
         isRepeated = true;
         deadline = now + millis;

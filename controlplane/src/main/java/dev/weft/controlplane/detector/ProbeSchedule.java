@@ -5,11 +5,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Who probes whom when, derived by every node from its view and the wall clock: in round r the member with rank i (by
- * id) probes the one with rank i + 1 + (r mod (n − 1)), at the moment of the round that belongs to the target. Where
- * views and clocks agree, every member is probed exactly once a round, at even distances, and the wait for the first
- * probe of a member that has just died is at most one round; random targets (SWIM) would make that wait exponential at
- * the same cost. Where they disagree, every member is still probed by every other one within n − 1 rounds.
+ * The probe schedule, which every node derives from its view and the wall clock: in round r, the member with rank i (by
+ * id) probes the one with rank i + 1 + (r mod (n − 1)), at an offset in the round that depends on the target. If views
+ * and clocks agree, every member is probed exactly once per round, at even intervals, and a member that has just died
+ * is probed within one round; random targets (SWIM) would make that wait exponentially distributed at the same cost. If
+ * they disagree, every member is still probed by every other one within n − 1 rounds.
  */
 final class ProbeSchedule {
     private final NodeId self;
@@ -18,7 +18,7 @@ final class ProbeSchedule {
     /**
      * The next probe.
      *
-     * @param target whom
+     * @param target the member to probe
      * @param atWallMillis when, by the wall clock
      */
     record Slot(NodeId target, long atWallMillis) {}
@@ -31,7 +31,7 @@ final class ProbeSchedule {
     /**
      * The first slot of this node after {@code wallMillis}.
      *
-     * @param others the present members but this node, in the order of ids; not empty
+     * @param others the present members except this node, in id order; not empty
      */
     Slot after(long wallMillis, List<NodeId> others) {
         int rank = -Collections.binarySearch(others, self) - 1;

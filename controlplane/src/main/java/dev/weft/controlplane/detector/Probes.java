@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** All probes that are under way, one at the most of each member: see the first table of {@link FailureDetector}. */
+/** The probes in progress, at most one per member; see the first table in {@link FailureDetector}. */
 final class Probes {
     private final DetectorConfig config;
     private final Membership members;
@@ -19,7 +19,7 @@ final class Probes {
     private final LocalHealth health;
     private final RoundTripTimes roundTrips;
     private final Map<NodeId, Probe> open = new TreeMap<>();
-    /** The last ones that ended without an answer of the target itself, which may still come. */
+    /** Recent probes that ended without a direct response, which may still arrive. */
     private final Map<NodeId, Probe> unanswered = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
@@ -43,7 +43,7 @@ final class Probes {
         this.roundTrips = new RoundTripTimes(config);
     }
 
-    /** Begins one, unless it is under way or there are too many. */
+    /** Starts a probe, unless the target is already being probed or the limit is reached. */
     void begin(NodeId target, long now) {
         if (!open.containsKey(target)) {
             open(target, now, false);
@@ -51,9 +51,9 @@ final class Probes {
     }
 
     /**
-     * The same, only to find out whether this node itself reaches the target: enough others have accused it, and this
-     * node will not. So nobody has to help, and a node that distrusts itself waits no longer than others: its error
-     * would harm nobody else. One that is under way becomes such a one.
+     * Starts a probe that only checks whether this node can reach the target. Enough others have accused it, so this
+     * node will not. No helpers are needed, and poor local health does not extend the timeout, because a mistake harms
+     * no other member. A probe already in progress becomes a check.
      */
     void check(NodeId target, long now) {
         if (open.containsKey(target)) {
@@ -73,7 +73,9 @@ final class Probes {
         actions.ping(target, probe.id, false);
     }
 
-    /** If it is probed just now: this accuses nobody any more, and so takes no longer than a check would. */
+    /**
+     * Turns a probe in progress into a check, so that it leads to no accusation and takes no longer than a check would.
+     */
     void hurry(NodeId target, long now) {
         Probe probe = open.get(target);
         if (probe == null || probe.isCheck) {
@@ -106,7 +108,7 @@ final class Probes {
         return probe != null && probe.id == probeId;
     }
 
-    /** The target itself has answered: ends it; false when there is no such probe any more. */
+    /** Ends the probe on a direct response from the target. Returns false if the probe is no longer open. */
     boolean acknowledged(NodeId target, long probeId, long now) {
         Probe probe = open.get(target);
         if (probe == null || probe.id != probeId) {
@@ -115,7 +117,7 @@ final class Probes {
         }
         open.remove(target);
         health.better();
-        if (probe.isRepeated || now > probe.deadline) { // the answer may have waited while this node stood still
+        if (probe.isRepeated || now > probe.deadline) { // the response may have waited while this node was stalled
             roundTrips.late(target, now - probe.startedAt);
         } else {
             roundTrips.sample(target, now - probe.startedAt);
@@ -123,11 +125,11 @@ final class Probes {
         return true;
     }
 
-    /** It has answered a helper: ends it, too; its own answer may be on its way. */
+    /** Ends the probe on a response through a helper; the direct response may still be in transit. */
     boolean acknowledgedByHelper(NodeId target, long probeId, long now) {
         Probe probe = open.get(target);
         if (probe == null || probe.id != probeId) {
-            // By way of the helpers it is so far away: where the direct way is broken nothing else would ever tell.
+            // Learn the latency through helpers: if the direct path is broken, there is no other way to measure it.
             learnFromLate(target, probeId, now);
             return false;
         }
@@ -159,7 +161,7 @@ final class Probes {
         }
     }
 
-    /** May be forged, so it only hurries the probe. */
+    /** A refusal may be forged, so it only speeds up the probe. */
     void refused(NodeId target, long now) {
         Probe probe = open.get(target);
         if (probe == null) {
@@ -173,7 +175,7 @@ final class Probes {
         probe.deadline = Math.min(probe.deadline, now + roundTrips.refusedTimeoutMillis(target));
     }
 
-    /** This node stood still: all get the time again that they have for a direct answer. */
+    /** After this node has stalled, gives every open probe a fresh direct timeout. */
     void resume(long now) {
         open.forEach((target, probe) -> {
             probe.resume(now, directMillis(target, probe));
@@ -181,7 +183,7 @@ final class Probes {
         });
     }
 
-    /** Does what is due, and returns those that have ended without an answer. */
+    /** Runs any work that is due, and returns the probes that ended without a response. */
     Map<NodeId, Probe> advance(long now) {
         Map<NodeId, Probe> failed = new TreeMap<>();
         for (Map.Entry<NodeId, Probe> entry : open.entrySet()) {
@@ -189,7 +191,8 @@ final class Probes {
             NodeId target = entry.getKey();
             if (now >= probe.deadline) {
                 if (probe.indirect) {
-                    // Whoever has begun another life since has spoken, if only by an entry: it may have been starting.
+                    // A new incarnation counts as a sign of life, even if only through an entry: the target may have
+                    // been starting.
                     probe.heard |= !Objects.equals(probe.life, lifeOf(target));
                     failed.put(target, probe);
                 } else {
@@ -215,7 +218,7 @@ final class Probes {
         }
     }
 
-    /** Once in a probe; whether this was the time. */
+    /** Asks helpers, at most once per probe. Returns whether this call did so. */
     private boolean askHelpers(NodeId target, Probe probe, long now) {
         if (probe.hasAsked() || probe.isCheck) {
             return false;

@@ -6,16 +6,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long the answers of each peer take, and so how long to wait for the next one: smoothed time plus four times its
- * deviation (Jacobson and Karels; RFC 6298, section 2), between two bounds. In a large mesh a peer is measured once in
- * some minutes, and what was measured while this machine was busy, as it is at the start, would hold for a quarter of
- * an hour. So a few slow answers do not yet make a slow peer, and one that is much quicker halves what is expected.
- * Most of its peers were never measured there: of such a one is expected what all that were need together.
+ * Estimates each peer's round-trip time and derives its timeout: the smoothed time plus four times its deviation
+ * (Jacobson and Karels; RFC 6298, section 2), clamped between two bounds. In a large mesh a peer is measured only every
+ * few minutes, so a sample taken while this machine was busy, as at startup, would persist for a quarter of an hour. A
+ * few slow responses therefore do not mark a peer as slow, and a much faster response halves the estimate. Most peers
+ * in a large mesh have never been measured; they use the combined estimate of all measured peers.
  *
- * <p>An answer that comes after the ping was repeated may answer any of the pings (Karn and Partridge, 1987), so the
- * time since the first is the most that it can have taken: datagrams may have been lost, or the peer stood still. Such
- * a late one counts only while little is known of the peer, or when it is not the first in a row: else nobody would
- * ever learn that a peer is far away.
+ * <p>A response that arrives after the ping was repeated could belong to any of the pings (Karn and Partridge, 1987),
+ * so the time since the first ping is only an upper bound: datagrams may have been lost, or the peer may have stalled.
+ * A late response counts only while the peer has few samples, or after several in a row; without these exceptions, a
+ * distant peer would never be recognized as such.
  */
 final class RoundTripTimes {
     static final int MAX_PEERS = 4_096;
@@ -57,14 +57,14 @@ final class RoundTripTimes {
         }
     }
 
-    /** Of all peers together. */
+    /** The combined estimate for all peers. */
     private @Nullable Estimate all;
 
     RoundTripTimes(DetectorConfig config) {
         this.config = config;
     }
 
-    /** The only ping so far was answered after that time. */
+    /** Records the round-trip time of a ping that was not repeated. */
     void sample(NodeId peer, long millis) {
         learnOfAll(millis);
         Estimate estimate = estimates.get(peer);
@@ -84,7 +84,7 @@ final class RoundTripTimes {
         }
     }
 
-    /** One of several pings was answered, so long after the first of them. */
+    /** Records a response to one of several pings, {@code millis} after the first of them. */
     void late(NodeId peer, long millis) {
         Estimate estimate = estimates.get(peer);
         if (estimate == null) {
@@ -102,8 +102,8 @@ final class RoundTripTimes {
     }
 
     /**
-     * How long to wait for an answer after all when the host has refused: four round trips, so that one by way of a
-     * helper fits in; at most {@link DetectorConfig#refusedTimeoutMillis}.
+     * How long to keep waiting after the host has refused: four round trips, enough for a response through a helper,
+     * and at most {@link DetectorConfig#refusedTimeoutMillis}.
      */
     long refusedTimeoutMillis(NodeId peer) {
         Estimate estimate = estimates.get(peer);
@@ -114,13 +114,13 @@ final class RoundTripTimes {
         return Math.min(config.refusedTimeoutMillis(), Math.max(DetectorConfig.MIN_REFUSED_TIMEOUT_MILLIS, timeout));
     }
 
-    /** How long to wait for a direct answer: of a peer that was never measured as long as for the others. */
+    /** How long to wait for a direct response. An unmeasured peer uses the combined estimate. */
     long timeoutMillis(NodeId peer) {
         Estimate estimate = estimates.get(peer);
         if (estimate != null) {
             return bounded(estimate, estimate.isTrusted());
         }
-        // As long as all others take, but no longer than where nothing at all is known.
+        // Use the combined estimate, capped at the timeout that applies without any samples.
         return all != null && all.isTrusted() ? bounded(all, false) : config.probeTimeoutMillis();
     }
 
@@ -133,9 +133,9 @@ final class RoundTripTimes {
     }
 
     /**
-     * How long to wait after that for the answers by way of helpers and to repeated pings: twice as long for a peer
-     * that is known to be slow. One of which little is known is found by a repeated ping. Where all are far from each
-     * other a helper needs two round trips, and is not asked at once.
+     * How much longer to wait for responses through helpers and to repeated pings. A peer that is known to be slow gets
+     * twice its direct timeout; a peer with few samples is reached by a repeated ping. If all members are far apart,
+     * the timeout allows for a helper's two round trips and the delay before it is asked.
      */
     long indirectTimeoutMillis(NodeId peer) {
         Estimate own = estimates.get(peer);

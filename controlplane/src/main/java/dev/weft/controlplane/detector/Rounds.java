@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom this node probes in the rounds of the {@link ProbeSchedule}: its target, and whoever did not ping in its turn.
+ * Selects the members to probe in each round of the {@link ProbeSchedule}: the scheduled target, and any member whose
+ * expected ping did not arrive.
  */
 final class Rounds {
     private final DetectorConfig config;
@@ -39,7 +40,7 @@ final class Rounds {
         nextTarget = slot.target();
     }
 
-    /** Somebody has pinged this node. */
+    /** Records a ping from another member. */
     void pinged(NodeId sender, long now) {
         expectedPings.pinged(sender, count(), config.roundMillis(count()), now);
     }
@@ -52,7 +53,7 @@ final class Rounds {
         return Math.min(nextAt, expectedPings.nextMillis());
     }
 
-    /** Those to be probed now. */
+    /** Returns the members to probe now. */
     List<NodeId> due(long now, long wallMillis) {
         List<NodeId> due = new ArrayList<>(expectedPings.missing(count(), config.roundMillis(count()), now));
         if (now >= nextAt) {

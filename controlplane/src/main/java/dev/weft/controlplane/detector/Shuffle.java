@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Fisher and Yates' shuffle with a given source of chance. */
+/** The Fisher–Yates shuffle with a given random source. */
 public final class Shuffle {
     private Shuffle() {}
 
-    /** Puts the list into an order drawn from {@code random}. */
+    /** Shuffles the list in place using {@code random}. */
     public static void inPlace(List<?> list, RandomGenerator random) {
         for (int last = list.size() - 1; last > 0; last--) {
             Collections.swap(list, last, random.nextInt(last + 1));
@@ -19,11 +19,11 @@ public final class Shuffle {
     }
 
     /**
-     * Some of the list, each as likely as any other, in random order; all when there are not so many. Costs as much as
-     * it returns, however long the list is.
+     * Returns a uniform sample of up to {@code maximum} elements, in random order. The cost depends on the size of the
+     * sample, not of the list.
      */
     public static <T> List<T> some(List<T> list, int maximum, RandomGenerator random) {
-        // The same shuffle from the front, keeping only those places of the copy that differ from the list.
+        // The same shuffle from the front, on a virtual copy that stores only the positions that differ from the list.
         Map<Integer, Integer> moved = new HashMap<>();
         List<T> some = new ArrayList<>();
         for (int next = 0; next < list.size() && some.size() < maximum; next++) {

@@ -8,14 +8,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Who is not accused, because somebody has only just started. For a while a node that has accuses nobody: others may be
- * about to start, too, and those that run may not know it yet. Neither explains that the host of somebody who has
- * already spoken refuses. And who was let in, and has said nothing since, is given the same time: mostly nobody knows
- * yet where to ping it.
+ * Suppresses accusations while a node is starting. A newly started node accuses no member for a while: others may be
+ * about to start too, and running ones may not know it yet. Neither reason explains a refusal from the host of a member
+ * that it has already heard from, so that case is exempt. A newly admitted member that has not announced itself gets
+ * the same grace period, because usually no member knows yet where to ping it.
  */
 final class StartQuiet {
     /**
-     * Of each kind. Whoever finds no room is accused as soon as others that came long ago, or when this time is over.
+     * The size limit of each collection. A node that does not fit is accused as early as an established member, or when
+     * the grace period ends.
      */
     private static final int MAX_NODES = 1_024;
 

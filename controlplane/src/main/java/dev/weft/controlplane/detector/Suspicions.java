@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The suspicions that this node knows of, and when each one is over. */
+/** The suspicions that this node knows of, and when each expires. */
 final class Suspicions {
     private final NodeId self;
     private final DetectorConfig config;
@@ -35,7 +35,7 @@ final class Suspicions {
         this.members = members;
     }
 
-    /** Whether it is news. */
+    /** Records a suspicion and returns whether it is new. */
     boolean hear(NodeId target, Incarnation incarnation, long now) {
         Suspicion known = suspicions.get(target);
         if (known != null && known.incarnation.equals(incarnation)) {
@@ -47,11 +47,11 @@ final class Suspicions {
         return true;
     }
 
-    /** The ledger says something else about this member, and with it perhaps how long suspicions last. */
+    /** Reschedules after a ledger change about the member, which may affect how long suspicions last. */
     void plan(NodeId changed, long now) {
         int count = members.present().size();
         if (count != presentWhenPlanned) {
-            // All of them last shorter or longer now.
+            // The member count affects the duration of every suspicion.
             presentWhenPlanned = count;
             suspicions.forEach((target, suspicion) -> plan(target, suspicion, now));
             return;
@@ -62,12 +62,15 @@ final class Suspicions {
         }
     }
 
-    /** What is shortened is over now at the earliest: nobody was late for what was not due until now. */
+    /**
+     * A shortened suspicion expires no earlier than now, so that this node does not appear late for work that has only
+     * just become due.
+     */
     private void plan(NodeId target, Suspicion suspicion, long now) {
         suspicion.plannedAt = Math.max(overAt(target, suspicion), Math.min(suspicion.plannedAt, now));
     }
 
-    /** Something has come from it: it lives, whatever became of its answers. */
+    /** Records a message from the target, which is therefore alive even if its responses were lost. */
     void heardFrom(NodeId target) {
         Suspicion suspicion = suspicions.get(target);
         if (suspicion != null) {
@@ -75,13 +78,15 @@ final class Suspicions {
         }
     }
 
-    /** Whether something has come from it since the suspicion began or was last postponed. */
+    /** Whether the target has been heard from since the suspicion began or was last postponed. */
     boolean wasHeard(NodeId target) {
         Suspicion suspicion = suspicions.get(target);
         return suspicion != null && suspicion.heardFrom;
     }
 
-    /** Wants the target probed at that time, if the suspicion lasts so long and nothing comes from it until then. */
+    /**
+     * Schedules a probe of the target for the given time, unless the suspicion ends or the target is heard from first.
+     */
     void checkAt(NodeId target, long time) {
         Suspicion suspicion = suspicions.get(target);
         if (suspicion != null) {
@@ -89,7 +94,7 @@ final class Suspicions {
         }
     }
 
-    /** Those to be probed now; asked once for each. */
+    /** Returns the members to probe now, each only once. */
     List<NodeId> dueForCheck(long now) {
         List<NodeId> due = new ArrayList<>();
         suspicions.forEach((target, suspicion) -> {
@@ -112,8 +117,8 @@ final class Suspicions {
     }
 
     /**
-     * This node stood still for so long: nobody could refute to it in that time. Who was suspected only since then has
-     * missed no more than that.
+     * Extends all suspicions after this node stalled for {@code lateMillis}, during which it could not receive
+     * refutations. A more recent suspicion is extended only by its age.
      */
     void postpone(long lateMillis, long now) {
         suspicions.values().forEach(suspicion -> {

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@link CborWriter} writes, and nothing else. {@link #read} encodes what was read again and compares, so
- * that exactly one byte string stands for a value.
+ * Accepts only what {@link CborWriter} writes. {@link #read} re-encodes the result and compares the bytes, so that each
+ * value has exactly one valid encoding.
  */
 public final class CborReader {
     private static final int MAX_DEPTH = 6;
@@ -37,8 +37,8 @@ public final class CborReader {
     /**
      * Decodes all of {@code bytes}.
      *
-     * @param encoder the inverse, to refuse every second form of the same value
-     * @throws MalformedException when the bytes are not exactly one value in its one form
+     * @param encoder the inverse of the decoder, used to reject non-canonical encodings
+     * @throws MalformedException if the bytes are not exactly one value in canonical form
      */
     public static <T> T read(byte[] bytes, Decoder<T> decoder, Encoder<T> encoder) throws MalformedException {
         try (CBORParser parser = CborWriter.FACTORY.createParser(bytes)) {
@@ -47,7 +47,7 @@ public final class CborReader {
             if (reader.next() != null) {
                 throw new MalformedException("bytes after the end of the value");
             }
-            // The parser lets texts through that no writer can write again: surrogates without their other half.
+            // The parser accepts strings that cannot be re-encoded: those with unpaired surrogates.
             if (!Arrays.equals(encoder.encode(value), bytes)) {
                 throw new MalformedException("not in the one allowed encoding");
             }
@@ -102,7 +102,7 @@ public final class CborReader {
         return bytes(length, length);
     }
 
-    /** A text of at most {@code maximumLength} UTF-16 units. */
+    /** A string of at most {@code maximumLength} UTF-16 units. */
     public String text(int maximumLength) throws MalformedException {
         expect(JsonToken.VALUE_STRING);
         String value;
@@ -117,7 +117,7 @@ public final class CborReader {
         return value;
     }
 
-    /** An integer between the two bounds, both allowed. */
+    /** An integer between the two bounds, inclusive. */
     public long number(long minimum, long maximum) throws MalformedException {
         expect(JsonToken.VALUE_NUMBER_INT);
         long value;

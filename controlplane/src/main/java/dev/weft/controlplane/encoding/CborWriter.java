@@ -20,7 +20,7 @@ public final class CborWriter {
             .enable(CBORGenerator.Feature.WRITE_MINIMAL_INTS)
             .build();
 
-    /** The generator cuts longer texts into pieces. */
+    /** The generator splits longer strings into chunks. */
     private static final int MAX_WHOLE_CHARACTERS = 3_996;
 
     private final CBORGenerator generator;
@@ -53,7 +53,7 @@ public final class CborWriter {
         return step(CBORGenerator::writeBinary, value);
     }
 
-    /** @throws IllegalArgumentException when the text is not Unicode */
+    /** @throws IllegalArgumentException if the string is not valid Unicode */
     public CborWriter text(String value) {
         if (value.length() <= MAX_WHOLE_CHARACTERS) {
             return textAsBefore(value);
@@ -67,8 +67,8 @@ public final class CborWriter {
     }
 
     /**
-     * A text as this program wrote it once: long ones in pieces of indefinite length, which is not the deterministic
-     * form. For reading what has it.
+     * Writes a string in the legacy encoding, which uses indefinite-length chunks for long strings and is not the
+     * deterministic form. Needed to read data in that encoding.
      */
     public CborWriter textAsBefore(String value) {
         return step(CBORGenerator::writeString, value);
@@ -87,7 +87,7 @@ public final class CborWriter {
     }
 
     /**
-     * The value is passed, not captured: with the quick compiler, each lambda that captures costs a call into the JVM.
+     * The value is passed rather than captured: under the C1 compiler, each capturing lambda costs a call into the JVM.
      */
     private <T> CborWriter step(Step<T> step, T value) {
         try {

@@ -11,15 +11,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 
 /**
- * Reads a small file into a tree without Jackson's {@code ObjectMapper}: that one makes itself ready for every type and
- * language, which is a tenth of an agent's start.
+ * Reads a small file into a tree without Jackson's {@code ObjectMapper}, whose setup for every type and locale takes a
+ * tenth of an agent's startup time.
  */
 public final class JsonTree {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private JsonTree() {}
 
-    /** Reads the one value that the parser has; nothing may follow it. */
+    /** Reads a single value from the parser; trailing content is an error. */
     public static JsonNode read(JsonParser parser) throws IOException {
         if (parser.nextToken() == null) {
             return MissingNode.getInstance();

@@ -1,6 +1,6 @@
 package dev.weft.controlplane.encoding;
 
-/** Bytes or text from outside that do not have the required form. Nothing was changed because of them. */
+/** Thrown when external bytes or text are malformed. The input has changed nothing. */
 public final class MalformedException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -1,4 +1,6 @@
-/** The one strict binary encoding: positional CBOR with one form for every value; and small JSON files. */
+/**
+ * The strict binary encoding (positional CBOR with one canonical form per value), and a reader for small JSON files.
+ */
 @NullMarked
 package dev.weft.controlplane.encoding;
 

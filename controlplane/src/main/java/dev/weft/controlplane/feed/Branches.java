@@ -4,20 +4,21 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * How often an author has contradicted itself. Each entry beside another one that claims the same place is a branch.
+ * Counts an author's forks. Each additional entry that claims the same position in the feed is a branch.
  *
- * <p>But where an entry needs none before it, a bad member can sign any number of them with one number, each as if
- * after another one, and no two claim one place. A tree with so many branches has at most one entry more with any
- * number. So who has signed more than {@link FeedSet#MAX_BRANCHES} and one with one number has forked too often,
- * whatever else is here.
+ * <p>Where an entry needs no predecessor, however, a malicious member can sign many entries with the same number, each
+ * naming a different predecessor, so that no two claim the same position. A tree with n branches has at most n + 1
+ * entries per number. An author that has signed more than {@link FeedSet#MAX_BRANCHES} entries with one number has
+ * therefore forked too often, whatever else is held.
  *
- * @param count of branches besides the first one, at least
- * @param crowd entries with one number that alone prove that these are too many; none when the other branches do
+ * @param count a lower bound on the number of branches besides the first
+ * @param crowd entries with the same number that alone prove there are too many branches; empty if the other branches
+ *     prove it
  */
 record Branches(int count, List<Entry> crowd) {
     static final Branches NONE = new Branches(0, List.of());
 
-    /** Counts those of one author's entries, together the ones with one number. */
+    /** Counts the branches in one author's entries, which are grouped by number. */
     static Branches of(Collection<List<Entry>> byNumber) {
         int count = 0;
         List<Entry> crowd = List.of();

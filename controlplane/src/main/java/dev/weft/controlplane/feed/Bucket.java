@@ -9,12 +9,12 @@ import dev.weft.controlplane.identity.NodeId;
  * @param depth they share the first {@link #BITS} · depth bits
  */
 public record Bucket(NodeId first, int depth) {
-    /** A bucket falls apart into {@link #CHILDREN} by so many bits. */
+    /** The number of bits that split a bucket into its {@link #CHILDREN} children. */
     public static final int BITS = 6;
 
     public static final int CHILDREN = 1 << BITS;
 
-    /** Nobody finds two keys whose ids share so much. */
+    /** It is infeasible to find two keys whose ids share a prefix this long. */
     public static final int MAX_DEPTH = 20;
 
     /** Every id. */
@@ -38,7 +38,7 @@ public record Bucket(NodeId first, int depth) {
         return first.compareTo(id) <= 0 && id.compareTo(last()) <= 0;
     }
 
-    /** One of the buckets that it falls apart into. */
+    /** Returns the child bucket with the given index. */
     public Bucket child(int index) {
         int position = depth * BITS;
         long bits = index;
@@ -55,12 +55,12 @@ public record Bucket(NodeId first, int depth) {
         return new Bucket(new NodeId(high, low), depth + 1);
     }
 
-    /** Which of its children an id of this bucket is in. */
+    /** Returns the index of the child that contains the id, which must be in this bucket. */
     public int indexOf(NodeId id) {
         return index(id, depth);
     }
 
-    /** The number that the bits after {@code depth} make. */
+    /** Extracts the id's child index at the given depth. */
     static int index(NodeId id, int depth) {
         int end = (depth + 1) * BITS;
         long bits;
@@ -74,7 +74,7 @@ public record Bucket(NodeId first, int depth) {
         return (int) (bits & (CHILDREN - 1));
     }
 
-    /** The bits of one half of an id that a bucket of this depth leaves open. */
+    /** Returns a mask of the bits in one half of an id that a bucket of this depth does not fix. */
     private static long tail(int depth, int halfStart) {
         int fixed = Math.min(Math.max(depth * BITS - halfStart, 0), Long.SIZE);
         return fixed == Long.SIZE ? 0 : -1L >>> fixed;

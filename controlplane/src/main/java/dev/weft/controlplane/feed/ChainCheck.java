@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Checks stored entries as they are read, author by author and number by number: each follows one that is there, and
- * the last ones, which no successor vouches for with its hash, have valid signatures. Up to the base of a pruned feed
- * every entry stands alone, with its signature.
+ * Verifies stored entries as they are read, ordered by author and number. Each entry must follow a stored one, and the
+ * heads, which no successor's hash vouches for, must have valid signatures. Up to the base of a pruned feed, each entry
+ * is verified by its own signature.
  */
 final class ChainCheck {
     private final Predicate<Entry> hasValidSignature;
@@ -26,9 +26,9 @@ final class ChainCheck {
     }
 
     /**
-     * Looks at the next entry.
+     * Checks the next entry.
      *
-     * @return what is wrong; empty when nothing is
+     * @return the problem found; empty if there is none
      */
     String next(Entry entry) {
         String wrong = "";
@@ -55,7 +55,7 @@ final class ChainCheck {
         return wrong;
     }
 
-    /** After the last entry. */
+    /** Completes the check after the last entry. */
     String finish() {
         return advance(false);
     }

@@ -11,20 +11,21 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
- * Where a feed ends. A number alone would let whoever has the author's key write other entries up to it. So an exact
- * cut names what counts: a chain by its last entry, whose hash stands for all before it, and each of the {@code older}
- * ones, to which no chain leads any more as the author has let go of what was between.
+ * The point at which a feed ends. With only a number, anyone holding the author's key could write different entries up
+ * to it. An exact cut therefore names the entries that count: a chain, identified by its last entry, whose hash covers
+ * all its predecessors, and each {@code older} entry that the chain no longer reaches because the author has released
+ * the entries in between.
  *
  * @param last number of the last entry that counts
  * @param hash first 8 bytes of that entry's hash
- * @param first number of the chain's first entry; 0 when {@code last} is all that is said
- * @param older first 8 bytes of the hashes of what counts before the chain, but for the feed's first entry
+ * @param first number of the chain's first entry; 0 if the cut specifies only {@code last}
+ * @param older first 8 bytes of the hash of each entry that counts before the chain, except the feed's first entry
  */
 public record Cut(long last, long hash, long first, List<Long> older) {
-    /** So many older ones that an entry has room for them. */
+    /** The number of {@code older} hashes that fit in one entry. */
     public static final int MAX_OLDER = 100;
 
-    /** So many entries that they have room for all that checkpoints can keep. */
+    /** The maximum number of entries that a cut spans, enough for everything that checkpoints can keep. */
     public static final int MAX_PARTS = 24;
 
     /** Everything counts. */
@@ -36,15 +37,15 @@ public record Cut(long last, long hash, long first, List<Long> older) {
     }
 
     /**
-     * The exact cut after which just this counts.
+     * Returns the exact cut under which only the given entries count.
      *
      * @param counting in {@link Feed#ORDER}, not empty
-     * @param kept numbers that come first when there are too many to be named one by one
-     * @param matters which of those before the chain are to count
+     * @param kept the numbers that take priority if there are too many entries to name individually
+     * @param matters selects the entries before the chain that should count
      */
     static Cut of(List<Entry> counting, LongPredicate kept, Predicate<Entry> matters) {
         long last = counting.get(counting.size() - 1).sequence();
-        // A clone, or a thief, wrote its own later than the one that it is to be told apart from.
+        // A clone or a key thief wrote its entry later than the genuine one.
         Entry end = counting.stream()
                 .filter(entry -> entry.sequence() == last)
                 .min(Comparator.comparingLong(Entry::time))
@@ -74,17 +75,17 @@ public record Cut(long last, long hash, long first, List<Long> older) {
                         .toList());
     }
 
-    /** Whether it names what counts. */
+    /** Whether the cut names the entries that count. */
     public boolean isExact() {
         return first > 0;
     }
 
-    /** Whether it names that one besides the chain. */
+    /** Whether the cut names the entry in {@code older}. */
     boolean isOlder(Entry entry) {
         return entry.sequence() < first && older.contains(entry.shortHash());
     }
 
-    /** What it names; empty as long as anything of that is not here. */
+    /** Returns the entries that the cut names; empty while any of them is missing. */
     Optional<Set<Entry>> named(NavigableMap<Long, List<Entry>> held) {
         if (!isExact()) {
             return Optional.empty();

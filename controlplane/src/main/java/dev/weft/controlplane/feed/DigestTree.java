@@ -5,12 +5,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Digests of any part of a set of feeds. Every author contributes 64 bits that tell all that is held of it; the digest
- * of a {@link Bucket} is the exclusive or of what its authors contribute. Two nodes whose digests differ find the
- * authors that make the difference by going down from bucket to bucket. A plain object for one thread.
+ * Digests for any part of a set of feeds. Every author contributes 64 bits that summarize its held entries, and the
+ * digest of a {@link Bucket} is the XOR of its authors' contributions. Two nodes with different digests find the
+ * differing authors by descending through the buckets. A plain object for one thread.
  *
- * <p>A trie over the ids: a node with up to {@link #LEAF_AUTHORS} authors lists them, one with more has children. What
- * a digest is does not depend on where a node was split.
+ * <p>Implemented as a trie over the ids: a node with up to {@link #LEAF_AUTHORS} authors lists them, and a larger one
+ * has children. Digests do not depend on where nodes were split.
  */
 public final class DigestTree {
     static final int LEAF_AUTHORS = 32;
@@ -18,9 +18,9 @@ public final class DigestTree {
     private final Node root = new Node(0);
 
     /**
-     * An author contributes something else than before; 0 is an author of whom nothing is held.
+     * Changes an author's contribution; 0 means that none of its entries are held.
      *
-     * @throws IllegalArgumentException when {@code before} is not what it contributed
+     * @throws IllegalArgumentException if {@code before} is not its current contribution
      */
     public void change(NodeId author, long before, long now) {
         if (contribution(author) != before) {
@@ -41,7 +41,7 @@ public final class DigestTree {
         return root.size;
     }
 
-    /** What the author contributes; 0 when nothing is held of it. */
+    /** The author's contribution; 0 if none of its entries are held. */
     public long contribution(NodeId author) {
         Node node = root;
         while (node.children != null) {
@@ -68,7 +68,7 @@ public final class DigestTree {
         return count;
     }
 
-    /** The digests of the buckets that this one falls apart into. */
+    /** The digests of the bucket's children. */
     public long[] childDigests(Bucket bucket) {
         long[] digests = new long[Bucket.CHILDREN];
         Node node = nodeAbove(bucket);
@@ -90,7 +90,9 @@ public final class DigestTree {
         return digests;
     }
 
-    /** The bucket's own node, or the leaf above it whose list has its authors among others; null when it has none. */
+    /**
+     * Returns the bucket's own node, or the higher leaf that lists its authors among others; null if there is neither.
+     */
     private @Nullable Node nodeAbove(Bucket bucket) {
         Node node = root;
         while (node != null && node.depth < bucket.depth() && node.children != null) {
@@ -104,7 +106,7 @@ public final class DigestTree {
         long digest;
         int size;
         Node @Nullable [] children;
-        /** In order; only the first {@link #size} count, and none once there are children. */
+        /** Sorted. Only the first {@link #size} are valid, and none once the node has children. */
         NodeId[] authors = new NodeId[4];
 
         long[] contributions = new long[4];

@@ -11,15 +11,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Room on a disk that is kept for the day on which there is no other: a file that is given back when a write fails. A
- * member whose disk is full stays a member. Its bytes are without any order: a file system that compresses would keep
- * next to no room for zeros. Used by one thread.
+ * Reserves disk space in a file that is deleted when a write fails, so that a member whose disk is full remains a
+ * member. The file holds pseudorandom bytes, because a compressing file system would reserve almost no space for zeros.
+ * Used by one thread.
  */
 public final class DiskReserve {
-    /** For the library that SQLite unpacks at a start, and for hundreds of entries. */
+    /** Enough for the library that SQLite unpacks at startup, plus hundreds of entries. */
     public static final int BYTES = 3 * 1024 * 1024;
 
-    /** What must be left on the disk when the reserve has been taken; keeping it is not to fill the disk. */
+    /**
+     * The space that must remain free after creating the reserve, so that the reserve itself does not fill the disk.
+     */
     static final int LEFT_BESIDE_BYTES = BYTES;
 
     private static final String SUFFIX = ".reserve";
@@ -28,10 +30,10 @@ public final class DiskReserve {
 
     private final Path file;
     private boolean held;
-    /** It is one of zeros, as they once were: as good as none on some disks. */
+    /** Whether the file is a legacy reserve of zeros, which reserves almost nothing on some disks. */
     private boolean hollow;
 
-    /** @param store the file that the room is for; the reserve lies beside it */
+    /** @param store the file that the space is reserved for; the reserve is created next to it */
     public DiskReserve(Path store) {
         this.file = store.resolveSibling(store.getFileName() + SUFFIX);
         this.held = Files.exists(file);
@@ -55,14 +57,14 @@ public final class DiskReserve {
         return held;
     }
 
-    /** How much this process can still write there, in bytes; 0 where nobody can say. */
+    /** The number of bytes that this process can still write to the disk; 0 if unknown. */
     long usableBytes() {
         Path folder = file.toAbsolutePath().getParent();
-        // Not by way of Files.getFileStore: that wants to read /proc/mounts, which a sandbox hides.
+        // Avoids Files.getFileStore, which reads /proc/mounts; a sandbox hides that file.
         return folder == null ? 0 : folder.toFile().getUsableSpace();
     }
 
-    /** Takes the room where there is enough; else does nothing. */
+    /** Creates the reserve if there is enough space; otherwise does nothing. */
     void keep() {
         if ((held && !hollow) || usableBytes() < BYTES + LEFT_BESIDE_BYTES) {
             return;
@@ -79,7 +81,7 @@ public final class DiskReserve {
             while (filling.hasRemaining()) {
                 int unused = channel.write(filling);
             }
-            // A file system may find the room only when it writes.
+            // A file system may not allocate the space until it writes the data.
             channel.force(true);
             held = true;
         } catch (IOException e) {
@@ -88,7 +90,7 @@ public final class DiskReserve {
         }
     }
 
-    /** By a xorshift generator: another filling for each file, so that none is kept as a copy of another one either. */
+    /** Generates different contents for each file with xorshift, so that reserves cannot be deduplicated either. */
     private static ByteBuffer filling(int seed) {
         ByteBuffer filling = ByteBuffer.allocate(BYTES);
         long state = 0x9E3779B97F4A7C15L ^ seed;
@@ -101,14 +103,17 @@ public final class DiskReserve {
         return filling.flip();
     }
 
-    /** For who takes the folder, before anything is written there: a start takes as much room as this. */
+    /**
+     * Frees the reserve if space is low. Call this after taking the folder and before writing to it, because startup
+     * needs as much space as the reserve.
+     */
     public void giveBackWhenScarce() {
         if (usableBytes() < BYTES) {
             boolean unused = giveBack();
         }
     }
 
-    /** Whether there is now more room than before. */
+    /** Deletes the reserve and returns whether that freed any space. */
     boolean giveBack() {
         if (!held) {
             return false;

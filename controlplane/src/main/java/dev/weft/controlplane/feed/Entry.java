@@ -13,18 +13,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * One signed statement of one author.
+ * A statement signed by one author.
  *
  * <p>Wire form: {@code [payload, signature]}, where payload is the byte string of {@code [1, author's Ed25519 key,
- * sequence, hash of the entry before (empty for the first), hybrid time, kind, body]}. The signature covers a domain
- * string and exactly these payload bytes; the hash of an entry is SHA-256 of its wire form. The author's key travels in
- * every entry, so an entry proves itself without anything else at hand.
+ * sequence, hash of the previous entry (empty for the first), hybrid time, kind, body]}. The signature covers a domain
+ * string and exactly these payload bytes; an entry's hash is the SHA-256 of its wire form. Every entry includes the
+ * author's key, so it can be verified on its own.
  */
 public final class Entry {
-    /** No entry of any feed is larger; users of the library set lower limits. */
+    /** The size limit for entries of any feed; users of the library set lower limits. */
     public static final int MAX_WIRE_BYTES = 64 * 1024;
 
-    /** What the fields around a body take at most. */
+    /** The maximum size of the fields around the body. */
     public static final int MAX_OVERHEAD_BYTES = 180;
 
     public static final int HASH_BYTES = 32;
@@ -43,7 +43,7 @@ public final class Entry {
     private final byte[] previous;
     private final long time;
     private final int kind;
-    /** What a ledger's memory goes to: payload, signature and body are read out of it. */
+    /** Accounts for most of a ledger's memory; the payload, signature and body are read from it. */
     private final byte[] wire;
 
     private final int payloadLength;
@@ -86,7 +86,7 @@ public final class Entry {
     /**
      * Reads the wire form. Does not verify the signature: see {@link #hasValidSignature}.
      *
-     * @throws MalformedException when the bytes are longer than {@code maxBytes} or not an entry in its one form
+     * @throws MalformedException if the bytes are longer than {@code maxBytes} or not an entry in canonical form
      */
     public static Entry decode(byte[] wire, int maxBytes) throws MalformedException {
         if (wire.length > maxBytes) {
@@ -115,7 +115,7 @@ public final class Entry {
         return author;
     }
 
-    /** From 1, without gaps. */
+    /** Starts at 1 and has no gaps. */
     public long sequence() {
         return sequence;
     }
@@ -156,17 +156,17 @@ public final class Entry {
         return ByteBuffer.wrap(hash).getLong();
     }
 
-    /** Whether this entry names {@code other} as the one before it. */
+    /** Whether this entry names {@code other} as its predecessor. */
     public boolean follows(Entry other) {
         return author.equals(other.author) && sequence == other.sequence + 1 && Arrays.equals(previous, other.hash);
     }
 
-    /** Whether both claim the same place in one feed: the same author, number and entry before. */
+    /** Whether both entries claim the same position in a feed: the same author, number and predecessor. */
     public boolean hasSamePrevious(Entry other) {
         return author.equals(other.author) && sequence == other.sequence && Arrays.equals(previous, other.previous);
     }
 
-    /** The hash that it names as that of the one before it. */
+    /** The hash of the entry's predecessor. */
     ByteBuffer previous() {
         return ByteBuffer.wrap(previous).asReadOnlyBuffer();
     }
@@ -218,7 +218,7 @@ public final class Entry {
         return new Payload(authorKey, sequence, previous, time, kind, body);
     }
 
-    /** What the first entry of a feed names as the hash before it. */
+    /** The predecessor hash for the first entry of a feed. */
     public static byte[] noPrevious() {
         return NONE;
     }

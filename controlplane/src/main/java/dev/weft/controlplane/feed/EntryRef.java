@@ -3,10 +3,10 @@ package dev.weft.controlplane.feed;
 import dev.weft.controlplane.identity.NodeId;
 
 /**
- * Names one entry.
+ * Identifies an entry.
  *
- * @param author whose feed it stands in
- * @param sequence its number there, from 1
+ * @param author the author of its feed
+ * @param sequence its number in the feed, starting at 1
  */
 public record EntryRef(NodeId author, long sequence) implements Comparable<EntryRef> {
     @Override
@@ -21,12 +21,12 @@ public record EntryRef(NodeId author, long sequence) implements Comparable<Entry
         return author + "/" + sequence;
     }
 
-    /** {@code AUTHOR/SEQUENCE} with the short form of the author, for people. */
+    /** {@code AUTHOR/SEQUENCE} with the author's short id, for display. */
     public String shortText() {
         return author.shortText() + "/" + sequence;
     }
 
-    /** Written out: a record's own goes through method handles, which are slow where it is the key of busy maps. */
+    /** Written explicitly: the generated version uses method handles, which are slow for keys of heavily used maps. */
     @Override
     public boolean equals(Object other) {
         return other instanceof EntryRef ref && sequence == ref.sequence && author.equals(ref.author);

@@ -29,17 +29,20 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class Extent {
-    /** Checkpoints that count together: each names the one before, where one has no room for all. */
+    /**
+     * The maximum number of linked checkpoints. When one checkpoint cannot list all kept entries, it names the previous
+     * one.
+     */
     static final int MAX_LINKS = 16;
 
     private final NavigableMap<Long, List<Entry>> held;
     private final FeedRules rules;
     private final Cut cut;
-    /** By the cut; null when that is a mere number, or not all of it is held. */
+    /** The entries named by the cut; null if the cut is only a number, or some of them are not held. */
     private final @Nullable Set<Entry> named;
 
     private final @Nullable Entry base;
-    /** What the newest checkpoint names, and what those name that it is linked to. */
+    /** The numbers kept by the newest checkpoint and by each checkpoint linked to it. */
     private final List<Set<Long>> kept;
 
     private final @Nullable Entry latest;
@@ -62,9 +65,9 @@ final class Extent {
     }
 
     /**
-     * Looks through all that is held.
+     * Computes the extent by scanning all held entries.
      *
-     * @param held by number; of one number in {@link Feed#ORDER}
+     * @param held entries by number; those with the same number in {@link Feed#ORDER}
      */
     static Extent of(NavigableMap<Long, List<Entry>> held, FeedRules rules, Cut cut) {
         Set<Entry> named = cut.named(held).orElse(null);
@@ -114,15 +117,15 @@ final class Extent {
     }
 
     /**
-     * The last number that counts, but for a newer checkpoint. What a cut names may have been written before there was
-     * a bound.
+     * The last number that counts without a newer checkpoint. An exact cut is exempt, because the entries it names may
+     * predate the limit.
      */
     private static long last(FeedRules rules, Cut cut, @Nullable Entry base) {
         long from = base == null ? 1 : base.sequence();
         return !cut.isExact() && cut.last() - from > rules.reach() ? from + rules.reach() : cut.last();
     }
 
-    /** The same when an entry has come that is later than all others, and lets none of them go. */
+    /** Returns the extent after adding an entry that is later than all others and releases none of them. */
     Extent with(Entry last) {
         boolean isLatest = weightOf(last, held, rules) == FeedRules.Weight.LATEST;
         return isLatest ? new Extent(held, rules, cut, named, base, kept, last) : this;
@@ -141,7 +144,7 @@ final class Extent {
         return Optional.ofNullable(latest);
     }
 
-    /** Whether the entry, which is held, counts. */
+    /** Whether a held entry counts. */
     boolean counts(Entry entry) {
         return named == null
                 ? entry.sequence() <= last(rules, cut, base)
@@ -149,7 +152,7 @@ final class Extent {
                 : named.contains(entry);
     }
 
-    /** Whether the entry, which is not held, would count. */
+    /** Whether an entry that is not held would count. */
     boolean wouldCount(Entry entry) {
         return named == null
                 && entry.sequence() <= cut.last()
@@ -157,9 +160,7 @@ final class Extent {
                 && (countsWhatever(entry) || isContested(entry) || isLater(entry));
     }
 
-    /**
-     * Whether there is so much between the newest checkpoint and the entry that it could count after another one only.
-     */
+    /** Whether the entry is so far past the newest checkpoint that it could count only after another checkpoint. */
     boolean isTooFar(Entry entry) {
         return isTooFar(entry.sequence()) && !isCheckpoint(rules, entry);
     }
@@ -188,7 +189,7 @@ final class Extent {
                 && (latest == null || Feed.ORDER.compare(entry, latest) > 0);
     }
 
-    /** Whether the newest checkpoint keeps that older number, by itself or by those before it that it names. */
+    /** Whether the newest checkpoint keeps that older number, directly or through linked checkpoints. */
     boolean isKept(long sequence) {
         return kept.stream().anyMatch(some -> some.contains(sequence));
     }
@@ -197,24 +198,24 @@ final class Extent {
         return kept.stream().flatMap(Set::stream).collect(Collectors.toSet());
     }
 
-    /** How many checkpoints say what is kept. */
+    /** The number of linked checkpoints that determine which entries are kept. */
     int links() {
         return kept.size();
     }
 
-    /** Whether an exact cut has settled what counts, whatever else there is. */
+    /** Whether an exact cut has settled which entries count, regardless of any others. */
     boolean isSettled() {
         return named != null;
     }
 
-    /** Whether the entry could count, which need not be held: nothing that is held speaks against it. */
+    /** Whether the entry could count, meaning that no held entry rules it out. The entry itself need not be held. */
     boolean mayCount(Entry entry) {
         return named == null ? entry.sequence() <= cut.last() : named.contains(entry);
     }
 
     /**
-     * Whether the entry is proof of a fork: another one that is held claims its place. Once it is settled what counts
-     * only a second first entry is.
+     * Whether the entry proves a fork because another held entry claims its position. Once the extent is settled, only
+     * conflicting first entries do.
      */
     boolean isContested(Entry entry) {
         return (named == null || entry.sequence() == 1) && isBesideAnother(entry);
@@ -233,8 +234,8 @@ final class Extent {
     }
 
     /**
-     * Whether every entry from the newest checkpoint, or the first, up to the cut is held; all that is named by an
-     * exact one.
+     * Whether every entry from the newest checkpoint (or the first entry) up to the cut is held. For an exact cut,
+     * whether every named entry is held.
      */
     boolean isWhole() {
         if (cut.isExact()) {

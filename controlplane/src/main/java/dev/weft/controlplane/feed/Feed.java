@@ -13,29 +13,29 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * All entries of one author that are held here. Nearly always one chain; when the author's state was cloned or rolled
- * back, it has signed several entries with one number, and its entries form a tree whose every path is a chain. Of what
- * the author has let go the chain may be gone.
+ * All locally held entries of one author. They almost always form one chain. If the author's state was cloned or rolled
+ * back, several entries share a number, and the entries form a tree in which every path is a chain. Parts of the chain
+ * that the author has released may be gone.
  *
- * <p>What is visible ends at the cut: entries beyond it are held and count for nothing, as if they were not here. The
- * cut may move both ways. Of what is visible, {@link Extent} says what counts. Of a closed feed the first entry alone
- * counts; beside it the proofs of forks are shown, for which it was closed.
+ * <p>Only entries up to the cut are visible: later ones are held but ignored. The cut may move in either direction.
+ * {@link Extent} decides which visible entries count. In a closed feed only the first entry counts, but the fork proofs
+ * that caused it to be closed are shown too.
  */
 final class Feed {
     static final long NO_CUT = Long.MAX_VALUE;
 
-    /** What a closed feed is compared by: nobody has more of it, and all who have closed it have the same. */
+    /** The rank of a closed feed: higher than any other, and the same on every node that has closed it. */
     static final long CLOSED_RANK = Long.MAX_VALUE;
 
-    /** In the order in which one author's entries are always told: one that another builds on comes first. */
+    /** The order in which an author's entries are always listed: each comes before those that build on it. */
     static final Comparator<Entry> ORDER =
             Comparator.comparingLong(Entry::sequence).thenComparing(Entry::shortHash, Long::compareUnsigned);
 
-    /** So much of what a checkpoint keeps fits into any answer. */
+    /** This many of a checkpoint's kept entries fit into any response. */
     private static final int MAX_KEPT_AT_ONCE = 16;
 
     private final FeedRules rules;
-    /** By number; of one number in {@link #ORDER}. */
+    /** Entries by number; those with the same number in {@link #ORDER}. */
     private final NavigableMap<Long, List<Entry>> held = new TreeMap<>();
 
     private Extent extent;
@@ -49,19 +49,19 @@ final class Feed {
     /** Where an entry would go. */
     enum Place {
         HELD,
-        /** After an entry that is held, or where none is needed before it. */
+        /** It follows a held entry, or needs no predecessor. */
         IN_ORDER,
-        /** It lets go of what would come before it. */
+        /** It releases the entries that would precede it. */
         AHEAD,
-        /** Beside an entry that is held, with the same one before both. */
+        /** It has the same predecessor as a held entry. */
         BESIDE,
-        /** The author has let it go. */
+        /** The author has released it. */
         LET_GO,
-        /** After an entry that is held, and too much since the author's newest checkpoint. */
+        /** It follows a held entry, but is too far past the author's newest checkpoint. */
         TOO_FAR,
-        /** It is too early to say: what comes before it is not here. */
+        /** Not known yet, because its predecessor is missing. */
         GAP,
-        /** The entry before it contradicts one that is held, and is not here. */
+        /** Its predecessor is missing and conflicts with a held entry. */
         DETACHED
     }
 
@@ -94,7 +94,7 @@ final class Feed {
         return sequence > heldSequence() + 1 ? Place.GAP : Place.DETACHED;
     }
 
-    /** Whether an entry with that number needs none before it, as that may be gone. */
+    /** Whether an entry with that number needs no predecessor, because the predecessor may be gone. */
     boolean mayStandAlone(long sequence) {
         return cut != NO_CUT || (extent.base() > 1 && sequence <= extent.base() + 1);
     }
@@ -107,7 +107,7 @@ final class Feed {
         return at(entry.sequence()).contains(entry);
     }
 
-    /** Adds an entry, whatever its place; nothing when it is held. */
+    /** Adds an entry regardless of its place; does nothing if it is already held. */
     void add(Entry entry) {
         if (holds(entry)) {
             return;
@@ -145,18 +145,18 @@ final class Feed {
         return extent;
     }
 
-    /** The number from which on nothing is let go; 1 when nothing was. */
+    /** The number from which no entries are released; 1 if none have been. */
     long base() {
         return extent.base();
     }
 
     /**
-     * Drops what that checkpoint has let go, and does not count.
+     * Drops the entries that the checkpoint has released and that do not count.
      *
      * @return whether anything was dropped
      */
     boolean prune(long before, Set<Long> keep) {
-        // Should a cut make that checkpoint the newest one again, what those keep that it names counts again, too.
+        // If a cut makes that checkpoint the newest again, entries kept by its linked checkpoints count again too.
         Extent then = Extent.of(held, rules, Cut.at(before));
         List<Entry> gone = held.headMap(before, false).values().stream()
                 .flatMap(Collection::stream)
@@ -177,7 +177,7 @@ final class Feed {
         return !gone.isEmpty();
     }
 
-    /** The number from which on every entry follows one that is held. */
+    /** The number after which every entry follows a held one. */
     long wholeFrom() {
         for (Map.Entry<Long, List<Entry>> each : held.descendingMap().entrySet()) {
             List<Entry> before = at(each.getKey() - 1);
@@ -190,7 +190,7 @@ final class Feed {
         return 1;
     }
 
-    /** The numbers below that one of which something is held. */
+    /** The numbers of the held entries below {@code sequence}. */
     Set<Long> heldBelow(long sequence) {
         return held.headMap(sequence, false).keySet();
     }
@@ -199,12 +199,12 @@ final class Feed {
         return held.isEmpty() ? 0 : held.lastKey();
     }
 
-    /** The first entry, visible or not; of several the one that comes first in {@link #ORDER}. */
+    /** The first entry, visible or not; if there are several, the lowest in {@link #ORDER}. */
     Optional<Entry> first() {
         return at(1).stream().findFirst();
     }
 
-    /** How often the author has contradicted itself up to the cut. */
+    /** How often the author has forked up to the cut. */
     int branchCount() {
         return branches.count();
     }
@@ -228,17 +228,17 @@ final class Feed {
         return closed;
     }
 
-    /** Whether a cut names what counts, and all of that is here: nothing else is taken. */
+    /** Whether the cut is exact and all entries that it names are held, so that no others are accepted. */
     boolean isSettled() {
         return extent.isSettled();
     }
 
-    /** Whether a cut names what counts, be it here or not. */
+    /** Whether the cut is exact, even if some entries that it names are missing. */
     boolean isNamed() {
         return end.isExact();
     }
 
-    /** The cut after which just what is visible up to that number, and counts then, goes on counting. */
+    /** Returns the exact cut that keeps only the visible entries that would count with a cut at that number. */
     Optional<Cut> exactCut(long number, Predicate<Entry> matters) {
         NavigableMap<Long, List<Entry>> visible = new TreeMap<>();
         range(1, number)
@@ -253,7 +253,7 @@ final class Feed {
         return Math.min(heldSequence(), closed ? 1 : cut);
     }
 
-    /** What two nodes compare: who has the higher one has something that the other has not. */
+    /** The value that two nodes compare: the node with the higher rank has entries that the other lacks. */
     long rank() {
         if (closed) {
             return CLOSED_RANK;
@@ -262,19 +262,19 @@ final class Feed {
         return last == null ? 0 : last.getKey();
     }
 
-    /** The last visible entry; of several with one number the same on every node. */
+    /** The last visible entry; if several share that number, every node picks the same one. */
     Optional<Entry> head() {
         Map.Entry<Long, List<Entry>> last = held.floorEntry(headSequence());
         List<Entry> same = last == null ? List.of() : range(last.getKey(), last.getKey());
         return same.isEmpty() ? Optional.empty() : Optional.of(same.get(same.size() - 1));
     }
 
-    /** The visible entry with that number; of several the same on every node. */
+    /** The visible entry with that number; if there are several, every node picks the same one. */
     Optional<Entry> get(long sequence) {
         return range(sequence, sequence).stream().findFirst();
     }
 
-    /** The visible entries from a number to another, both included, in {@link #ORDER}. */
+    /** The visible entries in the inclusive range, in {@link #ORDER}. */
     List<Entry> range(long from, long to) {
         long last = Math.min(to, cut);
         return from > last
@@ -285,7 +285,7 @@ final class Feed {
                         .toList();
     }
 
-    /** With the newest checkpoint: who has only the first entry could do nothing with what is far from that. */
+    /** Includes the newest checkpoint: a node with only the first entry could not use proofs far past it. */
     private boolean isShownClosed(Entry entry) {
         return entry.sequence() == 1 || isProof(entry) || extent.isBase(entry);
     }
@@ -301,23 +301,23 @@ final class Feed {
         return closed ? at(1) : extent.counting();
     }
 
-    /** With those that would count after another checkpoint. */
+    /** The entries that count, plus those that would after another checkpoint. */
     List<Entry> countingAfterCheckpoint() {
         return range(1, NO_CUT).stream()
                 .filter(entry -> extent.counts(entry) || extent.isTooFar(entry))
                 .toList();
     }
 
-    /** What would count with that cut. */
+    /** The extent that the given cut would produce. */
     Extent extent(Cut withCut) {
         return withCut.equals(end) ? extent : Extent.of(held, rules, withCut);
     }
 
     /**
-     * What others are told of the entries after a number: those that count, the newest checkpoint before the older ones
-     * that it keeps. Of a closed feed the proofs, whatever the number.
+     * Returns the entries after a number to send to peers: those that count, with the newest checkpoint before the
+     * older entries it keeps. For a closed feed, returns the proofs regardless of the number.
      *
-     * @param turn where to begin with what the checkpoint keeps: it may be more than fits into an answer
+     * @param turn varies the starting point among the kept entries, which may not all fit into one response
      */
     List<Entry> after(long sequence, int limit, long turn) {
         if (closed) {
@@ -331,7 +331,7 @@ final class Feed {
             return sequence == Long.MAX_VALUE ? List.of() : counting(sequence + 1, limit);
         }
         List<Entry> all = new ArrayList<>();
-        // Who lacks even the first entry can do nothing with the checkpoint before it.
+        // A peer that lacks even the first entry needs it before it can use the checkpoint.
         all.addAll(sequence == 0 ? at(1) : List.of());
         all.addAll(at(base).stream().filter(extent::counts).toList());
         List<Entry> kept = new ArrayList<>(range(Math.max(2, sequence + 1), base - 1).stream()
@@ -340,7 +340,7 @@ final class Feed {
         List<Entry> links =
                 kept.stream().filter(entry -> rules.keeps(entry).isPresent()).toList();
         if (links.size() <= MAX_KEPT_AT_ONCE / 2) {
-            // They say what else counts. A bad member may have so many that nothing else would ever fit.
+            // Links decide what else counts, but a malicious member could have enough to crowd out the rest.
             all.addAll(links);
             kept.removeAll(links);
         }
@@ -372,7 +372,7 @@ final class Feed {
         return cut == NO_CUT && !closed ? size : range(1, cut).size();
     }
 
-    /** Entries that have another one beside them: proof of a fork, and where it is. */
+    /** The conflicting entries that prove a fork and show where it is. */
     List<Entry> contradictions() {
         return branches.count() == 0
                 ? List.of()
@@ -380,7 +380,7 @@ final class Feed {
     }
 
     /**
-     * A number that two feeds of one author share exactly when the same entries count: the exclusive or of the first 8
+     * A digest that is equal for two feeds of one author exactly when the same entries count: the XOR of the first 8
      * bytes of their hashes.
      */
     long digest() {
@@ -391,7 +391,7 @@ final class Feed {
         return cut == 0 ? 0 : digest;
     }
 
-    /** Spreads a number over all bits (the finisher of SplitMix64, Steele et al. 2014). */
+    /** Spreads a number over all bits (the finalizer of SplitMix64, Steele et al. 2014). */
     private static long mix(long value) {
         long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
         mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;

@@ -4,19 +4,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What of a feed goes on counting when its author lets its past go. The entries themselves mean nothing here. */
+/**
+ * Decides which entries of a feed still count when its author releases its history. This package does not interpret the
+ * entries itself.
+ */
 public interface FeedRules {
     /** How long an entry counts. */
     enum Weight {
-        /** Until a later entry of its author lets it go. */
+        /** Counts until a later entry by its author releases it. */
         PASSING,
-        /** The newest one of these always: what the author last said of itself. */
+        /** The newest such entry always counts: it is the author's latest statement about itself. */
         LATEST,
-        /** For good: its author itself cannot take it back. */
+        /** Counts permanently; not even its author can retract it. */
         FINAL
     }
 
-    /** Feeds of which nothing is ever let go. */
+    /** Rules for feeds that never release entries. */
     FeedRules NONE = new FeedRules() {
         @Override
         public Optional<Set<Long>> keeps(Entry entry) {
@@ -34,16 +37,18 @@ public interface FeedRules {
         }
     };
 
-    /** The numbers of the older entries that still matter, when the entry lets go of all others. */
+    /** If the entry is a checkpoint, returns the numbers of the older entries that it keeps; it releases all others. */
     Optional<Set<Long>> keeps(Entry entry);
 
     /**
      * How long the entry counts.
      *
-     * @param first the first entry of its author, or several that contradict each other
+     * @param first the author's first entry, or several conflicting ones
      */
     Weight weightOf(Entry entry, List<Entry> first);
 
-    /** How many numbers after its newest checkpoint, or else its first entry, an author's entries count. */
+    /**
+     * How many numbers past its newest checkpoint, or its first entry if it has none, an author's entries still count.
+     */
     long reach();
 }

@@ -16,40 +16,40 @@ import org.jspecify.annotations.Nullable;
 /**
  * The feeds that a node holds, in memory. A plain object for one thread.
  *
- * <p>A feed may be cut: entries beyond the cut are held and count for nothing, and no method shows them but
- * {@link #heldSequence}. An author that signed several entries with one number has forked: all its branches are held,
- * up to {@link #MAX_BRANCHES}.
+ * <p>A feed may be cut: entries beyond the cut are held but do not count, and only a few methods, such as
+ * {@link #heldSequence}, expose them. An author that signed several entries with the same number has forked: all its
+ * branches are held, up to {@link #MAX_BRANCHES}.
  */
 public final class FeedSet {
-    /** Branches of one feed besides the first one. An author that has so many has shown enough. */
+    /** The limit on a feed's branches besides the first. This many are proof enough against the author. */
     public static final int MAX_BRANCHES = 8;
 
-    /** Checkpoints of one author that count together, each named by the next one. */
+    /** The maximum number of an author's linked checkpoints, each named by the next. */
     public static final int MAX_LINKS = Extent.MAX_LINKS;
 
     private final NavigableMap<NodeId, Feed> feeds = new TreeMap<>();
-    /** Feeds of which nothing is visible. */
+    /** Feeds with no visible entries. */
     private final NavigableMap<NodeId, Feed> hidden = new TreeMap<>();
 
     private final DigestTree digests = new DigestTree();
     private final FeedRules rules;
     private long entryCount;
 
-    /** Feeds of which nothing is ever let go. */
+    /** Creates an empty set whose feeds never release entries. */
     public FeedSet() {
         this(FeedRules.NONE);
     }
 
     /**
-     * No feeds yet.
+     * Creates an empty set.
      *
-     * @param rules which entries let go of others, and of which
+     * @param rules decides which entries release which others
      */
     public FeedSet(FeedRules rules) {
         this.rules = rules;
     }
 
-    /** Says what the entry would be; changes nothing and does not look at the signature. */
+    /** Classifies the entry without changing anything or verifying its signature. */
     public Offer check(Entry entry) {
         Feed feed = held(entry.author());
         if (feed == null) {
@@ -62,7 +62,7 @@ public final class FeedSet {
         if (feed.isClosed()) {
             return Offer.TOO_MANY_BRANCHES;
         }
-        // A second first entry is proof against its author even where the first one counts for nothing.
+        // A conflicting first entry is proof against its author even if the original does not count.
         if (entry.sequence() > Math.max(1, feed.isSettled() ? 1 : feed.cut())) {
             return Offer.BEYOND_CUT;
         }
@@ -70,7 +70,7 @@ public final class FeedSet {
             case HELD -> Offer.DUPLICATE;
             case IN_ORDER -> Offer.NEXT;
             case AHEAD -> Offer.AHEAD;
-            // What a cut names must find its way past what was written in its place.
+            // Entries that a cut names must be accepted despite others written in their place.
             case BESIDE -> feed.branchCount() < MAX_BRANCHES || feed.isNamed() ? Offer.FORK : Offer.TOO_MANY_BRANCHES;
             case LET_GO -> Offer.LET_GO;
             case TOO_FAR -> Offer.TOO_FAR;
@@ -80,8 +80,8 @@ public final class FeedSet {
     }
 
     /**
-     * Adds an entry for which {@link #check} says {@link Offer#NEXT}, {@link Offer#AHEAD} or {@link Offer#FORK}. The
-     * caller has verified its signature.
+     * Adds an entry for which {@link #check} returns {@link Offer#NEXT}, {@link Offer#AHEAD} or {@link Offer#FORK}. The
+     * caller must have verified its signature.
      */
     public void add(Entry entry) {
         Offer offer = check(entry);
@@ -91,17 +91,15 @@ public final class FeedSet {
         restore(entry);
     }
 
-    /**
-     * Adds an entry to a feed, whether what comes before it is here or not: it was held once, or is proof of a fork.
-     */
+    /** Adds a previously held entry or a proof of a fork, even if its predecessor is missing. */
     public void restore(Entry entry) {
         change(entry.author(), feed -> feed.add(entry));
     }
 
     /**
-     * Entries of the author beyond the cut count for nothing from now on; with a cut at 0 none counts.
+     * Stops counting the author's entries beyond the cut; with a cut at 0, none count.
      *
-     * @param close whether of the others only the first one counts, as the author has forked too often
+     * @param close whether only the first entry counts, because the author has forked too often
      */
     public void limit(NodeId author, Cut cut, boolean close) {
         if (held(author) != null) {
@@ -109,21 +107,21 @@ public final class FeedSet {
         }
     }
 
-    /** Entries of the author beyond {@code lastSequence} count for nothing from now on; with 0 none counts. */
+    /** Stops counting the author's entries beyond {@code lastSequence}; with 0, none count. */
     public void cut(NodeId author, long lastSequence) {
         limit(author, Cut.at(lastSequence), false);
     }
 
-    /** Drops a feed of which nothing counts. */
+    /** Drops a feed in which no entry counts. */
     public void forget(NodeId author) {
         hidden.remove(author);
     }
 
     /**
-     * Drops what a checkpoint of the author has let go, as far as it does not count.
+     * Drops the entries that one of the author's checkpoints has released, unless they still count.
      *
      * @param before number of the checkpoint
-     * @param keep what it keeps
+     * @param keep the numbers that the checkpoint keeps
      * @return whether anything was dropped
      */
     public boolean prune(NodeId author, long before, Set<Long> keep) {
@@ -135,9 +133,9 @@ public final class FeedSet {
     }
 
     /**
-     * What a store is to keep of a feed that is not whole.
+     * Returns the part of an incomplete feed that a store must keep.
      *
-     * @param below it may be whole from this number on
+     * @param below the lowest number from which the feed may be complete
      */
     public Pruning remains(NodeId author, long below) {
         Feed feed = held(author);
@@ -151,25 +149,25 @@ public final class FeedSet {
         return feed == null ? 1 : feed.base();
     }
 
-    /** The numbers that the author's newest checkpoint keeps, by itself and by those before it that it names. */
+    /** The numbers that the author's newest checkpoint keeps, directly or through linked checkpoints. */
     public Set<Long> kept(NodeId author) {
         Feed feed = held(author);
         return feed == null ? Set.of() : feed.extent().kept();
     }
 
-    /** Whether the author's newest checkpoint may be named by the next one, to go on counting with it. */
+    /** Whether the author's next checkpoint may link to the newest one, so that both count. */
     public boolean mayBeLinked(NodeId author) {
         Feed feed = held(author);
         return feed != null && feed.base() > 1 && feed.extent().links() < Extent.MAX_LINKS;
     }
 
-    /** How many entries of the author are held. */
+    /** How many of the author's entries are visible. */
     public long size(NodeId author) {
         Feed feed = feeds.get(author);
         return feed == null ? 0 : feed.size();
     }
 
-    /** How many entries of the author are held, with those beyond its cut. */
+    /** How many of the author's entries are held, including those beyond the cut. */
     public long heldCount(NodeId author) {
         Feed feed = held(author);
         return feed == null ? 0 : feed.heldCount();
@@ -198,31 +196,31 @@ public final class FeedSet {
         return feed != null && feed.holds(entry);
     }
 
-    /** The number of the author's last entry that is held, beyond its cut or not; 0 when there is none. */
+    /** The number of the author's last held entry, even if beyond the cut; 0 if there is none. */
     public long heldSequence(NodeId author) {
         Feed feed = held(author);
         return feed == null ? 0 : feed.heldSequence();
     }
 
-    /** The author's first entry, beyond its cut or not; of several the same on every node. */
+    /** The author's first entry, even if beyond the cut; if there are several, every node picks the same one. */
     public Optional<Entry> first(NodeId author) {
         return Optional.ofNullable(held(author)).flatMap(Feed::first);
     }
 
-    /** Whether the entry has a place without the one before it, which may be gone. */
+    /** Whether the entry can be placed without its predecessor, which may be gone. */
     public boolean mayStandAlone(Entry entry) {
         Feed feed = held(entry.author());
         return feed != null && feed.mayStandAlone(entry.sequence());
     }
 
-    /** The author's entry of that number that {@code entry} names as the one before it, when it is held. */
+    /** The predecessor of {@code entry}, if it is held. */
     public Optional<Entry> before(Entry entry) {
         return range(entry.author(), entry.sequence() - 1, entry.sequence() - 1).stream()
                 .filter(entry::follows)
                 .findFirst();
     }
 
-    /** What two nodes compare of an author: who has the higher one has something that the other one lacks. */
+    /** The rank of the author's feed. The node with the higher rank has entries that the other lacks. */
     public long rank(NodeId author) {
         Feed feed = feeds.get(author);
         return feed == null ? 0 : feed.rank();
@@ -234,26 +232,23 @@ public final class FeedSet {
         return feed == null ? 0 : feed.headSequence();
     }
 
-    /** The author's last entry; of several with one number the same on every node. */
+    /** The author's last entry; if several share that number, every node picks the same one. */
     public Optional<Entry> head(NodeId author) {
         return Optional.ofNullable(feeds.get(author)).flatMap(Feed::head);
     }
 
-    /** The entry with that number; of several the same on every node. */
+    /** The entry with that number; if there are several, every node picks the same one. */
     public Optional<Entry> get(EntryRef ref) {
         return Optional.ofNullable(feeds.get(ref.author())).flatMap(feed -> feed.get(ref.sequence()));
     }
 
-    /**
-     * The author's entries {@code from} to {@code to}, both included, as far as they are held: of two the one that the
-     * other builds on first.
-     */
+    /** The author's held entries numbered {@code from} to {@code to}, inclusive, in dependency order. */
     public List<Entry> range(NodeId author, long from, long to) {
         Feed feed = feeds.get(author);
         return feed == null ? List.of() : feed.range(from, to);
     }
 
-    /** The author's entries that count, in order; the others it has let go. */
+    /** The author's entries that count, in order; it has released the others. */
     public List<Entry> counting(NodeId author) {
         Feed feed = feeds.get(author);
         return feed == null ? List.of() : feed.counting();
@@ -271,34 +266,34 @@ public final class FeedSet {
         return feed != null && feed.extent().isTooFar(sequence);
     }
 
-    /** What of the author's entries would count if they were cut there. */
+    /** The author's entries that would count under the given cut. */
     public List<Entry> counting(NodeId author, Cut cut) {
         Feed feed = held(author);
         return feed == null ? List.of() : feed.extent(cut).counting();
     }
 
-    /** Whether nothing is missing of what would count of the author if it were cut there. */
+    /** Whether all of the author's entries that would count under the given cut are held. */
     public boolean isWhole(NodeId author, Cut cut) {
         Feed feed = held(author);
         return feed != null && feed.extent(cut).isWhole();
     }
 
-    /** Whether nothing that is held here speaks against an entry of an author that is cut there. */
+    /** Whether the entry could count under the given cut, judging by the held entries. */
     public boolean mayCount(Entry entry, Cut cut) {
         Feed feed = cut.isExact() ? held(entry.author()) : null;
         return feed == null ? entry.sequence() <= cut.last() : feed.extent(cut).mayCount(entry);
     }
 
-    /** Whether a cut names what counts of the author, and all of that is here. */
+    /** Whether the author's cut is exact and all entries that it names are held. */
     public boolean isSettled(NodeId author) {
         Feed feed = held(author);
         return feed != null && feed.isSettled();
     }
 
     /**
-     * The cut that names what counts here of the author up to a number.
+     * Returns an exact cut that names the author's entries that count locally, up to a number.
      *
-     * @param matters which of its older entries are to count, where no chain leads to them any more
+     * @param matters selects which older entries should count when the chain no longer reaches them
      * @return empty when nothing is held up to that number
      */
     public Optional<Cut> exactCut(NodeId author, long number, Predicate<Entry> matters) {
@@ -306,28 +301,26 @@ public final class FeedSet {
     }
 
     /**
-     * The author's entries after that number, as one sends them to who lacks them: the newest checkpoint first, as it
-     * says which older ones there are.
+     * The author's entries after that number, ordered for sending to a peer that lacks them. The newest checkpoint
+     * comes first, because it lists the older entries.
      *
-     * @param limit at most so many
+     * @param limit the maximum number of entries
      */
     public List<Entry> after(NodeId author, long sequence, int limit) {
         return after(author, sequence, limit, 0);
     }
 
     /**
-     * The same for who asks again and again.
+     * The same, for a peer that asks repeatedly.
      *
-     * @param turn another one each time: what a checkpoint keeps may be more than the limit
+     * @param turn should differ each time, because a checkpoint may keep more entries than the limit
      */
     public List<Entry> after(NodeId author, long sequence, int limit, long turn) {
         Feed feed = feeds.get(author);
         return feed == null ? List.of() : feed.after(sequence, limit, turn);
     }
 
-    /**
-     * The author's entries that contradict each other, both sides, in the order of their numbers; nearly always none.
-     */
+    /** Both sides of the author's conflicting entries, ordered by number; almost always empty. */
     public List<Entry> contradictions(NodeId author) {
         Feed feed = feeds.get(author);
         return feed == null ? List.of() : feed.contradictions();
@@ -338,13 +331,13 @@ public final class FeedSet {
         return contradictions(author).stream().mapToLong(Entry::sequence).min();
     }
 
-    /** Whether the author has forked so often, up to that number, that no more is taken. */
+    /** Whether the author has forked so often, up to that number, that no more forks are accepted. */
     public boolean isFullOfForks(NodeId author, long upTo) {
         Feed feed = held(author);
         return feed != null && feed.branches(upTo).count() >= MAX_BRANCHES;
     }
 
-    /** Whether no further fork of this author is taken. */
+    /** Whether further forks by this author are rejected. */
     public boolean isFullOfForks(NodeId author) {
         Feed feed = held(author);
         return feed != null && feed.branchCount() >= MAX_BRANCHES;
@@ -355,7 +348,7 @@ public final class FeedSet {
         return Collections.unmodifiableSet(feeds.keySet());
     }
 
-    /** The authors between two ids, both included, in order. */
+    /** The authors between two ids, inclusive, in order. */
     public Collection<NodeId> authors(NodeId from, NodeId to) {
         return Collections.unmodifiableSet(feeds.subMap(from, true, to, true).keySet());
     }
@@ -371,7 +364,7 @@ public final class FeedSet {
         return entryCount;
     }
 
-    /** What tells this author's feed apart from another state of it; 0 when there is none. */
+    /** The digest of the author's feed; 0 if there is no such feed. */
     public long digestOf(NodeId author) {
         Feed feed = feeds.get(author);
         return feed == null ? 0 : feed.digest();

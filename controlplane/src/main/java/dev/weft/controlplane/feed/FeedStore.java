@@ -12,9 +12,10 @@ public interface FeedStore extends AutoCloseable {
     List<Entry> load();
 
     /**
-     * Stores entries in one transaction: all or none.
+     * Stores entries in one atomic transaction.
      *
-     * @param sync whether they must survive a crash of the machine once this returns; else only a crash of the process
+     * @param sync whether they must survive a machine crash once this returns; otherwise they only have to survive a
+     *     process crash
      * @throws StoreException when they could not be stored
      */
     default void append(List<Entry> entries, boolean sync) {
@@ -22,17 +23,17 @@ public interface FeedStore extends AutoCloseable {
     }
 
     /**
-     * Stores entries and drops others in one transaction: all or nothing.
+     * Stores entries and drops others in one atomic transaction.
      *
      * @param sync as in {@link #append}
-     * @throws StoreException when it could not be done
+     * @throws StoreException if the write fails
      */
     void write(List<Entry> entries, List<Pruning> prunings, boolean sync);
 
     /**
-     * To be called now and then.
+     * Performs maintenance; should be called periodically.
      *
-     * @return what a person should know of the store, or nothing
+     * @return a warning for the user about the store; empty if there is none
      */
     String tend();
 

@@ -3,12 +3,14 @@ package dev.weft.controlplane.feed;
 import java.time.Instant;
 
 /**
- * Hybrid logical time (Kulkarni et al., "Logical Physical Clocks", 2014, section 3): 48 bits of wall-clock
- * milliseconds, then 16 bits of counter. Follows the wall clock, yet what was written after something was read is
- * always later.
+ * Hybrid logical time (Kulkarni et al., "Logical Physical Clocks", 2014, section 3): 48 bits of wall-clock milliseconds
+ * followed by a 16-bit counter. It tracks the wall clock, but a write always gets a later time than anything read
+ * before it.
  */
 public final class HybridTime {
-    /** A time further ahead of the own clock than this is not followed: a wrong clock elsewhere stays there. */
+    /**
+     * Times further ahead of the local clock than this are ignored, so that another node's wrong clock does not spread.
+     */
     public static final long MAX_AHEAD_MILLIS = 10 * 60 * 1000L;
 
     private static final int COUNTER_BITS = 16;
@@ -24,7 +26,7 @@ public final class HybridTime {
         return Math.max(last + 1, of(wallMillis));
     }
 
-    /** What {@code last} becomes when {@code seen} was read; times too far ahead are not followed. */
+    /** Returns the new value of {@code last} after observing {@code seen}; times too far ahead are ignored. */
     public static long witness(long last, long seen, long wallMillis) {
         return seen > of(wallMillis + MAX_AHEAD_MILLIS) ? last : Math.max(last, seen);
     }

@@ -1,24 +1,24 @@
 package dev.weft.controlplane.feed;
 
-/** What an entry would be to a {@link FeedSet}. */
+/** How a {@link FeedSet} classifies an offered entry. */
 public enum Offer {
     /** Extends its feed. */
     NEXT,
-    /** Extends its feed, although the one before it is not here: its author lets that go. */
+    /** Extends its feed even though its predecessor is missing, because the author releases the predecessor. */
     AHEAD,
-    /** Contradicts an entry that is held, and what comes before it is here: its feed forks. */
+    /** Conflicts with a held entry, and its predecessor is held: its feed forks. */
     FORK,
-    /** Is held already. */
+    /** Is already held. */
     DUPLICATE,
-    /** Its author has let it go. */
+    /** Its author has released it. */
     LET_GO,
-    /** Its author has written too much since its newest checkpoint: only another one is taken. */
+    /** Its author has written too many entries since its newest checkpoint; only another checkpoint is accepted. */
     TOO_FAR,
-    /** Comes too early. */
+    /** Arrives before its predecessor. */
     GAP,
-    /** Contradicts an entry that is held, and what comes before it is not here. */
+    /** Conflicts with a held entry, and its predecessor is missing. */
     DETACHED,
-    /** Stands beyond the cut of its feed, or is not among what that cut names. */
+    /** Lies beyond its feed's cut, or is not among the entries that the cut names. */
     BEYOND_CUT,
     /** Its feed has forked too often. */
     TOO_MANY_BRANCHES

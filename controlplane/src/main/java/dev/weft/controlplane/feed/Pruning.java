@@ -4,18 +4,18 @@ import dev.weft.controlplane.identity.NodeId;
 import java.util.Set;
 
 /**
- * What a store may drop of one feed.
+ * The part of one feed that a store may drop.
  *
- * @param author whose
- * @param base number of the entry from which on the feed is whole; 0 when nothing stays of it
- * @param kept numbers of the older entries that stay; the first entry stays anyway
+ * @param author the feed's author
+ * @param base the number from which the feed is complete; 0 to drop the whole feed
+ * @param kept the numbers of the older entries to keep; the first entry is kept in any case
  */
 public record Pruning(NodeId author, long base, Set<Long> kept) {
     public Pruning {
         kept = Set.copyOf(kept);
     }
 
-    /** The whole feed goes. */
+    /** Drops the whole feed. */
     public static Pruning all(NodeId author) {
         return new Pruning(author, 0, Set.of());
     }

@@ -25,9 +25,9 @@ import org.sqlite.SQLiteConfig.JournalMode;
 import org.sqlite.SQLiteConfig.SynchronousMode;
 
 /**
- * Keeps entries in one SQLite file (write-ahead log). What cannot be read back exactly is refused, never repaired or
- * reset: every entry is decoded, every chain is followed, and the signature of every head is verified at load, so that
- * a single flipped byte is found.
+ * Keeps entries in one SQLite file with a write-ahead log. A store that cannot be read back exactly is rejected, never
+ * repaired or reset. Loading decodes every entry, follows every chain and verifies the signature of every head, so even
+ * a single flipped byte is detected.
  */
 public final class SqliteFeedStore implements FeedStore {
     /** Marks a file as ours (SQLite's application_id): "weft". */
@@ -35,10 +35,12 @@ public final class SqliteFeedStore implements FeedStore {
 
     static final int SCHEMA_VERSION = 3;
 
-    /** The log is written over again after so many pages: it must fit into the room that is kept for a full disk. */
+    /**
+     * The write-ahead log is reused after this many pages, because it must fit into the space reserved for a full disk.
+     */
     private static final int CHECKPOINT_PAGES = 128;
 
-    /** SQLite's codes for a disk without room, and for a write that failed. */
+    /** SQLite's error codes for a full disk and for a failed write. */
     private static final int SQLITE_FULL = 13;
 
     private static final int SQLITE_IOERR = 10;
@@ -60,9 +62,9 @@ public final class SqliteFeedStore implements FeedStore {
     }
 
     /**
-     * Opens the store of one network, or makes it when there is no such file.
+     * Opens a network's store, creating the file if it does not exist.
      *
-     * @throws StoreException when the file is damaged, of another program or version, or of another network
+     * @throws StoreException if the file is damaged or belongs to another program, version or network
      */
     public static SqliteFeedStore open(Path file, NetworkId network, Crypto crypto, int maxEntryBytes) {
         return open(file, network, crypto, maxEntryBytes, new SQLiteConfig());
@@ -74,7 +76,7 @@ public final class SqliteFeedStore implements FeedStore {
         config.setJournalMode(JournalMode.WAL);
         config.setSynchronous(SynchronousMode.FULL);
         config.setBusyTimeout(2_000);
-        config.setGetGeneratedKeys(false); // else the driver runs a query after every insert
+        config.setGetGeneratedKeys(false); // otherwise the driver runs a query after every insert
         Connection connection = null;
         try {
             syncLog(file);
@@ -94,8 +96,8 @@ public final class SqliteFeedStore implements FeedStore {
     }
 
     /**
-     * A process that was killed leaves what it committed last to the system's memory alone. What follows rests on that,
-     * and is told to others: so it has to be on the disk first.
+     * A killed process may leave its last commits only in the page cache. Later entries build on them and are sent to
+     * peers, so those commits must reach the disk first.
      */
     private static void syncLog(Path file) {
         Path log = file.resolveSibling(file.getFileName() + "-wal");
@@ -236,7 +238,10 @@ public final class SqliteFeedStore implements FeedStore {
                 "cannot write to " + file + ": " + e.getMessage() + ". Is the disk full or read-only?", e);
     }
 
-    /** Said to SQLite itself: where it has ended a transaction that failed, the driver's own ways would fail, too. */
+    /**
+     * Controls the transaction with plain SQL: once SQLite has ended a failed transaction itself, the driver's
+     * transaction methods would fail too.
+     */
     private void transaction(List<Entry> entries, List<Pruning> prunings, boolean sync) throws SQLException {
         setSync(sync);
         execute(connection, "BEGIN IMMEDIATE");
@@ -260,7 +265,7 @@ public final class SqliteFeedStore implements FeedStore {
         try (PreparedStatement insert = connection.prepareStatement(
                 "INSERT OR IGNORE INTO entry (author, sequence, hash, wire) VALUES (?, ?, ?, ?)")) {
             for (Entry entry : entries) {
-                // One that was overruled before it was loaded is here already when it comes again.
+                // An entry that was overruled before it was loaded is already stored when it arrives again.
                 insert.setBytes(1, entry.author().toBytes());
                 insert.setLong(2, entry.sequence());
                 insert.setLong(3, entry.shortHash());

@@ -12,7 +12,7 @@ public final class SqliteLibrary {
 
     private SqliteLibrary() {}
 
-    /** Has it unpacked in a state folder that is locked, where what was left behind is found and removed. */
+    /** Makes SQLite unpack its library inside the locked state folder, where leftovers can be found and removed. */
     public static void unpackBelow(Path stateFolder) throws IOException {
         Path temporary = stateFolder.resolve(FOLDER);
         SecretFiles.makeFolder(temporary);

@@ -1,6 +1,6 @@
 package dev.weft.controlplane.feed;
 
-/** A store that cannot be read or written; the message names the file and the way out. */
+/** Thrown when a store cannot be read or written. The message names the file and the remedy. */
 public final class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** What all stores do alike with their SQLite files. */
+/** SQLite file handling shared by all stores. */
 public final class StoreFile {
     private StoreFile() {}
 

@@ -1,4 +1,4 @@
-/** Signed, hash-chained entries of one author each, and their stores. Knows nothing of membership. */
+/** Signed, hash-chained entries, one feed per author, and their stores. Independent of membership. */
 @NullMarked
 package dev.weft.controlplane.feed;
 

@@ -3,7 +3,7 @@ package dev.weft.controlplane.identity;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
-/** An address made of its bytes alone: without a host name, and without the interface that it was seen on. */
+/** Builds an address from its bytes alone, without a host name or the interface that it was seen on. */
 public final class AddressBytes {
     private AddressBytes() {}
 

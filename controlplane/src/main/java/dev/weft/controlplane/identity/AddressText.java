@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
-/** IP addresses as people write them. */
+/** The text form of IP addresses. */
 public final class AddressText {
     private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])";
     private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
@@ -13,7 +13,7 @@ public final class AddressText {
     private AddressText() {}
 
     /**
-     * Reads a literal IPv4 or IPv6 address. Never asks a name server.
+     * Parses a literal IPv4 or IPv6 address. Never queries DNS.
      *
      * @throws IllegalArgumentException when the text is not a literal address
      */
@@ -23,7 +23,7 @@ public final class AddressText {
             throw new IllegalArgumentException("'" + text + "' is not an IP address");
         }
         try {
-            // In brackets a text that is no literal address is refused; without them it would be looked up.
+            // With brackets, text that is not a literal address is rejected; without them, it would be looked up.
             return InetAddress.getByName(isIpv6 ? "[" + text + "]" : text);
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("'" + text + "' is not an IP address", e);

@@ -13,9 +13,9 @@ import org.bouncycastle.math.ec.rfc7748.X25519;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.jspecify.annotations.Nullable;
 
-/** The primitives by Bouncy Castle's lightweight API. */
+/** Implements the primitives with Bouncy Castle's lightweight API. */
 public final class BouncyCastleCrypto implements Crypto {
-    /** Of so many authors the key is kept as a point; to find that takes a fifth of checking a signature. */
+    /** The number of authors' keys cached as curve points; decoding a point takes a fifth of a signature check. */
     private static final int MAX_POINTS = 1_024;
 
     private final Map<PublicKey32, Ed25519.PublicPoint> points = new LinkedHashMap<>(16, 0.75f, true) {
@@ -27,7 +27,7 @@ public final class BouncyCastleCrypto implements Crypto {
         }
     };
 
-    /** A signature covers the public key too; to find that takes as long as the signature itself. */
+    /** Cached because a signature also covers the public key, and deriving that key takes as long as signing. */
     private volatile @Nullable Signer lastSigner;
 
     private record Signer(PrivateKey32 privateKey, byte[] publicKey) {}
@@ -60,7 +60,7 @@ public final class BouncyCastleCrypto implements Crypto {
         return point != null && Ed25519.verify(signature, 0, point, message, 0, message.length);
     }
 
-    /** Null when the key is none. */
+    /** Returns null if the key is invalid. */
     private Ed25519.@Nullable PublicPoint point(PublicKey32 key) {
         synchronized (points) {
             Ed25519.PublicPoint known = points.get(key);

@@ -3,8 +3,8 @@ package dev.weft.controlplane.identity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The primitives that Weft uses. Both real implementations give the same results; simulations may put in a quicker
- * stand-in.
+ * The cryptographic primitives that Weft uses. Both real implementations give the same results; simulations may
+ * substitute a faster one.
  */
 public interface Crypto {
     int SIGNATURE_BYTES = 64;
@@ -35,6 +35,6 @@ public interface Crypto {
     /** ChaCha20-Poly1305 (RFC 8439): ciphertext and 16 bytes of tag. */
     byte[] seal(byte[] key, byte[] nonce, byte[] associatedData, byte[] plaintext);
 
-    /** The reverse of {@link #seal}; null when the tag does not fit. */
+    /** The inverse of {@link #seal}; returns null if the tag does not match. */
     byte @Nullable [] open(byte[] key, byte[] nonce, byte[] associatedData, byte[] ciphertext);
 }

@@ -7,7 +7,7 @@ import java.security.NoSuchAlgorithmException;
 public final class Hashes {
     private Hashes() {}
 
-    /** SHA-256 of the parts, one after the other. */
+    /** SHA-256 of the concatenated parts. */
     public static byte[] sha256(byte[]... parts) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");

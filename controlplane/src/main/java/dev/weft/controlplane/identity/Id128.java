@@ -21,7 +21,7 @@ final class Id128 {
                 .toLowerCase(Locale.ROOT);
     }
 
-    /** @throws IllegalArgumentException when the text is no id in its one form */
+    /** @throws IllegalArgumentException if the text is not an id in canonical form */
     static ByteBuffer parse(String text) {
         if (text.length() != TEXT_LENGTH || !text.equals(text.toLowerCase(Locale.ROOT))) {
             throw new IllegalArgumentException("'" + text + "' is not an id of 26 base32 characters");

@@ -6,7 +6,7 @@ import java.util.Base64;
 import java.util.random.RandomGenerator;
 
 /**
- * The private keys of one node. They are made on the node and never leave it.
+ * The private keys of one node. They are generated on the node and never leave it.
  *
  * @param signing Ed25519: signs entries; its public half is the identity
  * @param control X25519: seals control datagrams
@@ -52,9 +52,9 @@ public record IdentityKeys(PrivateKey32 signing, PrivateKey32 control, PrivateKe
     }
 
     /**
-     * Writes another WireGuard key over the one that is there. The identity and the mesh addresses do not depend on it.
+     * Replaces the stored WireGuard key. The identity and the mesh addresses do not depend on it.
      *
-     * @throws KeyFileException when the file cannot be written; then the old one is still there
+     * @throws KeyFileException if the file cannot be written, in which case the old key remains
      */
     public static void replaceWireguard(Path stateFolder, PrivateKey32 key) {
         write(stateFolder.resolve(FOLDER).resolve(WIREGUARD_FILE), key);

@@ -8,13 +8,13 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * What an admin signs when it invites: whoever holds the private half of {@code inviteKey} may join.
+ * An admin's signed statement that any holder of the private half of {@code inviteKey} may join.
  *
  * @param network the network it is for
  * @param inviter the admin's Ed25519 key
  * @param inviteKey the invite's own Ed25519 key
- * @param admin whether those who join with it may invite others
- * @param expiresAtMillis wall-clock time from which on nobody may join with it
+ * @param admin whether nodes that join with it may invite others
+ * @param expiresAtMillis the wall-clock time at which it expires
  * @param uses how many nodes may join with it
  * @param signature by the inviter over all of the above
  */
@@ -32,7 +32,7 @@ public record Invite(
     private static final byte[] ADMISSION_DOMAIN = "weft-admission-1\0".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] UNSIGNED = {};
 
-    /** Makes and signs an invite. */
+    /** Creates and signs an invite. */
     public static Invite sign(
             Crypto crypto,
             PrivateKey32 inviterKey,
@@ -56,7 +56,7 @@ public record Invite(
         return NodeId.of(inviter);
     }
 
-    /** What people call it: the first 4 bytes of its key, in hexadecimal. */
+    /** The invite's display name: the first 4 bytes of its key, in hexadecimal. */
     public String name() {
         return nameOf(inviteKey);
     }
@@ -66,7 +66,9 @@ public record Invite(
         return HexFormat.of().formatHex(inviteKey.toBytes(), 0, 4);
     }
 
-    /** What the joining node signs with the invite's private key: that exactly these keys of its are admitted. */
+    /**
+     * The bytes that a joining node signs with the invite's private key, binding the admission to exactly these keys.
+     */
     public byte[] admissionBytes(PublicKey32 nodeKey, PublicKey32 controlKey, PublicKey32 wireguardKey) {
         return concatenate(
                 ADMISSION_DOMAIN,

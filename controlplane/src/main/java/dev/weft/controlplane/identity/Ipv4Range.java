@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 public record Ipv4Range(int network, int prefixLength) {
     public static final int MIN_PREFIX = 8;
     public static final int MAX_PREFIX = 24;
-    /** The network address and the 15 after it stay free for people, and the broadcast address for nobody. */
+    /**
+     * The network address and the next 15 are reserved for manual use. The broadcast address is never assigned either.
+     */
     public static final int RESERVED_AT_START = 16;
 
     private static final Pattern PREFIX = Pattern.compile("0|[1-9][0-9]{0,2}");
@@ -51,7 +53,7 @@ public record Ipv4Range(int network, int prefixLength) {
         }
     }
 
-    /** How many nodes find an address in it. */
+    /** The number of addresses that can be assigned to nodes. */
     public int capacity() {
         return (1 << (32 - prefixLength)) - RESERVED_AT_START - 1;
     }

@@ -1,6 +1,6 @@
 package dev.weft.controlplane.identity;
 
-/** A key file that is missing, damaged, or readable by others; the message names the file and the way out. */
+/** Thrown when a key file is missing, damaged, or readable by others. The message names the file and the remedy. */
 public final class KeyFileException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

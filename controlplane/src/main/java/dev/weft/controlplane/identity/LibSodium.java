@@ -5,9 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The calls of libsodium, named as in its manual. Each returns 0 when it succeeds. None checks the length of an array.
- */
+/** Bindings for libsodium's functions, named as in its manual. Each returns 0 on success. None checks array lengths. */
 final class LibSodium {
     /** Versions 1.0.15 to 1.0.18, and later ones. */
     static final List<String> FILES = List.of("libsodium.so.23", "libsodium.so.26");

@@ -10,25 +10,25 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Who holds which IPv4 mesh address.
+ * Assigns IPv4 mesh addresses.
  *
  * <p>Node n may hold candidate(n, 0), candidate(n, 1), …; an address belongs to the claimant with the earliest
- * admission (then the lower node id), and a later claimant takes its next candidate. Going through the claims in that
- * order gives the same result on every node, and a later claim never moves an earlier one.
+ * admission (then the lower node id), and a later claimant takes its next candidate. Processing the claims in that
+ * order gives the same result on every node, and a later claim never displaces an earlier one.
  */
 public final class MeshAddresses {
     private static final byte[] DOMAIN = "weft-ipv4-candidate".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
 
     /**
-     * Of nodes whose first candidate was asked for: the number that it follows from. Not more than claims were given.
+     * Caches the hash from which each node's first candidate is derived. Holds no more nodes than there were claims.
      */
     private final Map<NodeId, Long> firstNumbers = new HashMap<>();
 
     /**
      * A node's right to an address.
      *
-     * @param node who claims
-     * @param admittedAt hybrid time from which on it counts as admitted
+     * @param node the claimant
+     * @param admittedAt the hybrid time from which it counts as admitted
      */
     public record Claim(NodeId node, long admittedAt) {
         /** The earlier admission first, then the lower node id. */
@@ -41,7 +41,7 @@ public final class MeshAddresses {
         return new MeshAddresses().give(range, claims);
     }
 
-    /** The same, and remembers what it takes to do so again. */
+    /** Like {@link #assign}, but caches hashes for later calls. */
     public Map<NodeId, Inet4Address> give(Ipv4Range range, List<Claim> claims) {
         Map<NodeId, Inet4Address> held = new HashMap<>();
         Set<Integer> taken = new HashSet<>();
@@ -68,8 +68,8 @@ public final class MeshAddresses {
     }
 
     /**
-     * The node's candidate number {@code attempt}. The hash jumps about for as many attempts as the range has
-     * addresses; after that it counts up, so that a nearly full range is searched to its end.
+     * The node's candidate number {@code attempt}. Candidates are hashed for as many attempts as the range has
+     * addresses, and sequential after that, so that a nearly full range is searched exhaustively.
      */
     static int candidate(Ipv4Range range, NodeId node, int attempt) {
         int capacity = range.capacity();

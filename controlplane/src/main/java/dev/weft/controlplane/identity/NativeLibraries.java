@@ -5,11 +5,11 @@ import com.sun.jna.Native;
 /** Binds the native methods of a class to a C library of this machine. */
 public final class NativeLibraries {
     static {
-        // JNA unpacks its library; by itself it would do so in the home folder, which a service does not have.
+        // By default JNA unpacks its library into the home folder, which a service does not have.
         if (System.getProperty("jna.tmpdir") == null) {
             System.setProperty("jna.tmpdir", System.getProperty("java.io.tmpdir", "/tmp"));
         }
-        // It would also run ldconfig to learn where libraries are; the system's loader knows that.
+        // JNA would also run ldconfig to locate libraries, although the system's loader can find them.
         if (System.getProperty("jna.platform.library.path") == null) {
             System.setProperty("jna.platform.library.path", "");
         }

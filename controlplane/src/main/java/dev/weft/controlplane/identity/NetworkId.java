@@ -3,7 +3,7 @@ package dev.weft.controlplane.identity;
 import java.nio.ByteBuffer;
 
 /**
- * One mesh: the first 16 bytes of SHA-256 of its genesis entry.
+ * Identifies a mesh: the first 16 bytes of the SHA-256 of its genesis entry.
  *
  * @param high the first 8 bytes
  * @param low the last 8 bytes
@@ -36,7 +36,7 @@ public record NetworkId(long high, long low) implements Comparable<NetworkId> {
         return Id128.toBytes(high, low);
     }
 
-    /** The first 8 characters: enough for people, never for programs. */
+    /** The first 8 characters, for display only. */
     public String shortText() {
         return toString().substring(0, SHORT_LENGTH);
     }

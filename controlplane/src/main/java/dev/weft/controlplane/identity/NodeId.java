@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One machine in one network: the first 16 bytes of SHA-256 of its Ed25519 public key.
+ * Identifies a machine in one network: the first 16 bytes of the SHA-256 of its Ed25519 public key.
  *
  * @param high the first 8 bytes
  * @param low the last 8 bytes
@@ -37,12 +37,12 @@ public record NodeId(long high, long low) implements Comparable<NodeId> {
         return Id128.toBytes(high, low);
     }
 
-    /** The first 8 characters: enough for people, never for programs. */
+    /** The first 8 characters, for display only. */
     public String shortText() {
         return toString().substring(0, SHORT_LENGTH);
     }
 
-    /** Written out: asked for every datagram, and what Java makes up for records is slow until it has been compiled. */
+    /** Written explicitly: it runs for every datagram, and the generated version is slow until it is JIT-compiled. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof NodeId node && high == node.high && low == node.low;

@@ -3,7 +3,7 @@ package dev.weft.controlplane.identity;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The name of a node or a network: one DNS label, so that it can stand in a hosts file. */
+/** The name of a node or a network: a single DNS label, so that it can be used in a hosts file. */
 public final class NodeName {
     public static final int MAX_LENGTH = 63;
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
@@ -15,9 +15,9 @@ public final class NodeName {
     }
 
     /**
-     * Returns the name when it is a valid one.
+     * Returns the name if it is valid.
      *
-     * @throws IllegalArgumentException otherwise, saying what a name looks like
+     * @throws IllegalArgumentException otherwise, with a message that describes valid names
      */
     public static String check(String name) {
         if (!isValid(name)) {

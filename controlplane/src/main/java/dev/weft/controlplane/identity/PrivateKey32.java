@@ -21,7 +21,7 @@ public final class PrivateKey32 {
         return new PrivateKey32(bytes.clone());
     }
 
-    /** Draws a key; {@code random} is a secure source outside of tests. */
+    /** Generates a key; outside tests, {@code random} must be a secure source. */
     public static PrivateKey32 random(RandomGenerator random) {
         byte[] bytes = new byte[BYTES];
         random.nextBytes(bytes);

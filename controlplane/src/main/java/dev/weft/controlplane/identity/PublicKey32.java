@@ -3,7 +3,7 @@ package dev.weft.controlplane.identity;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** A public key of 32 bytes (Ed25519 or X25519), shown as base64 like WireGuard does. */
+/** A 32-byte public key (Ed25519 or X25519), shown in base64 as in WireGuard. */
 public final class PublicKey32 implements Comparable<PublicKey32> {
     public static final int BYTES = 32;
 

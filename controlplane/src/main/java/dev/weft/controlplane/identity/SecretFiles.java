@@ -12,14 +12,14 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Files that nobody else may read: mode 0600 in folders of mode 0700, written whole or not at all. */
+/** Files that only their owner may read: mode 0600 in folders of mode 0700, written atomically. */
 public final class SecretFiles {
     private static final Set<PosixFilePermission> FOLDER_MODE = PosixFilePermissions.fromString("rwx------");
     private static final Set<PosixFilePermission> FILE_MODE = PosixFilePermissions.fromString("rw-------");
 
     private SecretFiles() {}
 
-    /** Makes the folder with mode 0700, or checks that it has no looser one. */
+    /** Creates the folder with mode 0700, or checks that its existing mode is no more permissive. */
     public static void makeFolder(Path folder) {
         try {
             if (Files.notExists(folder)) {
@@ -63,7 +63,7 @@ public final class SecretFiles {
         }
     }
 
-    /** What was written of a secret does not stay behind, and takes no room on a disk that has none. */
+    /** Deletes a partly written secret, so that it neither lingers nor takes up space on a full disk. */
     private static void removeHalf(Path temporary, KeyFileException failed) {
         try {
             boolean unused = Files.deleteIfExists(temporary);
@@ -72,7 +72,9 @@ public final class SecretFiles {
         }
     }
 
-    /** Reads a file of at most {@code maxBytes} bytes whose folder and mode let nobody else read it. */
+    /**
+     * Reads a file of at most {@code maxBytes} bytes, after checking that only the owner can access it and its folder.
+     */
     public static byte[] read(Path file, int maxBytes) {
         try {
             checkMode(folderOf(file), FOLDER_MODE, "700");

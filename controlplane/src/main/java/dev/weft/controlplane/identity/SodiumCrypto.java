@@ -3,8 +3,8 @@ package dev.weft.controlplane.identity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The primitives by this machine's libsodium, which is fast from the first call on. Every result is the one that
- * {@link BouncyCastleCrypto} gives.
+ * Implements the primitives with the system's libsodium, which is fast from the first call. All results match those of
+ * {@link BouncyCastleCrypto}.
  */
 public final class SodiumCrypto implements Crypto {
     private static final int KEY_BYTES = 32;
@@ -15,7 +15,7 @@ public final class SodiumCrypto implements Crypto {
 
     private SodiumCrypto() {}
 
-    /** For daemons; Bouncy Castle stands in where libsodium is missing. */
+    /** The implementation for daemons; falls back to Bouncy Castle if libsodium is missing. */
     public static Crypto orPortable() {
         return IS_LOADED ? new SodiumCrypto() : new BouncyCastleCrypto();
     }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A member that a joining node can ask first.
+ * A member that a joining node can contact first.
  *
  * @param node the member
  * @param controlKey the X25519 key that datagrams to it are sealed for

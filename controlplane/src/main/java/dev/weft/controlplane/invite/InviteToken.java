@@ -14,13 +14,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a person hands to a machine that shall join: the invite, its private key, and whom to ask first. A secret. One
- * that names a coordinator has a beginning of its own, so that older agents refuse it rather than misunderstand it.
+ * The secret that a user gives to a joining machine: the invite, its private key, and the members to contact first. A
+ * token that names a coordinator has a different prefix, so that older agents reject it rather than misread it.
  *
  * @param invite the signed invite
  * @param key the invite's private key
- * @param contacts members to ask first; at most {@link #MAX_CONTACTS}
- * @param coordinator null when the network's members tell each other, or a file tells them
+ * @param contacts members to contact first; at most {@link #MAX_CONTACTS}
+ * @param coordinator null if membership comes from the members themselves or from a file
  */
 public record InviteToken(
         Invite invite,
@@ -41,12 +41,12 @@ public record InviteToken(
         }
     }
 
-    /** One that names no coordinator. */
+    /** Creates a token without a coordinator. */
     public InviteToken(Invite invite, PrivateKey32 key, List<Contact> contacts) {
         this(invite, key, contacts, null);
     }
 
-    /** The same token for machines that begin with that coordinator; with null, for those that begin without one. */
+    /** Returns a copy for machines that start with the given coordinator, or with none if it is null. */
     public InviteToken with(@Nullable NamedCoordinator other) {
         return new InviteToken(invite, key, contacts, other);
     }
@@ -67,9 +67,9 @@ public record InviteToken(
     }
 
     /**
-     * Reads the one-line form and checks that it belongs together.
+     * Parses the one-line form and checks its integrity.
      *
-     * @throws MalformedException with a text fit for people when it is no token, cut off, or altered
+     * @throws MalformedException with a message for the user if the text is not a token, or is truncated or altered
      */
     public static InviteToken parse(String text, Crypto crypto) throws MalformedException {
         String line = text.strip();
@@ -90,7 +90,7 @@ public record InviteToken(
         }
         byte[] fields = Arrays.copyOf(all, Math.max(0, all.length - CHECKSUM_BYTES));
         byte[] checksum = Arrays.copyOfRange(all, fields.length, all.length);
-        // The last character has bits that no byte holds: the checksum does not cover them.
+        // The last character has unused bits, which the checksum does not cover.
         if (!Arrays.equals(checksum, Arrays.copyOf(Hashes.sha256(fields), CHECKSUM_BYTES))
                 || !line.equals(text(prefix, all))) {
             throw new MalformedException(

@@ -1,10 +1,11 @@
 package dev.weft.controlplane.invite;
 
 /**
- * The coordinator that leads whoever issued an invite, as the settings name it: who joins begins with it.
+ * The coordinator used by an invite's issuer, as written in its settings. A joining machine starts with this
+ * coordinator.
  *
  * @param place host and port
- * @param key by which it is known
+ * @param key the key that identifies it
  */
 public record NamedCoordinator(String place, String key) {
     static final int MAX_PLACE_LENGTH = 262;

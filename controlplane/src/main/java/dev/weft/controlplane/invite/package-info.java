@@ -1,4 +1,4 @@
-/** Invites: the token that lets a machine join, and the members it is to ask. */
+/** Invites: the token that lets a machine join, and the members that it should contact. */
 @NullMarked
 package dev.weft.controlplane.invite;
 

@@ -2,32 +2,33 @@ package dev.weft.controlplane.coordinator.protocol;
 
 import java.util.List;
 
-/**
- * The bodies of the HTTPS requests and their answers, as JSON; byte strings are base64, digests 16 hexadecimal digits.
- */
+/** The JSON bodies of the HTTPS requests and responses. Byte strings are base64; digests are 16 hexadecimal digits. */
 public final class Bodies {
-    /** Entries in one body. */
+    /** The maximum number of entries in one body. */
     public static final int MAX_ENTRIES = 1_000;
 
-    /** Entries that a machine brings at a time: the coordinator checks each signature, and others wait meanwhile. */
+    /** The maximum number of entries per upload. The coordinator verifies each signature while other machines wait. */
     public static final int MAX_BROUGHT = 250;
 
-    /** Parts of the whole that are compared: {@link dev.weft.controlplane.feed.Bucket#CHILDREN}. */
+    /**
+     * The number of parts into which the entries are split for comparison:
+     * {@link dev.weft.controlplane.feed.Bucket#CHILDREN}.
+     */
     public static final int MAX_PARTS = 64;
 
-    /** Feeds that are compared or asked for at a time. */
+    /** The maximum number of feeds compared or requested at a time. */
     public static final int MAX_FEEDS = 20_000;
 
     private Bodies() {}
 
     /**
-     * A machine registers, see {@link Registration}.
+     * A machine's registration request; see {@link Registration}.
      *
-     * @param network which network it is in
+     * @param network the machine's network
      * @param key its Ed25519 key
-     * @param number higher than the one of its registration before
-     * @param visit whether it only wants to read for a minute: nothing is kept of it
-     * @param signature with that key
+     * @param number higher than in its previous registration
+     * @param visit whether it only wants read access for a minute, in which case nothing is stored about it
+     * @param signature made with {@code key}
      * @param entries its admission and those of its inviters, for a coordinator that does not know them
      */
     public record Register(
@@ -38,15 +39,15 @@ public final class Bodies {
     }
 
     /**
-     * It has registered.
+     * The response to a successful registration.
      *
-     * @param node its id
+     * @param node the machine's id
      * @param session number of the session
      * @param sessionKey seals its reports
      * @param token for further requests: {@code Authorization: Bearer …}
-     * @param heartbeatMillis how often it is to report
-     * @param suspectMillis after how long a silence it is suspect
-     * @param deadMillis after how long a silence it is dead
+     * @param heartbeatMillis the reporting interval
+     * @param suspectMillis how long the machine may be silent before it is suspected
+     * @param deadMillis how long the machine may be silent before it is declared dead
      */
     public record Registered(
             String node,
@@ -58,11 +59,12 @@ public final class Bodies {
             long deadMillis) {}
 
     /**
-     * How far one feed goes: an entry more, and its number is higher; with equal ones, equal digests mean equal feeds.
+     * The head of one feed. The number grows with every entry; if the numbers are equal, equal digests mean equal
+     * feeds.
      */
     public record Feed(String node, long number, String digest) {}
 
-    /** The digests of the 64 parts of what the machine holds. */
+    /** The digests of the 64 parts of the machine's entries. */
     public record Compare(List<String> digests) {
         public Compare {
             digests = List.copyOf(digests);
@@ -70,14 +72,15 @@ public final class Bodies {
     }
 
     /**
-     * Where the coordinator differs.
+     * The parts in which the coordinator's entries differ.
      *
-     * @param digest of all that it holds
-     * @param members how many members it has heard of
+     * @param digest the digest of all its entries
+     * @param members how many members it knows
      * @param reporting how many of them report to it
-     * @param bring whether the machine may bring what the coordinator lacks; else others do so at the moment
+     * @param bring whether the machine may upload entries that the coordinator lacks; false while other machines are
+     *     doing so
      * @param parts the numbers of the parts that differ
-     * @param feeds all that it holds of those parts
+     * @param feeds all its feeds in those parts
      */
     public record Compared(
             String digest, int members, int reporting, boolean bring, List<Integer> parts, List<Feed> feeds) {
@@ -87,10 +90,10 @@ public final class Bodies {
         }
     }
 
-    /** A feed from the entry after that number on. */
+    /** Selects the entries of a feed after the given number. */
     public record After(String node, long after) {}
 
-    /** What a machine wants to have. */
+    /** A machine's request for entries. */
     public record Wanted(List<After> feeds) {
         public Wanted {
             feeds = List.copyOf(feeds);
@@ -98,9 +101,9 @@ public final class Bodies {
     }
 
     /**
-     * Entries, each after those that it builds on.
+     * Entries in dependency order.
      *
-     * @param more whether there are more of what was asked for
+     * @param more whether more of the requested entries remain
      */
     public record Entries(List<byte[]> entries, boolean more) {
         public Entries {
@@ -108,15 +111,15 @@ public final class Bodies {
         }
     }
 
-    /** An entry that was not taken. */
+    /** An entry that was rejected. */
     public record Refused(String entry, String reason) {}
 
     /**
-     * What became of entries.
+     * The result of uploading entries.
      *
      * @param taken how many are new to the coordinator
-     * @param known how many it had
-     * @param refused those that do not hold, or come too early
+     * @param known how many it already had
+     * @param refused entries that are invalid or arrived too early
      */
     public record Taken(int taken, int known, List<Refused> refused) {
         public Taken {
@@ -127,9 +130,9 @@ public final class Bodies {
     /**
      * Why a request was refused (RFC 9457).
      *
-     * @param title the reason as programs know it, see {@link Reason}
-     * @param detail for people
-     * @param number of a registration: the one of the registration before
+     * @param title the machine-readable reason; see {@link Reason}
+     * @param detail a message for the user
+     * @param number for a registration, the number of the previous one
      */
     public record Problem(String title, int status, String detail, long number) {}
 }

@@ -8,12 +8,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A datagram as it travels: 33 bytes that anybody can read, then what is sealed (ChaCha20-Poly1305, bound to those
- * bytes).
+ * A datagram on the wire: a 33-byte plaintext header, then the sealed payload (ChaCha20-Poly1305, bound to the header).
  *
- * @param kind what it is
- * @param node the machine that sends or gets it
- * @param context of a report the session's number, of an update the run of the coordinator
+ * @param kind the datagram type
+ * @param node the machine that sends or receives it
+ * @param context the session number in a report; the coordinator's run in an update
  * @param counter never used twice with one key
  * @param sealed empty for {@link Kind#STRANGER}
  */
@@ -21,18 +20,18 @@ public record Datagram(Kind kind, NodeId node, long context, long counter, byte[
     public static final int MAX_BYTES = 1_200;
     public static final int HEADER_BYTES = 1 + NodeId.BYTES + 2 * Long.BYTES;
 
-    /** So much can be sealed in one. */
+    /** The maximum payload of one datagram. */
     public static final int MAX_PLAIN_BYTES = MAX_BYTES - HEADER_BYTES - Crypto.TAG_BYTES;
 
-    /** What travels. */
+    /** The datagram types. */
     public enum Kind {
         /** From a machine, each second: {@link Report}. */
         REPORT(1),
         /** From the coordinator: {@link Update}. */
         UPDATE(2),
         /**
-         * From the coordinator, not sealed: it cannot read the machine's reports. Anybody can forge it, so it is a hint
-         * only.
+         * From the coordinator, unsealed, when it cannot open the machine's reports. Anyone can forge it, so it is only
+         * a hint.
          */
         STRANGER(3);
 
@@ -50,19 +49,19 @@ public record Datagram(Kind kind, NodeId node, long context, long counter, byte[
         }
     }
 
-    /** Seals. */
+    /** Seals a payload into a datagram. */
     public static Datagram seal(
             Crypto crypto, byte[] key, Kind kind, NodeId node, long context, long counter, byte[] plain) {
         byte[] header = header(kind, node, context, counter);
         return new Datagram(kind, node, context, counter, crypto.seal(key, nonce(kind, counter), header, plain));
     }
 
-    /** The opposite; null when it was not sealed with this key, or was altered. */
+    /** Returns the payload, or null if it was sealed with another key or was altered. */
     public byte @Nullable [] open(Crypto crypto, byte[] key) {
         return crypto.open(key, nonce(kind, counter), header(kind, node, context, counter), sealed);
     }
 
-    /** Reads what came in. */
+    /** Decodes a received datagram. */
     public static Datagram decode(byte[] bytes) throws MalformedException {
         if (bytes.length < HEADER_BYTES || bytes.length > MAX_BYTES) {
             throw new MalformedException("datagram of " + bytes.length + " bytes");

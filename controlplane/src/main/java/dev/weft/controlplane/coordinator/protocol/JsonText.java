@@ -7,10 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weft.controlplane.encoding.MalformedException;
 import java.io.IOException;
 
-/**
- * Turns {@link Bodies} into JSON and back. Fields that are missing or of another type are refused, unknown ones
- * ignored.
- */
+/** Converts {@link Bodies} to and from JSON. Missing or mistyped fields are rejected; unknown fields are ignored. */
 public final class JsonText {
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -29,7 +26,7 @@ public final class JsonText {
         }
     }
 
-    /** The same over several lines, for people. */
+    /** Like {@link #write}, but pretty-printed. */
     public static byte[] writePretty(Object body) {
         try {
             return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(body);

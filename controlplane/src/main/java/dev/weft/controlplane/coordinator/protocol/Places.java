@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 
 /**
- * The authors of a set of feeds in the order of their ids. Where two sides hold the same entries, a place says in 3
- * bytes what takes 16 else: thousands of machines learn the statuses of thousands.
+ * The authors of a set of feeds, sorted by id. If two sides hold the same entries, a 3-byte place (index) can replace a
+ * 16-byte id, which matters when thousands of machines each receive thousands of statuses.
  */
 public final class Places {
     private final NodeId[] authors;
@@ -30,7 +30,7 @@ public final class Places {
         return authors.length;
     }
 
-    /** Who has that place, less than {@link #size}. */
+    /** Returns the author at the given place, which must be less than {@link #size}. */
     public NodeId at(int place) {
         return authors[place];
     }

@@ -7,20 +7,20 @@ import java.util.Optional;
 /** Why the coordinator refuses a request. */
 public enum Reason {
     MALFORMED(400),
-    /** The signature does not fit. */
+    /** The signature is invalid. */
     FORGED(403),
-    /** The machine has registered with this number, or a higher one, before. */
+    /** The machine has already registered with this number or a higher one. */
     REPLAYED(409),
     OTHER_NETWORK(403),
-    /** Nobody whom the coordinator knows has invited the machine. */
+    /** The machine was not invited by any member that the coordinator knows. */
     STRANGER(403),
-    /** It was thrown out, or has left. */
+    /** The machine was revoked or has left. */
     OUT(403),
     NO_ACCESS(401),
     NOT_FOUND(404),
     TOO_LARGE(413),
     TOO_MANY(429),
-    /** The disk is full, say. */
+    /** For example, the disk is full. */
     CANNOT_STORE(507),
     FAILED(500);
 
@@ -34,7 +34,7 @@ public enum Reason {
         return status;
     }
 
-    /** As JSON and counters say it: {@code other-network}. */
+    /** The name used in JSON and counters, such as {@code other-network}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -9,8 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * What a machine signs to prove to one coordinator who it is: four lines of text, with the network, a number and the
- * coordinator's key. No other coordinator can use it, nor this one a second time.
+ * The statement that a machine signs to prove its identity to one coordinator: four lines of text that include the
+ * network, a number and the coordinator's key. It is not valid for any other coordinator and cannot be replayed.
  */
 public final class Registration {
     private static final String DOMAIN = "weft-coordinator-register-1";
@@ -18,9 +18,9 @@ public final class Registration {
     private Registration() {}
 
     /**
-     * Signs.
+     * Builds a signed registration request.
      *
-     * @param coordinatorKey as the settings name it: {@code sha256//…}
+     * @param coordinatorKey as written in the settings: {@code sha256//…}
      */
     public static Register sign(
             Crypto crypto,

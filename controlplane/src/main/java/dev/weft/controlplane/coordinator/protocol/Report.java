@@ -8,22 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a machine says each second: that it is alive, and how far it has followed.
+ * The heartbeat that a machine sends every second, with its position in the coordinator's updates.
  *
- * @param run the coordinator's run that the positions are of; a report that names another run only asks for the present
- *     one
- * @param seen the counter of the newest update that has arrived: what was sent later may still be on its way
- * @param digest of all entries that the machine holds: when the coordinator holds the same, it sends none, and names
- *     machines by their {@link Places}
- * @param entries how many entries of that run's log it has got
- * @param statuses the number of the last change of a status that it has got
- * @param leaving whether the coordinator shall not judge it any more
- * @param own new entries of the machine itself, as bytes
+ * @param run the coordinator run that the positions refer to; a report that names another run merely requests the
+ *     current one
+ * @param seen the counter of the newest update received; later updates may still be in transit
+ * @param digest the digest of all the machine's entries; if the coordinator's matches, it sends no entries and
+ *     identifies machines by their {@link Places}
+ * @param entries how many entries of that run's log the machine has received
+ * @param statuses the number of the last status change received
+ * @param leaving whether the coordinator should stop tracking the machine's liveness
+ * @param own the machine's own new entries, encoded
  */
 public record Report(long run, long seen, long digest, long entries, long statuses, boolean leaving, List<byte[]> own) {
     public static final int MAX_ENTRIES = 16;
 
-    /** So many bytes of entries fit. */
+    /** The space available for entries. */
     public static final int ENTRY_BUDGET_BYTES = Datagram.MAX_PLAIN_BYTES - 50;
 
     public Report {

@@ -6,17 +6,17 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What a machine has got when it registered, over TLS: it seals its reports with the key.
+ * The session that a machine receives over TLS when it registers. The machine seals its reports with the key.
  *
  * @param node the machine
- * @param number later ones of the machine have higher numbers; never used twice
+ * @param number increases with each of the machine's sessions; never reused
  * @param key 32 bytes
  */
 public record Session(NodeId node, long number, byte[] key) {
     private static final byte[] KEY = "weft-coordinator-session-1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] RUN = "weft-coordinator-run-1".getBytes(StandardCharsets.US_ASCII);
 
-    /** The same session again each time: a coordinator that was restarted still reads what the machines send. */
+    /** Derives the session deterministically, so that a restarted coordinator can still open the machines' reports. */
     public static Session derive(Crypto crypto, byte[] secret, NodeId node, long number) {
         byte[] salt = ByteBuffer.allocate(NodeId.BYTES + Long.BYTES)
                 .put(node.toBytes())
@@ -25,7 +25,10 @@ public record Session(NodeId node, long number, byte[] key) {
         return new Session(node, number, crypto.deriveKey(secret, salt, KEY));
     }
 
-    /** What the coordinator seals with until it is started again: then its counters begin anew. */
+    /**
+     * Returns the key that the coordinator seals with during one run. A restart resets its counters, so each run has
+     * its own key.
+     */
     public byte[] keyOfRun(Crypto crypto, long run) {
         return crypto.deriveKey(
                 key, ByteBuffer.allocate(Long.BYTES).putLong(run).array(), RUN);

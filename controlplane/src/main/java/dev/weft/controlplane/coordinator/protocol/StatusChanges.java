@@ -11,11 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Some of the changes of who is alive, in order. A later change of a machine stands for its earlier ones.
+ * An ordered range of liveness changes. A machine's later change supersedes its earlier ones.
  *
  * @param window the numbers of the changes
- * @param changes what each machine is now
- * @param byPlace the same for machines that are named by their {@link Places}
+ * @param changes each machine's new status
+ * @param byPlace the same for machines identified by their {@link Places}
  */
 public record StatusChanges(Window window, Map<NodeId, Heard> changes, Map<Integer, Heard> byPlace) {
     public static final int BYTES_BY_ID = NodeId.BYTES + 1;
@@ -23,9 +23,9 @@ public record StatusChanges(Window window, Map<NodeId, Heard> changes, Map<Integ
 
     private static final int PLACE_BITS = 22;
 
-    /** What the coordinator hears of a machine. */
+    /** A machine's liveness as seen by the coordinator. */
     public enum Heard {
-        /** It has no opinion. */
+        /** The coordinator has no status for the machine. */
         NOTHING(0, "nothing"),
         ALIVE(1, "alive"),
         SUSPECT(2, "suspect"),
@@ -39,7 +39,7 @@ public record StatusChanges(Window window, Map<NodeId, Heard> changes, Map<Integ
             this.word = word;
         }
 
-        /** What counters, logs and programs read. */
+        /** The name used in counters, logs and machine-readable output. */
         public String word() {
             return word;
         }

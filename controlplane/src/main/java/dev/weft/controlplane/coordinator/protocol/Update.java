@@ -7,31 +7,32 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * What the coordinator says to a machine: when that one has reported, and at once when something changes.
+ * A message from the coordinator to a machine, sent in response to a report and immediately after a change.
  *
  * @param answers the counter of the report that it answers; 0 when it answers none
- * @param notice what the machine should know of the coordinator itself
- * @param digest of all entries that the coordinator holds
- * @param own how far it holds the machine's own feed
- * @param log the entries that it took since it was started: from which one on these are, and how many there are
- * @param statuses who is alive, suspect or dead: the changes after some number, and how many there are
- * @param entries those of the log
+ * @param notice information about the coordinator itself
+ * @param digest the digest of all the coordinator's entries
+ * @param own how much of the machine's own feed the coordinator holds
+ * @param log the position of {@code entries} in the log of entries accepted since the coordinator started, and that
+ *     log's length
+ * @param statuses the liveness changes after a given number, and the total number of changes
+ * @param entries the entries from the log
  */
 public record Update(
         long answers, Notice notice, long digest, long own, Window log, StatusChanges statuses, List<byte[]> entries) {
-    /** So many bytes are for entries and statuses together. */
+    /** The space available for entries and statuses combined. */
     public static final int BUDGET_BYTES = Datagram.MAX_PLAIN_BYTES - 110;
 
     public Update {
         entries = List.copyOf(entries);
     }
 
-    /** What the coordinator says of itself, or of the machine. */
+    /** A notice about the coordinator or the machine. */
     public enum Notice {
         NONE(0),
-        /** It cannot store anything: it takes no entries. */
+        /** The coordinator cannot write to its store, so it accepts no entries. */
         CANNOT_STORE(1),
-        /** It will judge the machine no more, as that one asked. */
+        /** The coordinator has stopped tracking the machine's liveness, as the machine requested. */
         FORGOTTEN(2);
 
         private final int code;
@@ -51,11 +52,11 @@ public record Update(
     }
 
     /**
-     * A part of a log.
+     * A range of a log.
      *
-     * @param from how many there are before this part
-     * @param to how many there are up to its end
-     * @param all how many there are
+     * @param from the number of items before the range
+     * @param to the number of items up to the end of the range
+     * @param all the total number of items
      */
     public record Window(long from, long to, long all) {
         public boolean hasMore() {

@@ -1,6 +1,6 @@
 /**
- * What a machine and its coordinator say to each other: small sealed datagrams each second, and JSON over HTTPS for all
- * that is rare or large.
+ * The protocol between a machine and its coordinator: small sealed datagrams every second, and JSON over HTTPS for rare
+ * or large messages.
  */
 @NullMarked
 package dev.weft.controlplane.coordinator.protocol;

@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The coordinator's folder: {@code tls.key}, {@code reader.token}, {@code network}, {@code ledger.db} and
- * {@code registrations.db}. One coordinator at a time works on it.
+ * {@code registrations.db}. Only one coordinator can use it at a time.
  */
 final class CoordinatorFolder implements AutoCloseable {
     private static final int TOKEN_BYTES = 24;
@@ -56,9 +56,9 @@ final class CoordinatorFolder implements AutoCloseable {
     }
 
     /**
-     * Which network it is for: it is told once.
+     * Returns the folder's network, which is set on first use.
      *
-     * @throws StoreException when it is told another one later, or none at first
+     * @throws StoreException if no network is given on first use, or a different one is given later
      */
     static NetworkId network(Path folder, Optional<NetworkId> told) {
         Path file = folder.resolve("network");
@@ -95,7 +95,7 @@ final class CoordinatorFolder implements AutoCloseable {
         return Files.exists(file) ? TlsIdentity.load(file) : TlsIdentity.create(file);
     }
 
-    /** With it people read the list. */
+    /** Returns the token that lets users read the member list. */
     String readerToken(RandomGenerator random) {
         Path file = folder.resolve("reader.token");
         if (Files.notExists(file)) {

@@ -28,7 +28,7 @@ import java.util.random.RandomGenerator;
 
 /** A running coordinator. */
 public final class CoordinatorService implements AutoCloseable {
-    /** It has no feed of its own. */
+    /** The coordinator has no feed of its own. */
     private static final NodeId NOBODY = new NodeId(0, 0);
 
     private final CoordinatorFolder folder;
@@ -47,10 +47,9 @@ public final class CoordinatorService implements AutoCloseable {
     }
 
     /**
-     * Starts it.
+     * Starts a coordinator.
      *
-     * @throws StoreException when its folder cannot be used, or somebody else uses its port; the message says what to
-     *     do
+     * @throws StoreException if its folder cannot be used or its port is taken; the message says what to do
      */
     public static CoordinatorService start(CoordinatorSettings settings) {
         NetworkId network = CoordinatorFolder.network(settings.folder(), settings.network());
@@ -125,17 +124,17 @@ public final class CoordinatorService implements AutoCloseable {
     }
 
     /**
-     * Makes the folder and the key when they are not there, and starts nothing.
+     * Creates the folder and the key if they are missing, without starting the coordinator.
      *
-     * @return the key by which machines will know it
-     * @throws StoreException when the folder is of another network, or of none yet and none is named
+     * @return the network and the key that machines will pin
+     * @throws StoreException if the folder belongs to another network, or has no network yet and none is given
      */
     public static CoordinatorCard prepare(Path folder, Optional<NetworkId> network) {
         NetworkId known = CoordinatorFolder.network(folder, network);
         return new CoordinatorCard(known, CoordinatorFolder.tls(folder).name());
     }
 
-    /** Whether its core answers within that time. */
+    /** Whether the core responds within the given time. */
     public boolean isAlive(Duration atMost) {
         try {
             return loop.ask(now -> true).get(atMost.toMillis(), TimeUnit.MILLISECONDS);
@@ -151,7 +150,7 @@ public final class CoordinatorService implements AutoCloseable {
         return network;
     }
 
-    /** By which machines know it: {@code sha256//…}. */
+    /** The key that machines pin: {@code sha256//…}. */
     public String key() {
         return key;
     }
@@ -160,7 +159,7 @@ public final class CoordinatorService implements AutoCloseable {
         return https.address();
     }
 
-    /** Completes when it ends: with the reason when it failed, else with nothing. */
+    /** Completes when the coordinator stops: with the reason if it failed, otherwise with an empty string. */
     public CompletableFuture<String> ended() {
         return loop.ended();
     }

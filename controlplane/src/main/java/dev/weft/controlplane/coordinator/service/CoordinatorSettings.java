@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a coordinator is told.
+ * A coordinator's settings.
  *
- * @param folder where it keeps its keys and stores; made when it is not there
- * @param network whose machines it serves; may be empty from the second start on
- * @param listen address and port, for TCP and UDP; with port 0 a free one
+ * @param folder where it keeps its keys and stores; created if missing
+ * @param network the network it serves; may be empty after the first start
+ * @param listen the address and port for TCP and UDP; port 0 picks a free port
  */
 public record CoordinatorSettings(
         Path folder, Optional<NetworkId> network, InetSocketAddress listen, HeartbeatTimes times) {}

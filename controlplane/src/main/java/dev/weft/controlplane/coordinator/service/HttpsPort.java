@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 
-/** The HTTPS port: reads requests of a bounded size in a bounded time, and has the core answer them. */
+/** The HTTPS port. Reads requests within size and time limits and passes them to the core. */
 final class HttpsPort implements AutoCloseable {
     private static final int THREADS = 16;
     private static final int MAX_WAITING = 2_000;
@@ -51,7 +51,7 @@ final class HttpsPort implements AutoCloseable {
         }
     }
 
-    /** The JDK's server has no other way to be told that a slow client is to be dropped. */
+    /** System properties are the only way to make the JDK's server drop slow clients. */
     private static void limitTimes() {
         for (String[] each : new String[][] {
             {"sun.net.httpserver.maxReqTime", "10"},

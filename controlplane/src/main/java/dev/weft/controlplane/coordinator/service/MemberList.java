@@ -13,20 +13,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The list as people read it.
+ * The human-readable member list.
  *
  * @param network the network's id
- * @param name what people call it; empty until the coordinator has heard of its founder
+ * @param name the network's display name; empty until the coordinator knows its founder
  * @param members ordered by name
  */
 record MemberList(String network, String name, List<Row> members) {
     /**
      * A member.
      *
-     * @param status {@code alive}, {@code suspect}, {@code dead}: by its reports; {@code unknown}: it does not report
-     *     here; {@code left}, {@code revoked}: by the signed entries
-     * @param registered when it did so last; null when it is not registered
-     * @param lastReport when the coordinator last heard it; null when not since its start
+     * @param status {@code alive}, {@code suspect} or {@code dead} according to its reports; {@code unknown} if it does
+     *     not report here; {@code left} or {@code revoked} according to the signed entries
+     * @param registered when it last registered; null if it is not registered
+     * @param lastReport when it last reported; null if it has not since the coordinator started
      */
     record Row(
             String id,

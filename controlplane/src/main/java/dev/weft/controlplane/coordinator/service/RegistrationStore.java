@@ -17,8 +17,8 @@ import org.sqlite.SQLiteConfig.JournalMode;
 import org.sqlite.SQLiteConfig.SynchronousMode;
 
 /**
- * Which machines have registered, in one SQLite file: after a restart the coordinator knows whom to wait for, and reads
- * what they send. Who gets lost here registers again by itself.
+ * Stores the registered machines in one SQLite file, so that a restarted coordinator knows which machines to expect and
+ * can open their reports. A machine whose record is lost registers again automatically.
  */
 final class RegistrationStore implements AutoCloseable {
     /** Marks a file as ours: "weco". */
@@ -90,7 +90,7 @@ final class RegistrationStore implements AutoCloseable {
         }
     }
 
-    /** All or nothing. */
+    /** Writes the changes atomically. */
     void write(Map<NodeId, Saved> changes) {
         if (changes.isEmpty()) {
             return;

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
 /**
- * The answer to a request.
+ * The response to a request.
  *
- * @param body written when it is asked for, away from the core's thread: a list of thousands takes its time
+ * @param body serialized lazily, off the core's thread, because a list with thousands of items is slow to write
  */
 record Reply(int status, String contentType, Supplier<byte[]> body) {
     private static final String JSON = "application/json";
@@ -22,7 +22,7 @@ record Reply(int status, String contentType, Supplier<byte[]> body) {
         return new Reply(200, JSON, () -> withNewline(JsonText.write(value.get())));
     }
 
-    /** For people. */
+    /** Returns a pretty-printed response. */
     static Reply pretty(int status, Object value) {
         return new Reply(status, JSON, () -> withNewline(JsonText.writePretty(value)));
     }

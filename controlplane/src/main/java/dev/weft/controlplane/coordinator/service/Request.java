@@ -6,13 +6,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A request over HTTPS.
+ * An HTTPS request.
  *
- * @param query what stands after the question mark, decoded; empty when nothing does
- * @param token of the header Authorization; empty when there is none
+ * @param query the decoded query string; empty if there is none
+ * @param token the token from the Authorization header; empty if there is none
  */
 record Request(String method, String path, String query, String token, byte[] body) {
-    /** So large is a body at most; larger ones are refused before they are read. */
+    /** The maximum body size. Larger bodies are refused without being parsed. */
     static final int MAX_BODY_BYTES = 2 << 20;
 
     private static final int MAX_PARAMETERS = 8;

@@ -15,15 +15,15 @@ import dev.weft.controlplane.time.Moment;
 import java.util.List;
 import java.util.Map;
 
-/** The coordinator's HTTPS interface, without HTTPS. */
+/** The routes of the coordinator's HTTPS interface, independent of the transport. */
 final class Routes {
     private final CoordinatorCore core;
     private final HeartbeatTimes times;
 
-    /** Whether all is well. */
+    /** The result of the health check. */
     record Health(String status, String reason) {}
 
-    /** What anybody may know. */
+    /** Public information about the network. */
     record Network(String network, long heartbeatMillis, long suspectMillis, long deadMillis) {}
 
     Routes(CoordinatorCore core, HeartbeatTimes times) {
@@ -31,7 +31,7 @@ final class Routes {
         this.times = times;
     }
 
-    /** Answers; what is refused is counted by its reason. */
+    /** Answers a request. Refusals are counted by reason. */
     Reply answer(Request request, Moment now) {
         try {
             return route(request, now);

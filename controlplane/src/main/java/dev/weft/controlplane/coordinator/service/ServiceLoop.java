@@ -23,13 +23,14 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * The one thread that drives the core: datagrams, requests and the time go in; what is to be stored and sent comes out.
+ * The single thread that drives the core. It passes in datagrams, requests and the time, then stores and sends the
+ * core's output.
  */
 final class ServiceLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorService.class);
     private static final int MAX_REQUESTS = 1_000;
 
-    /** Of a turn; reports are not to wait for requests, nor these for a flood of datagrams. */
+    /** The per-turn limits keep requests from delaying reports, and a flood of datagrams from delaying requests. */
     private static final int MAX_DATAGRAMS_PER_TURN = 2_000;
 
     private static final int MAX_REQUESTS_PER_TURN = 4;
@@ -71,7 +72,7 @@ final class ServiceLoop implements AutoCloseable {
         }
     }
 
-    /** Where it listens. */
+    /** The address that the loop listens on. */
     InetSocketAddress address() {
         try {
             return (InetSocketAddress) channel.getLocalAddress();
@@ -85,7 +86,7 @@ final class ServiceLoop implements AutoCloseable {
         return ended;
     }
 
-    /** Runs the question on the core's thread, and completes once everything is stored that follows from it. */
+    /** Runs the function on the core's thread, and completes once all its effects are stored. */
     <T> CompletableFuture<T> ask(Function<Moment, T> question) {
         CompletableFuture<T> result = new CompletableFuture<>();
         boolean accepted = !stopping
@@ -113,7 +114,7 @@ final class ServiceLoop implements AutoCloseable {
                 turn();
             }
         } catch (IOException | RuntimeException | Error e) {
-            // Errors, too: nobody is to trust in a coordinator that stands still.
+            // Catch Errors too, so that no machine relies on a coordinator whose loop has died.
             LOG.error("coordinator.failed", e);
             reason = "the coordinator failed: " + e;
         } finally {
@@ -140,7 +141,7 @@ final class ServiceLoop implements AutoCloseable {
         carryOut();
     }
 
-    /** Unlike the sockets of a node, it carries out each step before it reads the next datagram. */
+    /** Unlike a node's sockets, carries out each step before reading the next datagram. */
     private void receive() throws IOException {
         Moment now = SystemTime.now();
         for (int i = 0; i < MAX_DATAGRAMS_PER_TURN; i++) {
@@ -154,7 +155,7 @@ final class ServiceLoop implements AutoCloseable {
             try {
                 core.receive(datagram, from, now);
             } catch (RuntimeException e) {
-                // One machine's datagram must not end the service for all.
+                // One machine's datagram must not take down the whole service.
                 core.effects().count("refused.failed");
                 LOG.error("datagram.failed", e);
             }
@@ -162,7 +163,7 @@ final class ServiceLoop implements AutoCloseable {
         }
     }
 
-    /** Stores first: what somebody has been told survives a crash of this process. */
+    /** Stores before sending, so that anything a machine has been told survives a crash of this process. */
     private void carryOut() {
         Effects.Step step = core.effects().take();
         String trouble = stores.write(step, SystemTime.now().millis());
@@ -177,7 +178,7 @@ final class ServiceLoop implements AutoCloseable {
             try {
                 int unused = channel.send(ByteBuffer.wrap(send.datagram()), send.to());
             } catch (IOException | RuntimeException e) {
-                // No route back, say: the same as a lost datagram.
+                // For example, no route back. Treat it as a lost datagram.
                 core.effects().count("datagrams.unsendable");
             }
         }

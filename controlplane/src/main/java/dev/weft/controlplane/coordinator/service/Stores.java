@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes what the core wants kept. What cannot be written waits here and is tried again; it does not grow, as the core
- * takes nothing new meanwhile.
+ * Persists the core's state. Data that cannot be written is buffered and retried; the buffer does not grow, because the
+ * core accepts nothing new in the meantime.
  */
 final class Stores implements AutoCloseable {
     private static final long RETRY_MILLIS = 2_000;
@@ -33,9 +33,9 @@ final class Stores implements AutoCloseable {
     }
 
     /**
-     * Writes.
+     * Writes a step's data.
      *
-     * @return what keeps it from writing; empty when nothing does
+     * @return the problem that prevents writing; empty if there is none
      */
     String write(Effects.Step step, long now) {
         entries.addAll(step.entries());
@@ -54,7 +54,7 @@ final class Stores implements AutoCloseable {
 
     private String flush() {
         try {
-            // Not synced: after a power cut the machines bring what is missing.
+            // Not synced: after a power failure, the machines upload whatever is missing.
             ledger.write(List.copyOf(entries), List.copyOf(prunings.values()), false);
             entries.clear();
             prunings.clear();

@@ -36,13 +36,13 @@ import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /**
- * The coordinator's TLS key, by which machines know it. They pin the key; the certificate around it says nothing, and
- * is made anew at each start.
+ * The TLS key that identifies the coordinator. Machines pin the key; the certificate carries no information and is
+ * regenerated at each start.
  */
 final class TlsIdentity {
     private static final int MAX_FILE_BYTES = 4_096;
     private static final String NAME = "CN=weft-coordinator";
-    /** From 2020 to 9999: clocks that are wrong keep nobody away. */
+    /** Valid from 2020 to 9999, so that a wrong clock does not lock a machine out. */
     private static final Time FROM = new Time(new DERUTCTime("200101000000Z"));
 
     private static final Time TO = new Time(new DERGeneralizedTime("99991231235959Z"));
@@ -53,7 +53,7 @@ final class TlsIdentity {
         this.keys = keys;
     }
 
-    /** Makes a key (ECDSA over P-256: every TLS library knows it) and writes it. */
+    /** Generates and saves a key (ECDSA over P-256, which every TLS library supports). */
     static TlsIdentity create(Path file) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -86,12 +86,12 @@ final class TlsIdentity {
         }
     }
 
-    /** As machines pin it: {@code sha256//…}. */
+    /** The key as machines pin it: {@code sha256//…}. */
     String name() {
         return TlsKey.nameOf(keys.getPublic());
     }
 
-    /** What only this coordinator knows. */
+    /** The encoded private key, known only to this coordinator. */
     byte[] privateBytes() {
         return keys.getPrivate().getEncoded();
     }

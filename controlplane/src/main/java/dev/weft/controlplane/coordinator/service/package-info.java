@@ -1,4 +1,4 @@
-/** A coordinator at its edge: HTTPS, datagrams, threads and files around what {@code core} decides. */
+/** The coordinator's edge: HTTPS, datagrams, threads and files around the logic in {@code core}. */
 @NullMarked
 package dev.weft.controlplane.coordinator.service;
 

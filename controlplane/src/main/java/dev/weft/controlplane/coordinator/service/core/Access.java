@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Who sends a request: each machine has a token of its own, and one more lets people read. */
+/** Authenticates requests. Each machine has its own token, and one additional token gives users read access. */
 final class Access {
     private static final byte[] TOKEN = "weft-coordinator-token-1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] VISIT = "weft-coordinator-visit-1".getBytes(StandardCharsets.US_ASCII);
@@ -30,7 +30,7 @@ final class Access {
         return token(session, TOKEN);
     }
 
-    /** For who only wants to read. */
+    /** Returns a token for read-only access. */
     String visitorToken(Session session) {
         return token(session, VISIT);
     }
@@ -45,7 +45,7 @@ final class Access {
         return isEqual(token, readerToken);
     }
 
-    /** Whether it was given to a visitor since then. */
+    /** Whether the token was issued to a visitor with a session number of at least {@code sinceNumber}. */
     boolean isVisitor(String token, long sinceNumber) throws RefusedException {
         Matcher parts = FORM.matcher(token);
         return parts.matches()

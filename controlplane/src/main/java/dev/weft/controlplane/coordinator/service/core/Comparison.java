@@ -18,9 +18,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Finds what a machine's entries and the coordinator's differ in, and gives what the machine lacks. */
+/** Finds where a machine's entries differ from the coordinator's, and supplies those that the machine lacks. */
 final class Comparison {
-    /** Of one feed at a time; the next request gets the next ones. */
+    /** The limit per feed and request; the next request fetches more. */
     private static final int MAX_ENTRIES_OF_FEED = 200;
 
     private final FeedSet feeds;
@@ -29,7 +29,7 @@ final class Comparison {
         this.feeds = feeds;
     }
 
-    /** The answer is put into words when it is asked for, away from the core's thread. */
+    /** The response is built lazily, off the core's thread. */
     Supplier<Compared> compare(Compare theirs, int reporting, boolean bring) throws RefusedException {
         if (theirs.digests().size() != Bucket.CHILDREN) {
             throw new RefusedException(Reason.MALFORMED, "a comparison has " + Bucket.CHILDREN + " digests");
@@ -71,7 +71,10 @@ final class Comparison {
         }
     }
 
-    /** First entries come first, in the order of their times: so inviters come before those whom they invited. */
+    /**
+     * Returns the wanted entries. The feeds' first entries come first, sorted by time, so that inviters precede their
+     * invitees.
+     */
     Entries give(Wanted wanted) throws RefusedException {
         if (wanted.feeds().size() > Bodies.MAX_FEEDS) {
             throw new RefusedException(Reason.TOO_LARGE, "more than " + Bodies.MAX_FEEDS + " feeds at a time");

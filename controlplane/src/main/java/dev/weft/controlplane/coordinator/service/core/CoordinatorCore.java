@@ -30,27 +30,29 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The coordinator without clock, socket, file or thread: it is told what arrived and what time it is, and says what to
- * store and to send. One thread drives it.
+ * The coordinator's logic, without clock, socket, file or thread. It takes incoming messages and the time, and returns
+ * what to store and send. One thread drives it.
  */
 public final class CoordinatorCore {
-    /** The runtime calls {@link #wake} this often at least. */
+    /** The runtime calls {@link #wake} at least this often. */
     public static final long WAKE_MILLIS = 50;
 
-    /** Bits below the time in a session's number: no number comes twice, even when the clock was set back. */
+    /**
+     * Random bits below the timestamp in a session number, so that numbers do not repeat even if the clock is set back.
+     */
     private static final int RANDOM_BITS = 20;
 
     private static final long VISIT_MILLIS = 60_000;
 
-    /** Each costs some signatures. */
+    /** Each registration costs several signature checks. */
     private static final int REGISTRATIONS_PER_SECOND = 300;
 
     private static final int REGISTRATIONS_AT_ONCE = 1_000;
 
-    /** In a large network the answer to each has hundreds of kilobytes. */
+    /** In a large network, each response takes hundreds of kilobytes. */
     private static final int COMPARISONS_PER_SECOND = 50;
 
-    /** Machines that may bring all that it lacks. */
+    /** How many machines per second may upload everything that the coordinator lacks. */
     private static final int GIFTS_PER_SECOND = 2;
 
     private final HeartbeatTimes times;
@@ -76,13 +78,13 @@ public final class CoordinatorCore {
     private String trouble = "";
 
     /**
-     * A coordinator that was just started.
+     * Creates the core of a newly started coordinator.
      *
-     * @param ledger with what the store holds
-     * @param secret what the machines' keys are derived from: the same after every start
-     * @param tlsKey as machines pin it
-     * @param readerToken lets people read the list
-     * @param known the machines that had registered
+     * @param ledger the ledger, loaded from the store
+     * @param secret the secret from which the machines' keys are derived; stable across restarts
+     * @param tlsKey the key as machines pin it
+     * @param readerToken lets users read the member list
+     * @param known the previously registered machines
      */
     public CoordinatorCore(
             HeartbeatTimes times,
@@ -119,7 +121,7 @@ public final class CoordinatorCore {
         return new Machine(session, registration, heartbeats.counted(now.millis()), now.millis());
     }
 
-    /** A datagram came in. */
+    /** Handles an incoming datagram. */
     public void receive(byte[] bytes, InetSocketAddress from, Moment now) {
         effects.count("datagrams.received");
         effects.count("bytes.received", bytes.length);
@@ -137,7 +139,7 @@ public final class CoordinatorCore {
                 || machine.session.number() != datagram.context()
                 || ledger.overruledBy(machine.id).isPresent()) {
             effects.count("refused.stranger");
-            // Smaller than what it answers, and of no use to anybody but the machine itself.
+            // The response is smaller than the request, and useful only to the machine itself.
             effects.send(
                     from,
                     new Datagram(
@@ -171,7 +173,8 @@ public final class CoordinatorCore {
                 machine.address = from;
                 take(report, machine, from, now);
             } else {
-                // Perhaps an old one that somebody sends again. Who can read the answer says the next one right.
+                // Possibly a replay of an old report. A sender that can open the response will name the current run in
+                // its next report.
                 effects.count("reports.of-another-run");
                 updateSender.introduce(machine, from, datagram.counter());
             }
@@ -217,7 +220,9 @@ public final class CoordinatorCore {
         effects.log("machine." + heard.word(), "machine", machine.id.shortText());
     }
 
-    /** To be called before the datagrams of a turn are read, so that nobody is blamed for a standstill. */
+    /**
+     * Must be called before a turn's datagrams are read, so that no machine is blamed for a stall of the coordinator.
+     */
     public void look(Moment now) {
         long stood = heartbeats.look(now.millis());
         if (stood > 0) {
@@ -225,11 +230,11 @@ public final class CoordinatorCore {
         }
     }
 
-    /** Does what is due. */
+    /** Runs any work that is due. */
     public void wake(Moment now) {
         heartbeats.judge(machines.values(), now.millis(), this::changed);
         receiver.wake(now);
-        // In a large network many changes share a round.
+        // In a large network, many changes are batched into one round.
         if (now.millis() - pushedAt >= Math.max(WAKE_MILLIS, machines.size() / 5)) {
             pushedAt = now.millis();
             for (Machine machine : machines.values()) {
@@ -241,7 +246,7 @@ public final class CoordinatorCore {
         }
     }
 
-    /** A machine registers; see {@link RegistrationCheck}. */
+    /** Registers a machine; see {@link RegistrationCheck}. */
     public Registered register(Register request, Moment now) throws RefusedException {
         if (!registrations.take(now.millis())) {
             throw new RefusedException(
@@ -286,7 +291,7 @@ public final class CoordinatorCore {
                 times.deadMillis());
     }
 
-    /** Lets machines of the network in, and people with the reader's token. */
+    /** Authorizes the network's machines, and users with the reader token. */
     public void requireReader(String token, Moment now) throws RefusedException {
         if (!access.isReader(token)) {
             requireMachine(token, now);
@@ -306,7 +311,7 @@ public final class CoordinatorCore {
         }
     }
 
-    /** Lets machines in that only want to see what they would get. */
+    /** Authorizes registered machines, and visitors that only preview what they would receive. */
     public void requireVisitor(String token, Moment now) throws RefusedException {
         if (!access.isVisitor(token, (now.wallMillis() - VISIT_MILLIS) << RANDOM_BITS)) {
             requireMachine(token, now);
@@ -315,7 +320,10 @@ public final class CoordinatorCore {
         }
     }
 
-    /** When its list is lost, all machines notice at a time, and each has all that it lacks. */
+    /**
+     * Rate-limited: if the coordinator loses its entries, all machines notice at once, and each of them has everything
+     * it lacks.
+     */
     public Supplier<Compared> compare(Compare theirs, Moment now) throws RefusedException {
         if (!comparisons.take(now.millis())) {
             throw new RefusedException(
@@ -347,7 +355,7 @@ public final class CoordinatorCore {
         }
     }
 
-    /** What keeps the store from storing; empty when nothing does. Nothing new is taken meanwhile. */
+    /** Sets the problem that prevents storing; empty if there is none. Nothing new is accepted while it lasts. */
     public void setTrouble(String text) {
         trouble = text;
     }
@@ -373,7 +381,7 @@ public final class CoordinatorCore {
         return session.number() >> RANDOM_BITS;
     }
 
-    /** What it hears of a machine. */
+    /** Returns the coordinator's record of a machine. */
     public java.util.Optional<Machine> machine(NodeId node) {
         return java.util.Optional.ofNullable(machines.get(node));
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Collects what the core wants done, and counts. */
+/** Collects the actions that the core requests, and keeps its counters. */
 public final class Effects {
     private List<Entry> entries = new ArrayList<>();
     private Map<NodeId, Pruning> prunings = new LinkedHashMap<>();
@@ -22,20 +22,20 @@ public final class Effects {
     /** A datagram to be sent. */
     public record Send(InetSocketAddress to, byte[] datagram) {}
 
-    /** A line of the log; the fields are keys and values by turns. */
+    /** A log line; the fields alternate between keys and values. */
     public record Line(boolean isWarning, String event, List<Object> fields) {}
 
     /**
-     * What is kept of a registration.
+     * The stored part of a registration.
      *
-     * @param session the session's number; 0 when the machine is to be forgotten
-     * @param registration the number that the machine gave
+     * @param session the session's number; 0 deletes the machine's record
+     * @param registration the number that the machine supplied
      */
     public record Saved(long session, long registration) {
         public static final Saved NOTHING = new Saved(0, 0);
     }
 
-    /** What one step wants done, in this order. */
+    /** The actions of one step, in execution order. */
     public record Step(
             List<Entry> entries,
             List<Pruning> prunings,
@@ -51,7 +51,7 @@ public final class Effects {
         entries.add(entry);
     }
 
-    /** The last word about an author counts. */
+    /** The latest pruning for an author wins. */
     void prune(Pruning pruning) {
         prunings.put(pruning.author(), pruning);
     }

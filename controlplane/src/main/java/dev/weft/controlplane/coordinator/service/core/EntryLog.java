@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The newest entries in the order in which they were taken: each can be taken by others in that order, too. Who has
- * followed gets the next ones from here. When there are many at a time, nobody is sent them: most machines may hold
- * them already, as when a coordinator is filled again, and find out what they lack when they compare.
+ * The newest entries in the order in which they were accepted, which is also an order in which others can accept them.
+ * Machines that keep up receive the next entries from here. A large burst is not sent at all: most machines may already
+ * hold the entries, as when a coordinator is being refilled, and they find any gaps when they compare.
  */
 final class EntryLog {
     static final int MAX_ENTRIES = 64;
 
-    /** What stands around an entry in an update. */
+    /** The framing overhead of an entry in an update. */
     private static final int FRAME_BYTES = 3;
 
     private final Entry[] newest = new Entry[MAX_ENTRIES];
@@ -33,8 +33,8 @@ final class EntryLog {
     }
 
     /**
-     * What comes after the first so many, as far as it fits; a part that leads to the end without any entry when there
-     * are many.
+     * Returns as many entries after the first {@code number} as fit the budget. If the backlog is too long, returns an
+     * empty part that skips to the end.
      */
     Part after(long number, int budgetBytes) {
         long from = Math.min(number, count);

@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Takes entries into the ledger by the same rules as every machine: what has no valid signature, or says what its
- * author may not say, is refused here, too.
+ * Accepts entries into the ledger under the same rules as every machine: entries with an invalid signature or an
+ * unauthorized author are refused.
  */
 final class EntryReceiver {
     private static final long RETENTION_MILLIS = Duration.ofDays(7).toMillis();
     private static final long PRUNE_EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
 
-    /** Refused entries that an answer names. */
+    /** The maximum number of refused entries listed in a response. */
     private static final int MAX_NAMED = 20;
 
     private final Ledger ledger;
@@ -38,7 +38,7 @@ final class EntryReceiver {
         this.prunedAt = now;
     }
 
-    /** Takes what holds, in whatever order it comes. */
+    /** Accepts the valid entries, regardless of their order. */
     Taken take(List<byte[]> wires) {
         Map<Entry, Verdict> early = new LinkedHashMap<>();
         List<Refused> refused = new ArrayList<>();
@@ -53,7 +53,7 @@ final class EntryReceiver {
         }
         int before;
         do {
-            // What one builds on may stand behind it.
+            // An entry may depend on one that comes later in the list.
             before = early.size();
             early.replaceAll((entry, verdict) -> offer(entry, counts));
             early.values().removeIf(verdict -> verdict.isTaken() || verdict == Verdict.DUPLICATE);
@@ -91,7 +91,7 @@ final class EntryReceiver {
         ledger.pruneCrowded(entry).ifPresent(effects::prune);
     }
 
-    /** Drops now and then what the machines have let go. */
+    /** Periodically prunes the entries that the machines have released. */
     void wake(Moment now) {
         if (now.millis() - prunedAt >= PRUNE_EVERY_MILLIS) {
             prunedAt = now.millis();

@@ -1,12 +1,12 @@
 package dev.weft.controlplane.coordinator.service.core;
 
 /**
- * When a silent machine is given up.
+ * The timeouts for silent machines.
  *
  * @param heartbeatMillis how often machines report
- * @param suspectMillis after how long a silence a machine is suspect
- * @param deadMillis after how long a silence it is dead
- * @param graceMillis how long after its own start the coordinator waits for the machines that it knew before
+ * @param suspectMillis how long a machine may be silent before it is suspected
+ * @param deadMillis how long it may be silent before it is declared dead
+ * @param graceMillis how long the coordinator waits after startup for previously known machines
  */
 public record HeartbeatTimes(long heartbeatMillis, long suspectMillis, long deadMillis, long graceMillis) {
     public static final HeartbeatTimes DEFAULT = new HeartbeatTimes(1_000, 1_500, 2_500, 15_000);
@@ -28,7 +28,7 @@ public record HeartbeatTimes(long heartbeatMillis, long suspectMillis, long dead
         }
     }
 
-    /** Others have reported for so long without the machine that it is the machine that is missing. */
+    /** If others keep reporting for this long while one machine is silent, the fault lies with that machine. */
     long evidenceMillis() {
         return heartbeatMillis * 5 / 4;
     }

@@ -18,7 +18,7 @@ import java.util.Collection;
  * is blamed for either: that time does not count.
  */
 final class Heartbeats {
-    /** It looks around more often than this; after a longer break it stood still. */
+    /** The coordinator normally wakes more often than this, so a longer gap means that it stalled. */
     static final long STANDSTILL_MILLIS = 400;
 
     private final HeartbeatTimes times;
@@ -29,7 +29,7 @@ final class Heartbeats {
     private boolean anyHeard;
     private long lastHeard;
 
-    /** Told of each change. */
+    /** Notified of each status change. */
     interface Listener {
         void changed(Machine machine, Heard heard);
     }
@@ -38,7 +38,7 @@ final class Heartbeats {
         this.times = times;
     }
 
-    /** To be called each time before anything else is done: notices when the coordinator itself stood still. */
+    /** Detects a stall of the coordinator itself. Must be called first in every turn. */
     long look(long now) {
         long stood = lastLook == Long.MIN_VALUE ? 0 : now - lastLook;
         lastLook = now;
@@ -49,15 +49,15 @@ final class Heartbeats {
         return stood;
     }
 
-    /** What counts of the time. */
+    /** Returns the current time minus the time that does not count. */
     long counted(long now) {
         return now - lostMillis;
     }
 
     /**
-     * A machine has reported.
+     * Records a machine's report.
      *
-     * @return for how long nobody was heard; 0 when somebody was
+     * @return how long the coordinator was cut off from all machines; 0 if it was not
      */
     long heard(Machine machine, long now) {
         long silence = counted(now) - lastHeard;

@@ -7,44 +7,44 @@ import dev.weft.controlplane.time.TokenBucket;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** What the coordinator remembers of a machine that has registered. */
+/** The coordinator's record of a registered machine. */
 public final class Machine {
     final NodeId id;
-    /** Of its newest registration, so that no older one is taken for a new one. */
+    /** The number of its newest registration, so that an older one is not mistaken for a new one. */
     long registration;
 
     public Session session;
-    /** What updates are sealed with in this run; made when the first is sent. */
+    /** The key that seals updates in this run; derived when the first update is sent. */
     byte @Nullable [] updateKey;
-    /** Of its newest report. */
+    /** The counter of its newest report. */
     long counter;
     /** Where its newest report came from; null until it has reported in this run. */
     @Nullable
     InetSocketAddress address;
-    /** By {@link Heartbeats}' own time. */
+    /** When it last reported, in the adjusted time of {@link Heartbeats}. */
     long heardAt;
-    /** For people. */
+    /** When it last reported, by the wall clock; for display. */
     public long heardWallMillis;
 
-    /** Reports and requests. */
+    /** Rate-limits its reports and requests. */
     final TokenBucket allowance;
 
     public Heard heard = Heard.NOTHING;
-    /** Updates that are on their way to it, as far as one knows. */
+    /** The number of updates believed to be in transit to it. */
     int inFlight;
 
-    /** Of what it held when it reported last. */
+    /** The digest of its entries as of its last report. */
     long digest;
 
     long sentCounter;
     long sentAt;
 
-    /** What has been sent to it; its next report says what has arrived. */
+    /** The log position sent so far; the machine's next report confirms what has arrived. */
     long entries;
 
     long statuses;
 
-    /** It needs one a second; when much is to be caught up with, some dozens. */
+    /** A machine needs one per second, or a few dozen while it catches up. */
     private static final int PER_SECOND = 20;
 
     private static final int AT_ONCE = 100;

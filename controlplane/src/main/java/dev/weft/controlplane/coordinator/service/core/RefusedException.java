@@ -2,7 +2,7 @@ package dev.weft.controlplane.coordinator.service.core;
 
 import dev.weft.controlplane.coordinator.protocol.Reason;
 
-/** A request that is not granted. Nothing was changed because of it. */
+/** Thrown when a request is refused. The request has changed nothing. */
 public final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -10,9 +10,9 @@ public final class RefusedException extends Exception {
     private final long number;
 
     /**
-     * With a message for people.
+     * Creates a refusal with a message for the user.
      *
-     * @param number what the problem names besides, see
+     * @param number an additional number for the response; see
      *     {@link dev.weft.controlplane.coordinator.protocol.Bodies.Problem}
      */
     RefusedException(Reason reason, String message, long number) {

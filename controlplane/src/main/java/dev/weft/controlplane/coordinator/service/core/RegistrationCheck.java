@@ -9,9 +9,9 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.Ledger;
 
-/** Says who may register: members of this network, as the signed entries tell. */
+/** Allows only members of this network to register, according to the signed entries. */
 final class RegistrationCheck {
-    /** A machine shows its admission and those of its inviters up to the founder. */
+    /** A machine presents its admission and those of its inviters, up to the founder. */
     static final int MAX_SHOWN_ENTRIES = 100;
 
     private final Crypto crypto;
@@ -20,9 +20,9 @@ final class RegistrationCheck {
     private final String tlsKey;
 
     /**
-     * A registrar.
+     * Creates the check.
      *
-     * @param tlsKey the coordinator's own, as machines pin it
+     * @param tlsKey the coordinator's key, as machines pin it
      */
     RegistrationCheck(Crypto crypto, Ledger ledger, EntryReceiver receiver, String tlsKey) {
         this.crypto = crypto;
@@ -31,7 +31,7 @@ final class RegistrationCheck {
         this.tlsKey = tlsKey;
     }
 
-    /** Checks all but the number. */
+    /** Validates everything except the registration number. */
     NodeId identify(Register request) throws RefusedException {
         if (!request.network().equals(ledger.network().toString())) {
             throw new RefusedException(
@@ -60,7 +60,7 @@ final class RegistrationCheck {
         return node;
     }
 
-    /** What follows from the entries that a visitor shows: nothing of them is kept. */
+    /** Builds a temporary ledger from the entries that a visitor presents; none of them are stored. */
     private Ledger shownBy(Register request) {
         Ledger shown = new Ledger(ledger.network(), crypto, new NodeId(0, 0));
         EntryReceiver aside = new EntryReceiver(shown, new EntryLog(), new Effects(), 0);
@@ -68,7 +68,7 @@ final class RegistrationCheck {
         return shown;
     }
 
-    /** Whether the machine has anything to say here. */
+    /** Refuses the machine unless it is a current member. */
     void requireMember(NodeId node) throws RefusedException {
         requireMember(node, ledger);
     }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Every machine's last change, in the order of the changes: so it never grows beyond the machines, and who has seen up
- * to some change needs only what comes after it.
+ * Each machine's latest status change, in order. The log never exceeds the number of machines, and a reader that has
+ * seen it up to some change needs only the later ones.
  */
 final class StatusLog {
     private final TreeMap<Long, Change> byNumber = new TreeMap<>();
@@ -33,7 +33,7 @@ final class StatusLog {
         return count;
     }
 
-    /** The changes after that number, at most so many. */
+    /** Returns up to {@code limit} changes after the given number. */
     StatusChanges after(long number, int limit) {
         long from = Math.min(number, count);
         long to = from;

@@ -14,17 +14,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the updates: to each machine what it has not got yet. */
+/** Sends each machine the updates that it has not received yet. */
 final class UpdateSender {
-    /** Datagrams at a time to a machine that has much to catch up with. */
+    /** The maximum burst of datagrams to a machine that is far behind. */
     static final int MAX_BURST = 8;
 
     /**
-     * To a machine, or a network, that does not keep up, no more is sent before the last ones have arrived or are lost.
+     * If a machine or the network cannot keep up, sending pauses at this many updates until they have arrived or are
+     * lost.
      */
     static final int MAX_IN_FLIGHT = 16;
 
-    /** What has not arrived by then never will. */
+    /** An update that has not arrived after this long counts as lost. */
     static final long LOST_MILLIS = 1_000;
 
     private final Crypto crypto;
@@ -48,13 +49,15 @@ final class UpdateSender {
         this.placesDigest = ledger.digest();
     }
 
-    /** Whether there is something that the machine should be sent now. */
+    /** Whether the machine should be sent an update now. */
     boolean hasNewsFor(Machine machine, long now) {
         return (machine.statuses < statuses.count() || machine.entries < log.count())
                 && (machine.inFlight < MAX_IN_FLIGHT || now - machine.sentAt > LOST_MILLIS);
     }
 
-    /** The machine says what has arrived. What it lacks is lost, unless it may still be on its way. */
+    /**
+     * Records what the machine reports as received. Anything missing counts as lost, unless it may still be in transit.
+     */
     void arrived(Machine machine, Report report, long now) {
         machine.digest = report.digest();
         if (report.seen() >= machine.sentCounter || now - machine.sentAt > LOST_MILLIS) {
@@ -67,7 +70,7 @@ final class UpdateSender {
         }
     }
 
-    /** Answers a report, or tells what is new when {@code answers} is 0. */
+    /** Responds to a report, or pushes changes if {@code answers} is 0. */
     void update(Machine machine, InetSocketAddress to, long answers, Notice notice, long now) {
         machine.sentAt = now;
         boolean hasMore = true;
@@ -78,7 +81,7 @@ final class UpdateSender {
         }
     }
 
-    /** Statuses first: they are what is urgent. */
+    /** Statuses go first because they are more urgent. */
     private Update next(Machine machine, long answers, Notice notice) {
         StatusChanges changes = changes(machine);
         int left = Update.BUDGET_BYTES
@@ -97,7 +100,7 @@ final class UpdateSender {
                 part.entries());
     }
 
-    /** By places where the machine holds the same entries, and so knows these. */
+    /** Can identify machines by place if the receiver holds the same entries, and therefore knows the places. */
     private StatusChanges changes(Machine machine) {
         StatusChanges byId = statuses.after(machine.statuses, Update.BUDGET_BYTES / StatusChanges.BYTES_BY_ID);
         if (!byId.window().hasMore() || machine.digest != ledger.digest()) {
@@ -110,11 +113,14 @@ final class UpdateSender {
         StatusChanges many = statuses.after(machine.statuses, Update.BUDGET_BYTES / StatusChanges.BYTES_BY_PLACE);
         Map<Integer, Heard> byPlace = new LinkedHashMap<>();
         many.changes().forEach((node, heard) -> places.of(node).ifPresent(place -> byPlace.put(place, heard)));
-        // Of somebody without a place nothing is known there either.
+        // A node without a place is unknown to the receiver as well.
         return new StatusChanges(many.window(), Map.of(), byPlace);
     }
 
-    /** Tells a machine of another run which one this is: nothing that it said counts before it has named this one. */
+    /**
+     * Sends the current run to a machine that reported another one. Its reports are ignored until they name the current
+     * run.
+     */
     void introduce(Machine machine, InetSocketAddress to, long answers) {
         Update.Window none = new Update.Window(0, 0, log.count());
         Update.Window noStatuses = new Update.Window(0, 0, statuses.count());

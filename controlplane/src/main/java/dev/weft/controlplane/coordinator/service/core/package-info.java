@@ -1,4 +1,4 @@
-/** What the coordinator decides, without clock, socket, file or thread. */
+/** The coordinator's logic, without clock, socket, file or thread. */
 @NullMarked
 package dev.weft.controlplane.coordinator.service.core;
 
