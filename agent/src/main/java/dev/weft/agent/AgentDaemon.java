@@ -2,7 +2,7 @@ package dev.weft.agent;
 
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.AgentServer;
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
@@ -121,7 +121,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     /** Starts all components in order. If one fails, those already started are stopped. */
-    static AgentDaemon start(Parts parts, String version, AnswerText text, String interfaceName, Listen listen) {
+    static AgentDaemon start(
+            Parts parts, String version, AnswerText text, String interfaceName, ListenAddresses listen) {
         AgentDaemon daemon = new AgentDaemon(parts, version, text, interfaceName);
         try {
             daemon.begin(listen);
@@ -132,7 +133,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         return daemon;
     }
 
-    private void begin(Listen listen) {
+    private void begin(ListenAddresses listen) {
         // Restore the last known peers first, so the machine is back in its mesh before it hears from anyone.
         Snapshot lastKnown = controlPlane().snapshot();
         services = announcedBefore(lastKnown);

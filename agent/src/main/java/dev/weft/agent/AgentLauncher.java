@@ -3,7 +3,7 @@ package dev.weft.agent;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.hook.EventHook;
 import dev.weft.agent.hosts.HostsKeeper;
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.metrics.DiskMetrics;
@@ -115,9 +115,10 @@ public final class AgentLauncher {
         }
     }
 
-    private static Listen listen(AgentPaths paths, AgentConfig config) {
+    private static ListenAddresses listen(AgentPaths paths, AgentConfig config) {
         Endpoint local = config.httpListen();
-        return new Listen(paths.socket(), local == null ? null : local.toSocketAddress(), config.metricsPort());
+        return new ListenAddresses(
+                paths.socket(), local == null ? null : local.toSocketAddress(), config.metricsPort());
     }
 
     private static HostsKeeper names(AgentPaths paths, AgentConfig config) {

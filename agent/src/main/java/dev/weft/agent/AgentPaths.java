@@ -2,7 +2,7 @@ package dev.weft.agent;
 
 import dev.weft.agent.hosts.WantedNames;
 import dev.weft.agent.instance.FolderOwner;
-import dev.weft.agent.instance.SocketPlace;
+import dev.weft.agent.instance.SocketLocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -85,7 +85,7 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
 
     /** Creates the socket's folder if it is a standard one and missing, and the link to the socket. */
     void prepareSocket(Optional<FolderOwner> owner) {
-        new SocketPlace(WELL_KNOWN_SOCKET, usual().socket()).prepare(socket, owner);
+        new SocketLocation(WELL_KNOWN_SOCKET, usual().socket()).prepare(socket, owner);
     }
 
     /**

@@ -8,7 +8,7 @@ import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.StatusJson;
@@ -63,7 +63,7 @@ class AgentDaemonTest {
                 "1.2.3",
                 new CommandText(),
                 "wg0",
-                Listen.on(socket));
+                ListenAddresses.on(socket));
     }
 
     private NodePlane.KeyChange drawKey() {

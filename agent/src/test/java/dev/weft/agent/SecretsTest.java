@@ -7,7 +7,7 @@ import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.MembersJson;
@@ -71,7 +71,7 @@ class SecretsTest {
                 "1.2.3",
                 new CommandText(),
                 "wg0",
-                Listen.on(socket));
+                ListenAddresses.on(socket));
     }
 
     private List<String> privateKeys() throws IOException {

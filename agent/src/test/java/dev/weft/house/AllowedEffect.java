@@ -12,7 +12,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
     static final List<AllowedEffect> TABLE = List.of(
             allow(Effect.PROCESS, "agent.os.ProcessRunner", "the one place that starts programs"),
             allow(Effect.CLOCK, "agent.os.ProcessRunner", "ends programs that hang"),
-            allow(Effect.PROCESS, "agent.os.Successor", "lets a program take this process over"),
+            allow(Effect.PROCESS, "agent.os.ProcessExec", "lets a program take this process over"),
             allow(Effect.CLOCK, "agent.os.Clock", "the time that the reconciler is given"),
             allow(Effect.NATIVE, "agent.os.LibC", "the calls that Java does not offer"),
             allow(Effect.NATIVE, "controlplane.identity.NativeLibraries", "binds the C library and libsodium"),

@@ -15,11 +15,11 @@ public final class ChatAccess {
     private final ChatCore core;
     private final ChatStore store;
     private final Moment now;
-    private final Supplier<Surroundings> outside;
+    private final Supplier<DaemonState> outside;
     private @Nullable ChatView view;
-    private @Nullable Surroundings surroundings;
+    private @Nullable DaemonState surroundings;
 
-    ChatAccess(ChatCore core, ChatStore store, Moment now, Supplier<Surroundings> outside) {
+    ChatAccess(ChatCore core, ChatStore store, Moment now, Supplier<DaemonState> outside) {
         this.core = core;
         this.store = store;
         this.now = now;
@@ -49,8 +49,8 @@ public final class ChatAccess {
     }
 
     /** The daemon's state outside the core. */
-    public Surroundings surroundings() {
-        Surroundings known = surroundings;
+    public DaemonState surroundings() {
+        DaemonState known = surroundings;
         if (known == null) {
             known = outside.get();
             surroundings = known;

@@ -43,7 +43,7 @@ public final class ChatDaemon implements AutoCloseable {
             ChatLoop loop = new ChatLoop(settings, folder, identity, crypto);
             AgentLink link = new AgentLink(
                     settings.agentSocket(),
-                    view -> Roles.offer(crypto, identity, settings.port(), view),
+                    view -> MemberMapper.offer(crypto, identity, settings.port(), view),
                     new FromAgent(loop));
             loop.start();
             link.start();

@@ -48,7 +48,7 @@ final class ChatLoop {
     private final ChatIdentity identity;
     private final Crypto crypto;
     private final RandomGenerator random = Entropy.secure();
-    private final Roles roles;
+    private final MemberMapper roles;
     private final FileFolder files;
     private final BlockingQueue<Command> commands = new ArrayBlockingQueue<>(MAX_COMMANDS);
     private final Thread thread = new Thread(this::run, "weft-chat");
@@ -70,7 +70,7 @@ final class ChatLoop {
         this.folder = folder;
         this.identity = identity;
         this.crypto = crypto;
-        this.roles = new Roles(crypto);
+        this.roles = new MemberMapper(crypto);
         this.files = folder.files(settings.leftFree());
     }
 
@@ -268,7 +268,7 @@ final class ChatLoop {
                 current.core(),
                 current.store(),
                 SystemTime.now(),
-                () -> Surroundings.of(
+                () -> DaemonState.of(
                         agentView,
                         folder.network().orElseThrow(),
                         agentProblem.isEmpty() ? announceProblem : agentProblem,

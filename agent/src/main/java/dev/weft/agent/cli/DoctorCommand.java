@@ -7,7 +7,7 @@ import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.command.Version;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.ErrorText;
-import dev.weft.agent.cli.text.Facts;
+import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.config.AgentConfig;
@@ -77,7 +77,7 @@ final class DoctorCommand extends WeftCommand {
 
     private void show(List<Finding> findings) {
         Screen screen = Screen.of(out(), noColour, weft().environment());
-        Facts facts = new Facts(screen);
+        FieldPrinter facts = new FieldPrinter(screen);
         for (Finding finding : findings) {
             Style style = switch (finding.state()) {
                 case FINE -> Style.PLAIN;

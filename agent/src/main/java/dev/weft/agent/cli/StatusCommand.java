@@ -1,7 +1,7 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.PageCommand;
-import dev.weft.agent.cli.text.Facts;
+import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.ForkText;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
@@ -29,7 +29,7 @@ final class StatusCommand extends PageCommand<StatusJson> {
 
     @Override
     protected void show(StatusJson status, Screen screen) {
-        Facts facts = new Facts(screen);
+        FieldPrinter facts = new FieldPrinter(screen);
         StatusJson.NodeJson node = status.node();
         facts.print("node", orDash(node.name()), "(" + node.id() + ")");
         facts.print(

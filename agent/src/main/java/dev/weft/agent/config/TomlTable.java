@@ -218,7 +218,7 @@ final class TomlTable {
     }
 
     private @Nullable String meant(String key) {
-        return explaining ? MeantValue.of(key, toml.written(key)).orElse(null) : null;
+        return explaining ? ValueSuggestion.of(key, toml.written(key)).orElse(null) : null;
     }
 
     private @Nullable JsonNode value(ConfigKey key) {

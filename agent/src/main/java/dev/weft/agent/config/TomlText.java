@@ -103,7 +103,7 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
                 ? "there is an invisible character that TOML does not know (U+%04X)"
                         .formatted(foreign.group().codePointAt(0))
                 : "not valid TOML";
-        return MeantValue.of(statement.key(), statement.value())
+        return ValueSuggestion.of(statement.key(), statement.value())
                 .map(meant -> new SettingsFault(statement.line(), statement.key(), statement.value(), plain, meant))
                 .orElseGet(() -> new SettingsFault(statement.line(), statement.key(), statement.value(), cause, null));
     }

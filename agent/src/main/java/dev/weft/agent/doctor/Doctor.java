@@ -81,7 +81,7 @@ public final class Doctor {
 
     private void beside(List<KnownMember> others) {
         findings.add(new Firewall(runner, List.of(config.listenPort(), config.controlPort())).look());
-        findings.add(new ClockLook(runner, now).look(others));
+        findings.add(new ClockCheck(runner, now).look(others));
         findings.add(disk());
     }
 

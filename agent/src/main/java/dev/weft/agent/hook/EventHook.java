@@ -68,7 +68,8 @@ public final class EventHook implements AutoCloseable {
             return new EventHook(null, clock);
         }
         boolean isRoot = FolderOwner.isRoot();
-        return new EventHook(isRoot ? new OtherUser(program, settings.user()) : new HandOver(program, handOver), clock);
+        return new EventHook(
+                isRoot ? new SetprivStarter(program, settings.user()) : new HandOver(program, handOver), clock);
     }
 
     /** Subscribes to events until the process exits. */

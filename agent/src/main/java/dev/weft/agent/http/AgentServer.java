@@ -1,6 +1,6 @@
 package dev.weft.agent.http;
 
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.connection.SocketActivation;
 import dev.weft.agent.http.connection.SocketException;
@@ -41,7 +41,7 @@ public final class AgentServer implements AutoCloseable {
     private static final Clock CLOCK = Clock.system();
 
     private final AgentNode agent;
-    private final Listen listen;
+    private final ListenAddresses listen;
     private final long requestWithinMillis;
     private final ServerSocketChannel socket;
     private final MembershipTimes times = new MembershipTimes(CLOCK);
@@ -58,7 +58,7 @@ public final class AgentServer implements AutoCloseable {
     /** Null until the first connection. */
     private volatile @Nullable HttpServer server;
 
-    private AgentServer(AgentNode agent, Listen listen, ServerSocketChannel socket, long requestWithinMillis) {
+    private AgentServer(AgentNode agent, ListenAddresses listen, ServerSocketChannel socket, long requestWithinMillis) {
         this.agent = agent;
         this.listen = listen;
         this.socket = socket;
@@ -79,7 +79,7 @@ public final class AgentServer implements AutoCloseable {
 
     /** Listens on the Unix socket only. */
     public static AgentServer start(AgentNode agent, Path socket) {
-        return start(agent, Listen.on(socket));
+        return start(agent, ListenAddresses.on(socket));
     }
 
     /**
@@ -87,11 +87,11 @@ public final class AgentServer implements AutoCloseable {
      *
      * @throws SocketException when it cannot listen on the socket
      */
-    public static AgentServer start(AgentNode agent, Listen listen) {
+    public static AgentServer start(AgentNode agent, ListenAddresses listen) {
         return start(agent, listen, SlowClients.REQUEST_WITHIN_MILLIS);
     }
 
-    static AgentServer start(AgentNode agent, Listen listen, long requestWithinMillis) {
+    static AgentServer start(AgentNode agent, ListenAddresses listen, long requestWithinMillis) {
         AgentServer server = new AgentServer(agent, listen, SocketFile.listen(listen.socket()), requestWithinMillis);
         server.activation.start();
         return server;

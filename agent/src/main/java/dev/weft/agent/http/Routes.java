@@ -3,7 +3,7 @@ package dev.weft.agent.http;
 import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.event.EventRoutes;
-import dev.weft.agent.http.json.NothingJson;
+import dev.weft.agent.http.json.EmptyBodyJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelReportsJson;
 import dev.weft.agent.http.monitoring.OperationsRoutes;
@@ -103,18 +103,18 @@ final class Routes {
     }
 
     private void rotateKey(Context context) throws IOException {
-        var unused = RequestBody.read(context, NothingJson.class, AgentServer.MAX_BODY_BYTES);
+        var unused = RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
         Answers.json(context, await(agent.rotateKey()));
     }
 
     private void leave(Context context) throws IOException {
-        var unused = RequestBody.read(context, NothingJson.class, AgentServer.MAX_BODY_BYTES);
+        var unused = RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
         StatusJson last = Views.status(agent, await(agent.controlPlane().leave()));
         end(context, last);
     }
 
     private void down(Context context) throws IOException {
-        var unused = RequestBody.read(context, NothingJson.class, AgentServer.MAX_BODY_BYTES);
+        var unused = RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
         end(context, Views.status(agent, snapshot()));
     }
 

@@ -1,7 +1,7 @@
 package dev.weft.agent.http;
 
 import dev.weft.agent.http.connection.Answers;
-import dev.weft.agent.http.json.NothingJson;
+import dev.weft.agent.http.json.EmptyBodyJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.program.http.Problem;
@@ -35,7 +35,7 @@ final class RulesRoutes {
             Answers.json(context, Routes.checked("text", () -> agent.rules().apply(request)));
         });
         routes.post("/v1/rules/keep", context -> {
-            var unused = RequestBody.read(context, NothingJson.class, AgentServer.MAX_BODY_BYTES);
+            var unused = RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
             Answers.json(context, agent.rules().keep());
         });
     }

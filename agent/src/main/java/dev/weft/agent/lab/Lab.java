@@ -207,7 +207,7 @@ public final class Lab {
             Faults faults = wanted.apply(state.faults());
             new UnderlayNetwork(switchHost).apply(state.faults(), faults);
             String sentence = faults.sentence();
-            DeedLog.add(folder, sentence.isEmpty() ? "All cables are whole again" : sentence);
+            LabActionLog.add(folder, sentence.isEmpty() ? "All cables are whole again" : sentence);
             store.save(state.with(faults));
         });
     }
@@ -263,7 +263,7 @@ public final class Lab {
         try (LabLock lock = LabLock.take(folder)) {
             lock.hold(() -> {
                 if (!deed.isEmpty()) {
-                    DeedLog.add(folder, deed);
+                    LabActionLog.add(folder, deed);
                 }
                 action.run();
             });

@@ -56,7 +56,7 @@ public final class ProcessRunner implements CommandRunner {
      * cannot be started, and otherwise never returns.
      */
     public static int become(List<String> command, Map<String, String> environment) {
-        return Successor.become(command, environment);
+        return ProcessExec.become(command, environment);
     }
 
     /** Runs programs from the PATH on this machine. */

@@ -31,7 +31,7 @@ public final class PlaneKeeper implements PlaneControl {
     private final PlaneSettings settings;
     private final Path stateFolder;
     private final InstantSource clock;
-    private volatile PlaneNote note;
+    private volatile StoredPlaneChoice note;
     /** Why this machine cannot follow an admin's order; otherwise empty. */
     private volatile String refusal = "";
 
@@ -45,7 +45,7 @@ public final class PlaneKeeper implements PlaneControl {
         this.settings = settings;
         this.stateFolder = stateFolder;
         this.clock = clock;
-        this.note = PlaneNote.read(stateFolder, settings);
+        this.note = StoredPlaneChoice.read(stateFolder, settings);
         this.planes = PlaneSwitch.of(node, note.choice(), clock);
     }
 
@@ -176,9 +176,9 @@ public final class PlaneKeeper implements PlaneControl {
     }
 
     private synchronized void change(PlaneChoice choice, long followedMillis, @Nullable PlaneOrder order) {
-        PlaneNote before = note;
+        StoredPlaneChoice before = note;
         // Other nodes learn of this from the announcement after the switch.
-        note = PlaneNote.of(choice, settings, followedMillis, order);
+        note = StoredPlaneChoice.of(choice, settings, followedMillis, order);
         try {
             PlaneComparison unused = planes.use(choice);
         } catch (RuntimeException e) {

@@ -12,10 +12,10 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.OwnRules;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
-import dev.weft.controlplane.rules.Word;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,7 +39,7 @@ public final class AccessControl {
     private List<IpPrefix> mesh = List.of();
     private AccessTable written = AccessTable.NONE;
     private @Nullable View writtenFor;
-    private List<Word> writtenFrom = List.of();
+    private List<AuthorRules> writtenFrom = List.of();
     private int writtenUntracked;
     /** The table that nft rejected, and when to retry it. */
     private String refused = "";
@@ -126,7 +126,7 @@ public final class AccessControl {
         View now = snapshot.view();
         self = snapshot.self();
         Rulebook rulebook = rulebook(now);
-        List<Word> words = List.copyOf(rulebook.words());
+        List<AuthorRules> words = List.copyOf(rulebook.words());
         // A firewall that admits only replies needs to track the tunnel's outgoing packets.
         int untracked = !words.isEmpty() && table.isAlone() ? listenPort : 0;
         if (!now.equals(writtenFor) || !words.equals(writtenFrom) || untracked != writtenUntracked) {

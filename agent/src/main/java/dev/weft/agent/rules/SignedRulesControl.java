@@ -12,6 +12,7 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
@@ -20,7 +21,6 @@ import dev.weft.controlplane.rules.Rule;
 import dev.weft.controlplane.rules.RuleException;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
-import dev.weft.controlplane.rules.Word;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,8 @@ public final class SignedRulesControl implements RulesControl {
         MemberNames names = new MemberNames(view);
         Rulebook rulebook = access.rulebook(view);
         // Rules from this machine's settings are unsigned and exist only locally.
-        Stream<Word> settings = rulebook.into(snapshot.self()).words().stream().filter(word -> word.signed() == null);
+        Stream<AuthorRules> settings =
+                rulebook.into(snapshot.self()).words().stream().filter(word -> word.signed() == null);
         return new RulesJson(
                 Stream.concat(settings, rulebook.words().stream())
                         .filter(word -> !word.file().lines().isEmpty())
@@ -79,7 +80,7 @@ public final class SignedRulesControl implements RulesControl {
         return warnings;
     }
 
-    private RulesJson.SignedJson json(Word word, Rulebook rulebook, View view, MemberNames names) {
+    private RulesJson.SignedJson json(AuthorRules word, Rulebook rulebook, View view, MemberNames names) {
         SignedRules signed = word.signed();
         long left = signed != null && signed.isTrial()
                 ? access.inForce().millisLeft(signed, access.wallMillis(), access.monotonicMillis())
@@ -143,7 +144,7 @@ public final class SignedRulesControl implements RulesControl {
         Snapshot snapshot = controlPlane.snapshot();
         View view = snapshot.view();
         Rulebook now = access.rulebook(view);
-        Rulebook then = now.with(new Word(snapshot.self(), read(request, snapshot, now), null));
+        Rulebook then = now.with(new AuthorRules(snapshot.self(), read(request, snapshot, now), null));
         Incoming own = then.into(snapshot.self());
         MemberNames names = new MemberNames(view);
         return new RulesCheckJson(
@@ -198,7 +199,7 @@ public final class SignedRulesControl implements RulesControl {
     @Override
     public RulesJson keep() {
         Snapshot snapshot = controlPlane.snapshot();
-        Word own = access.rulebook(snapshot.view())
+        AuthorRules own = access.rulebook(snapshot.view())
                 .of(snapshot.self())
                 .filter(word -> word.signed() != null && word.signed().isTrial())
                 .orElseThrow(

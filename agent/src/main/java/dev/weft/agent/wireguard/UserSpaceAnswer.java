@@ -28,8 +28,8 @@ public final class UserSpaceAnswer {
     private static final int FIRST_LINE_CHARACTERS = 75;
 
     private final Crypto crypto = SodiumCrypto.orPortable();
-    private final Remembered<IpPrefix> prefixes = new Remembered<>(IpPrefix::parse);
-    private final Remembered<Endpoint> endpoints = new Remembered<>(WireGuardDump::endpoint);
+    private final ParseCache<IpPrefix> prefixes = new ParseCache<>(IpPrefix::parse);
+    private final ParseCache<Endpoint> endpoints = new ParseCache<>(WireGuardDump::endpoint);
     /**
      * WireGuard reports only the private key. Deriving the public key is slow, so the pair is cached for the next
      * response.

@@ -15,8 +15,8 @@ final class UserSpacePart {
     private static final String PEER = "public_key";
     private static final int MAX_16_BITS = 65_535;
 
-    private final Remembered<IpPrefix> prefixes;
-    private final Remembered<Endpoint> endpoints;
+    private final ParseCache<IpPrefix> prefixes;
+    private final ParseCache<Endpoint> endpoints;
     private final SortedSet<IpPrefix> allowedIps = new TreeSet<>();
     private @Nullable PublicKey32 key;
     private @Nullable PrivateKey32 privateKey;
@@ -29,7 +29,7 @@ final class UserSpacePart {
     private int lines;
     private boolean malformed;
 
-    UserSpacePart(Remembered<IpPrefix> prefixes, Remembered<Endpoint> endpoints) {
+    UserSpacePart(ParseCache<IpPrefix> prefixes, ParseCache<Endpoint> endpoints) {
         this.prefixes = prefixes;
         this.endpoints = endpoints;
     }

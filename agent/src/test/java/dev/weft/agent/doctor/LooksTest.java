@@ -63,7 +63,7 @@ class LooksTest {
 
     @Test
     void newsFromTheFutureMeansThatAClockIsWrong() {
-        ClockLook clock = new ClockLook(new Printing(Map.of()), NOW);
+        ClockCheck clock = new ClockCheck(new Printing(Map.of()), NOW);
 
         assertThat(clock.look(List.of(member("a", NOW.plusSeconds(30)))).state())
                 .isEqualTo(Finding.State.FINE);

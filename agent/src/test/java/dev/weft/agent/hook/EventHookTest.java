@@ -107,7 +107,7 @@ class EventHookTest {
                 "grep -E '^(Cap|NoNewPrivs|Groups)' /proc/self/status >rights",
                 "env >environment");
 
-        new OtherUser(program, "nobody").start(message());
+        new SetprivStarter(program, "nobody").start(message());
 
         JsonNode input = Json.tree(Files.readString(folder.resolve("input")));
         assertThat(input.at("/events/0/member/name").asText()).isEqualTo("node2; touch x");
@@ -126,7 +126,7 @@ class EventHookTest {
         Assumptions.assumeTrue(FolderOwner.isRoot(), "only root can start a program as another user");
         Path program = program("echo no network >&2", "exit 3");
 
-        assertThatThrownBy(() -> new OtherUser(program, "nobody").start(message()))
+        assertThatThrownBy(() -> new SetprivStarter(program, "nobody").start(message()))
                 .isInstanceOf(CommandException.class)
                 .hasMessageContaining("exit code 3")
                 .hasMessageContaining("no network");

@@ -3,7 +3,7 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.client.HttpReply;
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
@@ -68,7 +68,7 @@ class AccessPointsTest {
     void theLocalPortIsForReading(String method, String path, String host, int status) throws IOException {
         InetAddress loopback = Endpoint.parseAddress("127.0.0.1");
         InetSocketAddress address = new InetSocketAddress(loopback, freePort(loopback));
-        try (AgentServer server = AgentServer.start(agent, new Listen(socket, address, 0))) {
+        try (AgentServer server = AgentServer.start(agent, new ListenAddresses(socket, address, 0))) {
             HttpReply reply = ask(address, request(method, path, host));
 
             assertThat(reply.status()).isEqualTo(status);
@@ -85,7 +85,7 @@ class AccessPointsTest {
         InetAddress mesh = Endpoint.parseAddress("127.0.0.7");
         agent.controlPlane.snapshot = Samples.snapshot(withMeshAddress(mesh));
         InetSocketAddress address = new InetSocketAddress(mesh, freePort(mesh));
-        try (AgentServer server = AgentServer.start(agent, new Listen(socket, null, address.getPort()))) {
+        try (AgentServer server = AgentServer.start(agent, new ListenAddresses(socket, null, address.getPort()))) {
             assertThat(ask(address, request("GET", "/healthz", "10.86.0.17")).status())
                     .isEqualTo(200);
             TestHttp.problem(ask(address, request("GET", "/v1/members", "10.86.0.17")), 403, "/metrics");
@@ -101,7 +101,7 @@ class AccessPointsTest {
         InetAddress loopback = Endpoint.parseAddress("127.0.0.1");
         ServerSocket other = new ServerSocket(0, 1, loopback);
         InetSocketAddress address = new InetSocketAddress(loopback, other.getLocalPort());
-        try (AgentServer server = AgentServer.start(agent, new Listen(socket, address, 0))) {
+        try (AgentServer server = AgentServer.start(agent, new ListenAddresses(socket, address, 0))) {
             assertThat(new TestHttp(socket).get("/v1/status").status()).isEqualTo(200);
 
             other.close();

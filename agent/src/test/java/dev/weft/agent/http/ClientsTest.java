@@ -3,7 +3,7 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.client.HttpReply;
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.program.http.ProblemJson;
@@ -47,7 +47,7 @@ class ClientsTest {
             address = new InetSocketAddress(loopback, probe.getLocalPort());
         }
         socket = new TestHttp(folder.resolve("run/weft.sock"));
-        server = AgentServer.start(agent, new Listen(socket.socket(), address, 0));
+        server = AgentServer.start(agent, new ListenAddresses(socket.socket(), address, 0));
     }
 
     private HttpResponse<String> ask(String method, String path, String... headers)

@@ -3,7 +3,7 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.PrometheusText;
 import dev.weft.agent.testing.Samples;
@@ -52,7 +52,7 @@ class InterfaceDocsTest {
         try (ServerSocket probe = new ServerSocket(0, 1, loopback)) {
             local = new InetSocketAddress(loopback, probe.getLocalPort());
         }
-        server = AgentServer.start(agent, new Listen(socket, local, 0));
+        server = AgentServer.start(agent, new ListenAddresses(socket, local, 0));
     }
 
     private static String page() throws IOException {

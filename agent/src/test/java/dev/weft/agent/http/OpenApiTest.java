@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.http.client.HttpReply;
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.event.EventClient;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PlanJson;
@@ -61,7 +61,7 @@ class OpenApiTest {
         try (ServerSocket probe = new ServerSocket(0, 1, loopback)) {
             local = new InetSocketAddress(loopback, probe.getLocalPort());
         }
-        server = AgentServer.start(agent, new Listen(http.socket(), local, 0));
+        server = AgentServer.start(agent, new ListenAddresses(http.socket(), local, 0));
         document = Json.tree(http.get("/openapi.json").body());
         schema = new Schema(document);
     }

@@ -1,6 +1,6 @@
 package dev.weft.agent.http;
 
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PageJson;
 import dev.weft.agent.http.json.TunnelJson;
@@ -62,7 +62,7 @@ abstract class PageInBrowser {
             local = new InetSocketAddress(loopback, probe.getLocalPort());
         }
         Path socket = folder.resolve("run/weft.sock");
-        server = AgentServer.start(agent, new Listen(socket, local, 0));
+        server = AgentServer.start(agent, new ListenAddresses(socket, local, 0));
         url = Json.read(new TestHttp(socket).get("/v1/page").body(), PageJson.class)
                 .url();
         browser.window(WIDE, 860, false);

@@ -3,7 +3,7 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.cli.CommandRun;
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.json.PageJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.chat.browser.PageSource;
@@ -54,7 +54,7 @@ class PageRoutesTest {
 
     @Test
     void everyFileIsServedUnderThePolicy() throws Exception {
-        try (AgentServer server = AgentServer.start(agent, new Listen(socket.socket(), free(), 0))) {
+        try (AgentServer server = AgentServer.start(agent, new ListenAddresses(socket.socket(), free(), 0))) {
             URI page = URI.create(
                     Json.read(socket.get("/v1/page").body(), PageJson.class).url());
             for (String path : Stream.concat(
@@ -98,7 +98,7 @@ class PageRoutesTest {
         }
         try (ServerSocket other = new ServerSocket(0, 1, loopback)) {
             InetSocketAddress taken = new InetSocketAddress(loopback, other.getLocalPort());
-            try (AgentServer server = AgentServer.start(agent, new Listen(socket.socket(), taken, 0))) {
+            try (AgentServer server = AgentServer.start(agent, new ListenAddresses(socket.socket(), taken, 0))) {
                 TestHttp.problem(socket.get("/v1/page"), 409, "127.0.0.1:" + taken.getPort(), "another program");
                 assertThat(server).isNotNull();
             }

@@ -3,7 +3,7 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.connection.Connectors;
-import dev.weft.agent.http.connection.Listen;
+import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
@@ -39,7 +39,7 @@ class SlowClientsTest {
     SlowClientsTest(@TempDir Path folder) {
         socket = folder.resolve("run/weft.sock");
         http = new TestHttp(socket);
-        server = AgentServer.start(agent, Listen.on(socket), REQUEST_WITHIN_MILLIS);
+        server = AgentServer.start(agent, ListenAddresses.on(socket), REQUEST_WITHIN_MILLIS);
     }
 
     @AfterEach

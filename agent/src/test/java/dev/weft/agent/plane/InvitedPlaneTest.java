@@ -171,9 +171,9 @@ class InvitedPlaneTest {
         var joined = InvitedPlane.join(
                 state, token.with(new NamedCoordinator("hub:1", key)).toText());
         assertThat(joined).isEqualTo(token.invite().network());
-        assertThat(PlaneNote.read(state, PlaneSettings.DEFAULT).choice())
+        assertThat(StoredPlaneChoice.read(state, PlaneSettings.DEFAULT).choice())
                 .isEqualTo(PlaneChoice.ofCoordinator(CoordinatorAddress.parse("hub:1", key)));
         PlaneSettings settings = new PlaneSettings(PlaneKind.STATIC, null, Path.of("/media/members"));
-        assertThat(PlaneNote.read(state, settings).choice()).isEqualTo(settings.choice(PlaneKind.STATIC));
+        assertThat(StoredPlaneChoice.read(state, settings).choice()).isEqualTo(settings.choice(PlaneKind.STATIC));
     }
 }

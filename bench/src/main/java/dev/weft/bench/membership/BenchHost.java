@@ -31,7 +31,7 @@ final class BenchHost {
         BenchHost host = new BenchHost();
         int first = 0;
         if (arguments[0].equals(REHEARSE)) {
-            Rehearsal.run(Path.of(arguments[1]));
+            WarmUp.run(Path.of(arguments[1]));
             first = 2;
         }
         for (int i = first; i < arguments.length; i += WORDS_A_NODE) {

@@ -4,8 +4,8 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.coordinator.CoordinatorState.Phase;
 import dev.weft.controlplane.coordinator.Outgoing.Answer;
 import dev.weft.controlplane.coordinator.Outgoing.Ask;
+import dev.weft.controlplane.coordinator.protocol.AuthorIndex;
 import dev.weft.controlplane.coordinator.protocol.Datagram;
-import dev.weft.controlplane.coordinator.protocol.Places;
 import dev.weft.controlplane.coordinator.protocol.StatusChanges.Heard;
 import dev.weft.controlplane.coordinator.protocol.Update;
 import dev.weft.controlplane.coordinator.protocol.Update.Notice;
@@ -50,7 +50,7 @@ final class ClientCore {
     private final RandomGenerator random;
     private final RegistrationClient registrationClient;
     private final EntryExchange entryExchange;
-    private final Standing standing;
+    private final CoordinatorStateTracker standing;
     private final Outgoing outgoing = new Outgoing();
     private final Backoff registering;
     private final Backoff comparing;
@@ -85,7 +85,7 @@ final class ClientCore {
         this.random = random;
         this.registrationClient = registrationClient;
         this.entryExchange = entryExchange;
-        this.standing = new Standing(coordinator, now);
+        this.standing = new CoordinatorStateTracker(coordinator, now);
         this.registering = new Backoff(FIRST_RETRY_MILLIS, LAST_RETRY_MILLIS);
         this.comparing = new Backoff(FIRST_RETRY_MILLIS, LAST_RETRY_MILLIS);
         this.registerAt = now.millis();
@@ -206,7 +206,7 @@ final class ClientCore {
         if (byPlace.isEmpty()) {
             return update.statuses().changes();
         }
-        Places places = local.read(feeds -> feeds.digest() == update.digest() ? Places.of(feeds) : null);
+        AuthorIndex places = local.read(feeds -> feeds.digest() == update.digest() ? AuthorIndex.of(feeds) : null);
         if (places == null || byPlace.keySet().stream().anyMatch(place -> place >= places.size())) {
             return null;
         }

@@ -78,7 +78,7 @@ final class EntryExchange {
         if (wires.isEmpty()) {
             return List.of();
         }
-        Arrivals arrivals = Arrivals.of(wires, network);
+        ReceivedEntries arrivals = ReceivedEntries.of(wires, network);
         fault = arrivals.fault();
         outgoing.deliver(arrivals.entries());
         return arrivals.entries();

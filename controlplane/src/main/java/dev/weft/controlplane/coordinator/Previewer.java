@@ -59,7 +59,7 @@ final class Previewer {
         boolean more = !found.wanted().isEmpty();
         for (int i = 0; i < MAX_REQUESTS && more; i++) {
             Entries entries = ask(new Ask(EntryExchange.WANTED, JsonText.write(found.request()), token), Entries.class);
-            Arrivals arrivals = Arrivals.of(entries.entries(), network);
+            ReceivedEntries arrivals = ReceivedEntries.of(entries.entries(), network);
             if (!arrivals.fault().isEmpty()) {
                 throw new CoordinatorException(coordinator + " is not to be trusted: " + arrivals.fault());
             }

@@ -37,7 +37,7 @@ package dev.weft.controlplane.detector;
  * @param stallMillis a node that is this late with its own work has stalled (a pause, an overloaded machine, a
  *     suspended VM), and credits the lost time to all members before accusing any. 10 to 60,000
  * @param startQuietMillis how long a newly started node makes no accusations based on silence alone, and how long a
- *     newcomer may be silent: see {@link StartQuiet}. 0 to 600,000
+ *     newcomer may be silent: see {@link StartupGrace}. 0 to 600,000
  * @param verdictStaggerMillis the accusers issue the verdict in id order, this far apart, so that usually only one of
  *     them writes an entry. 0 to 10,000
  * @param isolationMillis how long a node that hears from no member makes no accusations based on silence alone: see

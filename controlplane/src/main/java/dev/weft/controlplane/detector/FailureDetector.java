@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
  *   ended      answer of the target      –          how far away it is, is learnt: see {@link RoundTripTimes}
  *   INDIRECT   the host refuses          INDIRECT   ask helpers; only refusedTimeoutMillis are left
  *   INDIRECT   its time is over          –          suspect the target, unless it was heard from, enough others
- *                                                   do, or somebody has only just started: see {@link StartQuiet}
+ *                                                   do, or somebody has only just started: see {@link StartupGrace}
  *   INDIRECT   the same, and nobody was heard       probe the target again: see {@link Isolation}
  *
  *   of one suspicion (of any accuser, against the present life of a member)
@@ -57,8 +57,8 @@ public final class FailureDetector {
     private final DeathChecks deaths = new DeathChecks();
     private final Probes probes;
     private final Isolation isolation;
-    private final StartQuiet startQuiet;
-    private final Opinions opinions;
+    private final StartupGrace startQuiet;
+    private final MemberStatusQueries opinions;
     private final DeadContacts contacts;
     private boolean running;
     /** The wall clock's offset from the monotonic clock when the detector last ran. */
@@ -75,8 +75,8 @@ public final class FailureDetector {
         this.probes = new Probes(config, members, actions, random, health);
         this.suspicions = new Suspicions(self, config, members);
         this.isolation = new Isolation(config);
-        this.startQuiet = new StartQuiet(config, members);
-        this.opinions = new Opinions(self, config, members);
+        this.startQuiet = new StartupGrace(config, members);
+        this.opinions = new MemberStatusQueries(self, config, members);
         this.contacts = new DeadContacts(config, random);
     }
 

@@ -39,7 +39,7 @@ public final class Ledger {
     private final NetworkId network;
     private final Crypto crypto;
     private final FeedSet feeds;
-    private final Additions additions;
+    private final RebuildPolicy additions;
     private final Trust trust;
     private final Records records;
     private final Inspection inspection;
@@ -67,7 +67,7 @@ public final class Ledger {
         this.feeds = new FeedSet(rules);
         this.trust = new Trust(self, feeds);
         this.records = new Records(feeds, trust);
-        this.additions = new Additions(feeds, records);
+        this.additions = new RebuildPolicy(feeds, records);
         this.inspection = new Inspection(network, crypto, self, feeds, records, trust);
         this.publishedRules = new PublishedRules(
                 feeds, author -> records.of(author).filter(NodeRecord::isAdmin).isPresent());

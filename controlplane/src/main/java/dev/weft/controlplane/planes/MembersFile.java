@@ -58,7 +58,7 @@ public record MembersFile(NetworkId network, NodeId exporter, Instant exportedAt
                     COMMENT,
                     member.id() + " " + address + " " + member.status().word() + " " + member.name());
         }
-        for (Entry entry : InOrder.of(ledger.entries())) {
+        for (Entry entry : EntryOrder.of(ledger.entries())) {
             line(text, ENTRY, Base64.getEncoder().encodeToString(entry.wire()));
         }
         byte[] signature = crypto.sign(signingKey, text.toString().getBytes(StandardCharsets.UTF_8));

@@ -59,7 +59,7 @@ public final class PlaneSwitch implements ControlPlane {
     private final InstantSource clock;
     private final Duration readyLimit;
     private final Comparer comparer;
-    private final Relay relay;
+    private final SnapshotForwarder relay;
     private final ReentrantLock changing = new ReentrantLock();
     private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "weft-planes");
@@ -77,7 +77,7 @@ public final class PlaneSwitch implements ControlPlane {
         this.readyLimit = readyLimit;
         this.comparer = new Comparer(node);
         ControlPlane plane = make(first);
-        this.relay = new Relay(plane.snapshot());
+        this.relay = new SnapshotForwarder(plane.snapshot());
         this.leader = lead(first, plane);
     }
 
@@ -106,7 +106,7 @@ public final class PlaneSwitch implements ControlPlane {
     }
 
     private Leader lead(PlaneChoice choice, ControlPlane plane) {
-        Relay.Source source = relay.next();
+        SnapshotForwarder.Source source = relay.next();
         return new Leader(new PlaneState(choice, clock.instant(), Freshness.LIVE), plane, plane.subscribe(source));
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     rules do not count, or a machine would open up when its service stops
  * @param clauses the rules that apply to the receiver
  */
-record Binding(Word word, boolean closes, List<Clause> clauses) {
+record Binding(AuthorRules word, boolean closes, List<Clause> clauses) {
     Binding {
         clauses = List.copyOf(clauses);
     }

@@ -23,7 +23,7 @@ public final class Incoming {
      * @param rule the deciding rule; null when the default applies
      */
     public record Reason(
-            Word word, boolean allows, @Nullable Rule rule) {}
+            AuthorRules word, boolean allows, @Nullable Rule rule) {}
 
     public NodeId receiver() {
         return receiver;
@@ -76,12 +76,12 @@ public final class Incoming {
     }
 
     /** The rule sets that apply to this receiver. */
-    public List<Word> words() {
+    public List<AuthorRules> words() {
         return bindings.stream().map(Binding::word).toList();
     }
 
     /** The rule set closest to the receiver that blocks the sender on some port; null if there is none. */
-    public @Nullable Word refuses(@Nullable NodeId sender) {
+    public @Nullable AuthorRules refuses(@Nullable NodeId sender) {
         return bindings.stream()
                 .filter(binding -> !binding.ports(sender).isAll())
                 .map(Binding::word)

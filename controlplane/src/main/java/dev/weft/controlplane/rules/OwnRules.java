@@ -42,16 +42,16 @@ public record OwnRules(List<String> allow, List<String> deny) {
     /** Error messages for the names that currently match no member, or more than one. */
     public List<String> unclear(View view) {
         List<String> unclear = new ArrayList<>();
-        Word unused = word(view, NOBODY, unclear::add);
+        AuthorRules unused = word(view, NOBODY, unclear::add);
         return unclear;
     }
 
     /** Converts these settings to a rule set of {@code self}, resolving names against the current members. */
-    Word word(View view, NodeId self) {
+    AuthorRules word(View view, NodeId self) {
         return word(view, self, unclear -> {});
     }
 
-    private Word word(View view, NodeId self, Consumer<String> unclear) {
+    private AuthorRules word(View view, NodeId self, Consumer<String> unclear) {
         MemberFinder members = MemberFinder.in(view);
         MemberFinder finder = name -> {
             try {
@@ -64,7 +64,7 @@ public record OwnRules(List<String> allow, List<String> deny) {
         List<RuleFile.Line> lines = new ArrayList<>();
         allow.forEach(said -> lines.add(line(Rule.ALLOW, said, self, finder)));
         deny.forEach(said -> lines.add(line(Rule.DENY, said, self, finder)));
-        return new Word(self, new RuleFile(lines), null);
+        return new AuthorRules(self, new RuleFile(lines), null);
     }
 
     private static RuleFile.Line line(String verb, String said, NodeId self, MemberFinder finder) {

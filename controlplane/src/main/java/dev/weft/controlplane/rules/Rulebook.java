@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Rulebook {
     private final Map<NodeId, Member> members = new HashMap<>();
-    private final Map<NodeId, Word> words = new TreeMap<>();
+    private final Map<NodeId, AuthorRules> words = new TreeMap<>();
     /** The rules from this machine's settings, which bind only this machine. */
-    private final @Nullable Word settings;
+    private final @Nullable AuthorRules settings;
 
     /** Ignores the rules of members that have left or were revoked, because nobody could ever change them. */
-    public Rulebook(View view, Collection<Word> words) {
+    public Rulebook(View view, Collection<AuthorRules> words) {
         this.settings = null;
         view.members().forEach(member -> members.put(member.id(), member));
-        for (Word word : words) {
+        for (AuthorRules word : words) {
             if (isMember(word.author())) {
                 this.words.put(word.author(), word);
             }
@@ -48,8 +48,8 @@ public final class Rulebook {
     }
 
     /** A copy in which the draft replaces its author's rules. */
-    public Rulebook with(Word draft) {
-        Map<NodeId, Word> changed = new TreeMap<>(words);
+    public Rulebook with(AuthorRules draft) {
+        Map<NodeId, AuthorRules> changed = new TreeMap<>(words);
         changed.put(draft.author(), draft);
         return new Rulebook(members, changed, settings);
     }
@@ -59,18 +59,18 @@ public final class Rulebook {
         return own.isEmpty() ? this : new Rulebook(members, words, own.word(view, self));
     }
 
-    private Rulebook(Map<NodeId, Member> members, Map<NodeId, Word> words, @Nullable Word settings) {
+    private Rulebook(Map<NodeId, Member> members, Map<NodeId, AuthorRules> words, @Nullable AuthorRules settings) {
         this.settings = settings;
         this.members.putAll(members);
         this.words.putAll(words);
     }
 
     /** The rule sets, sorted by author. */
-    public Collection<Word> words() {
+    public Collection<AuthorRules> words() {
         return List.copyOf(words.values());
     }
 
-    public Optional<Word> of(NodeId author) {
+    public Optional<AuthorRules> of(NodeId author) {
         return Optional.ofNullable(words.get(author));
     }
 
@@ -128,7 +128,7 @@ public final class Rulebook {
             bindings.add(binding(settings, receiver, above));
         }
         for (int i = 0; i < above.size(); i++) {
-            Word word = words.get(above.get(i));
+            AuthorRules word = words.get(above.get(i));
             if (word != null) {
                 Binding binding = binding(word, receiver, above.subList(i, above.size()));
                 if (binding.saysAnything()) {
@@ -139,7 +139,7 @@ public final class Rulebook {
         return new Incoming(receiver, bindings);
     }
 
-    private Binding binding(Word word, NodeId receiver, List<NodeId> givers) {
+    private Binding binding(AuthorRules word, NodeId receiver, List<NodeId> givers) {
         List<Binding.Clause> clauses = new ArrayList<>();
         boolean closes = false;
         Map<String, Set<NodeId>> tags = new HashMap<>();

@@ -36,11 +36,11 @@ public final class RulesInForce {
             return new Rulebook(view, List.of());
         }
         forgetAllBut(view.rules().stream().map(SignedRules::entry).collect(Collectors.toSet()));
-        Map<NodeId, Word> words = new TreeMap<>();
+        Map<NodeId, AuthorRules> words = new TreeMap<>();
         // Each author's rules are listed oldest first.
         for (SignedRules signed : view.rules()) {
             if (!signed.isTrial() || millisLeft(signed, wallMillis, monotonicMillis) > 0) {
-                words.put(signed.author(), new Word(signed.author(), read(signed), signed));
+                words.put(signed.author(), new AuthorRules(signed.author(), read(signed), signed));
             }
         }
         return new Rulebook(view, new ArrayList<>(words.values()));

@@ -23,7 +23,7 @@ final class Tree {
     private static final NetworkId NETWORK = NetworkId.of(new byte[] {1});
 
     final List<Member> members = new ArrayList<>();
-    final List<Word> words = new ArrayList<>();
+    final List<AuthorRules> words = new ArrayList<>();
 
     static NodeId id(String name) {
         return NodeId.fromBytes(
@@ -68,7 +68,7 @@ final class Tree {
     Tree says(String author, String... lines) {
         RuleFile file = RuleFile.parse(
                 String.join("\n", lines), MemberFinder.in(view()), rulebook().tagsAbove(id(author)));
-        words.add(new Word(id(author), RuleFile.parseSigned(file.write(NodeId::toString)), null));
+        words.add(new AuthorRules(id(author), RuleFile.parseSigned(file.write(NodeId::toString)), null));
         return this;
     }
 

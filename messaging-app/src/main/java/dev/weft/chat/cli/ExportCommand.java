@@ -2,7 +2,7 @@ package dev.weft.chat.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.cli.command.ChatCommand;
-import dev.weft.chat.cli.text.Correspondent;
+import dev.weft.chat.cli.text.ConversationResolver;
 import dev.weft.chat.cli.text.HtmlLog;
 import dev.weft.chat.terminal.DaemonClient;
 import java.util.LinkedHashMap;
@@ -39,7 +39,7 @@ final class ExportCommand extends ChatCommand {
         DaemonClient daemon = daemon();
         Map<String, String> place = new LinkedHashMap<>(Map.of("limit", PAGE_ITEMS));
         if (with != null) {
-            place.put("with", Correspondent.chatId(daemon, with));
+            place.put("with", ConversationResolver.chatId(daemon, with));
         }
         if (html) {
             out().println(HtmlLog.head(daemon.get("/v1/status", Map.of())));

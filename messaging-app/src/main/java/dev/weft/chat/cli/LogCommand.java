@@ -3,11 +3,11 @@ package dev.weft.chat.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.command.ListOptions;
-import dev.weft.chat.cli.text.Correspondent;
+import dev.weft.chat.cli.text.ConversationResolver;
 import dev.weft.chat.cli.text.ItemLine;
-import dev.weft.chat.cli.text.Place;
+import dev.weft.chat.cli.text.PositionArgument;
 import dev.weft.chat.terminal.DaemonClient;
-import dev.weft.chat.terminal.drawing.Changes;
+import dev.weft.chat.terminal.drawing.MembershipSummary;
 import dev.weft.chat.text.SafeText;
 import dev.weft.program.command.Terminal;
 import java.util.ArrayList;
@@ -62,10 +62,10 @@ final class LogCommand extends ChatCommand {
         Map<String, String> parameters = new LinkedHashMap<>();
         parameters.put("limit", Integer.toString(list.limit));
         if (with != null) {
-            parameters.put("with", with.equals("group") ? with : Correspondent.chatId(daemon, with));
+            parameters.put("with", with.equals("group") ? with : ConversationResolver.chatId(daemon, with));
         }
         if (before != null) {
-            parameters.put("before", Place.order(daemon, before));
+            parameters.put("before", PositionArgument.order(daemon, before));
         }
         JsonNode page = daemon.get("/v1/conversation", parameters);
         List<JsonNode> run = new ArrayList<>();
@@ -91,7 +91,7 @@ final class LogCommand extends ChatCommand {
         if (run.size() == 1) {
             out().println(ItemLine.of(run.get(0)));
         } else if (!run.isEmpty()) {
-            Changes changes = new Changes();
+            MembershipSummary changes = new MembershipSummary();
             run.forEach(item -> changes.add(
                     ItemLine.name(item.path("member")), item.path("event").asText()));
             String at = ItemLine.time(run.get(run.size() - 1).path("at").asText());

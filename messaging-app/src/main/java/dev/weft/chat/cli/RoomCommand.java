@@ -3,7 +3,7 @@ package dev.weft.chat.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.cli.command.ChatCommand;
-import dev.weft.chat.cli.text.Correspondent;
+import dev.weft.chat.cli.text.ConversationResolver;
 import dev.weft.chat.cli.text.Rooms;
 import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
@@ -79,7 +79,7 @@ final class RoomCommand extends ChatCommand {
         if (!members.isEmpty() && isNew) {
             return daemon.post("/v1/rooms", body.put("name", room));
         }
-        String path = "/v1/rooms/" + Correspondent.chatId(daemon, "#" + room.replaceFirst("^#", ""));
+        String path = "/v1/rooms/" + ConversationResolver.chatId(daemon, "#" + room.replaceFirst("^#", ""));
         if (isLeaving) {
             return daemon.post(path + "/leave", DaemonClient.object());
         }

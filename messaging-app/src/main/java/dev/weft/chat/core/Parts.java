@@ -1,7 +1,7 @@
 package dev.weft.chat.core;
 
 import dev.weft.chat.core.attention.Additions;
-import dev.weft.chat.core.attention.Attention;
+import dev.weft.chat.core.attention.Notifier;
 import dev.weft.chat.core.direct.DirectInbox;
 import dev.weft.chat.core.direct.DirectOutbox;
 import dev.weft.chat.core.files.FileExchange;
@@ -43,7 +43,7 @@ final class Parts {
     final DirectOutbox directOutbox;
     final DirectInbox directInbox;
     final People people;
-    final Attention attention;
+    final Notifier attention;
     final Additions additions;
     final Rooms rooms;
     final FileExchange files;
@@ -69,7 +69,7 @@ final class Parts {
         directInbox = new DirectInbox(context, peers);
         people = new People(context, peers, connections, state.claims(), this::peopleChanged);
         MemberViews views = new MemberViews(context, this);
-        attention = new Attention(context.outbox, context.store, state.preferences(), views::self);
+        attention = new Notifier(context.outbox, context.store, state.preferences(), views::self);
         additions = new Additions(context, peers);
         rooms = new Rooms(context, peers, connections);
         files = new FileExchange(context, connections, rooms::mayRead);

@@ -40,7 +40,7 @@ public final class ChatNetwork implements AutoCloseable {
     private final Dialling dialling;
     private final ConnectionTable connections;
     private final PeerConnection.Receiver receiver = new Opened();
-    private final Map<Closure, Long> closures = new EnumMap<>(Closure.class);
+    private final Map<CloseReason, Long> closures = new EnumMap<>(CloseReason.class);
     private final Map<InetAddress, Peer> byAddress = new HashMap<>();
     private final Set<PeerConnection> unflushed = new LinkedHashSet<>();
     private List<InetAddress> ownAddresses = List.of();
@@ -83,7 +83,7 @@ public final class ChatNetwork implements AutoCloseable {
         dialling.peers(next, now);
         for (PeerConnection connection : connections.all()) {
             if (!next.containsKey(connection.chatId())) {
-                connection.close(Closure.MEMBER_GONE);
+                connection.close(CloseReason.MEMBER_GONE);
             }
         }
         reap();
@@ -117,7 +117,7 @@ public final class ChatNetwork implements AutoCloseable {
                     .addKeyValue("peer", found.peer().name())
                     .addKeyValue("reason", reason)
                     .log();
-            found.close(Closure.REFUSED);
+            found.close(CloseReason.REFUSED);
         });
     }
 
@@ -182,15 +182,15 @@ public final class ChatNetwork implements AutoCloseable {
         InetAddress source = ((InetSocketAddress) channel.getRemoteAddress()).getAddress();
         Peer peer = byAddress.get(source);
         if (peer == null) {
-            turnAway(channel, source, Closure.NOT_A_MEMBER);
+            turnAway(channel, source, CloseReason.NOT_A_MEMBER);
         } else if (!connections.hasRoomFor(peer.chatId())) {
-            turnAway(channel, source, Closure.TOO_MANY);
+            turnAway(channel, source, CloseReason.TOO_MANY);
         } else {
             add(channel, peer, false);
         }
     }
 
-    private void turnAway(SocketChannel channel, InetAddress source, Closure reason) throws IOException {
+    private void turnAway(SocketChannel channel, InetAddress source, CloseReason reason) throws IOException {
         channel.close();
         count(reason);
         LOG.atInfo()
@@ -206,7 +206,7 @@ public final class ChatNetwork implements AutoCloseable {
             return;
         }
         if (!connections.hasRoomFor(peer.chatId())) {
-            count(Closure.TOO_MANY);
+            count(CloseReason.TOO_MANY);
             dialling.free(peer.chatId(), false, nowMillis);
             return;
         }
@@ -224,7 +224,7 @@ public final class ChatNetwork implements AutoCloseable {
             add(channel, peer, true);
         } catch (IOException | UnresolvedAddressException | UnsupportedAddressTypeException e) {
             closeQuietly(channel);
-            count(Closure.UNREACHABLE);
+            count(CloseReason.UNREACHABLE);
             dialling.free(peer.chatId(), false, nowMillis);
         }
     }
@@ -291,7 +291,7 @@ public final class ChatNetwork implements AutoCloseable {
 
     private void release(PeerConnection connection, boolean wasOpen) {
         boolean unused = connections.remove(connection);
-        Closure reason = connection.closed() == null ? Closure.ENDING : connection.closed();
+        CloseReason reason = connection.closed() == null ? CloseReason.ENDING : connection.closed();
         count(reason);
         try {
             connection.release();
@@ -309,7 +309,7 @@ public final class ChatNetwork implements AutoCloseable {
         }
     }
 
-    private void count(Closure reason) {
+    private void count(CloseReason reason) {
         closures.merge(reason, 1L, Long::sum);
     }
 
@@ -361,7 +361,7 @@ public final class ChatNetwork implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        connections.all().forEach(connection -> connection.close(Closure.ENDING));
+        connections.all().forEach(connection -> connection.close(CloseReason.ENDING));
         reap();
         listeners.close();
         selector.close();

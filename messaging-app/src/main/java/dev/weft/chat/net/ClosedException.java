@@ -4,14 +4,14 @@ package dev.weft.chat.net;
 final class ClosedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final Closure closure;
+    private final CloseReason closure;
 
-    ClosedException(Closure closure) {
+    ClosedException(CloseReason closure) {
         super(closure.text());
         this.closure = closure;
     }
 
-    Closure closure() {
+    CloseReason closure() {
         return closure;
     }
 }

@@ -76,21 +76,21 @@ final class ConnectionTable {
         return old;
     }
 
-    private Closure replaces(PeerConnection old, PeerConnection fresh) throws ClosedException {
+    private CloseReason replaces(PeerConnection old, PeerConnection fresh) throws ClosedException {
         long oldStart = old.hello().startNumber();
         long freshStart = fresh.hello().startNumber();
         if (freshStart != oldStart) {
             if (freshStart < oldStart) {
-                throw new ClosedException(Closure.OLD_INCARNATION);
+                throw new ClosedException(CloseReason.OLD_INCARNATION);
             }
-            return Closure.NEWER_START;
+            return CloseReason.NEWER_START;
         }
         // A side that redials has abandoned the old connection. Otherwise both sides must pick the same one.
         boolean byLower = fresh.dialled() == (self.compareTo(fresh.chatId()) < 0);
         if (fresh.dialled() != old.dialled() && !byLower) {
-            throw new ClosedException(Closure.DUPLICATE);
+            throw new ClosedException(CloseReason.DUPLICATE);
         }
-        return Closure.DUPLICATE;
+        return CloseReason.DUPLICATE;
     }
 
     /** Forgets a connection; true when it was the open one to its chat. */

@@ -42,7 +42,7 @@ final class FrameReader {
         }
         int length = buffer.getInt(0);
         if (length < 0 || length > maxFrameBytes) {
-            throw new ClosedException(Closure.OVERSIZE);
+            throw new ClosedException(CloseReason.OVERSIZE);
         }
         int whole = LENGTH_BYTES + length;
         if (buffer.position() < whole) {

@@ -51,7 +51,7 @@ final class Handshake {
     /** Processes the peer's next frame and returns the response; empty once {@link #isDone}. */
     byte[] receive(byte[] frame) throws ClosedException {
         if (FrameTypes.of(frame) != (other == null ? FrameTypes.HELLO : FrameTypes.PROOF)) {
-            throw new ClosedException(Closure.MALFORMED);
+            throw new ClosedException(CloseReason.MALFORMED);
         }
         byte[] content = FrameTypes.content(frame);
         if (other == null) {
@@ -60,7 +60,7 @@ final class Handshake {
             return FrameTypes.frame(FrameTypes.PROOF, crypto.sign(signingKey, signed(dialled)));
         }
         if (!crypto.verify(other.key(), signed(!dialled), content)) {
-            throw new ClosedException(Closure.FORGED);
+            throw new ClosedException(CloseReason.FORGED);
         }
         done = true;
         return new byte[0];
@@ -71,16 +71,16 @@ final class Handshake {
         try {
             hello = Hello.decode(frame);
         } catch (MalformedException e) {
-            throw new ClosedException(Closure.MALFORMED);
+            throw new ClosedException(CloseReason.MALFORMED);
         }
         if (!hello.versions().contains(Hello.VERSION)) {
-            throw new ClosedException(Closure.NO_COMMON_VERSION);
+            throw new ClosedException(CloseReason.NO_COMMON_VERSION);
         }
         if (!hello.network().equals(own.network())) {
-            throw new ClosedException(Closure.WRONG_NETWORK);
+            throw new ClosedException(CloseReason.WRONG_NETWORK);
         }
         if (!hello.key().equals(peer.key())) {
-            throw new ClosedException(Closure.WRONG_KEY);
+            throw new ClosedException(CloseReason.WRONG_KEY);
         }
         return hello;
     }

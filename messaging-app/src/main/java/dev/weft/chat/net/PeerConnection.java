@@ -50,7 +50,7 @@ final class PeerConnection {
     private boolean more;
     private boolean connecting;
     private boolean open;
-    private @Nullable Closure closed;
+    private @Nullable CloseReason closed;
 
     PeerConnection(
             long number,
@@ -102,11 +102,11 @@ final class PeerConnection {
 
     /** Why the connection is marked for closing; null while it is live. */
     @Nullable
-    Closure closed() {
+    CloseReason closed() {
         return closed;
     }
 
-    void close(Closure reason) {
+    void close(CloseReason reason) {
         if (closed == null) {
             closed = reason;
         }
@@ -132,7 +132,7 @@ final class PeerConnection {
         if (!queue.offer(frame)) {
             flush(now);
             if (!queue.offer(frame)) {
-                close(Closure.SLOW_READER);
+                close(CloseReason.SLOW_READER);
             }
         }
         interest();
@@ -144,7 +144,7 @@ final class PeerConnection {
             try {
                 connecting = !channel.finishConnect();
             } catch (IOException e) {
-                close(Closure.UNREACHABLE);
+                close(CloseReason.UNREACHABLE);
                 return;
             }
         }
@@ -166,7 +166,7 @@ final class PeerConnection {
                 wroteMillis = now;
             }
         } catch (IOException e) {
-            close(Closure.ENDED_BY_PEER);
+            close(CloseReason.ENDED_BY_PEER);
         }
         interest();
     }
@@ -190,7 +190,7 @@ final class PeerConnection {
                 }
                 int count = reader.readFrom(channel);
                 if (count < 0) {
-                    close(Closure.ENDED_BY_PEER);
+                    close(CloseReason.ENDED_BY_PEER);
                 } else if (count == 0) {
                     return;
                 } else {
@@ -205,7 +205,7 @@ final class PeerConnection {
         } catch (ClosedException e) {
             close(e.closure());
         } catch (IOException e) {
-            close(Closure.ENDED_BY_PEER);
+            close(CloseReason.ENDED_BY_PEER);
         }
     }
 
@@ -235,7 +235,7 @@ final class PeerConnection {
             return;
         }
         if (!open && now - bornMillis >= HANDSHAKE_MILLIS) {
-            close(connecting ? Closure.UNREACHABLE : Closure.HANDSHAKE_TIMEOUT);
+            close(connecting ? CloseReason.UNREACHABLE : CloseReason.HANDSHAKE_TIMEOUT);
             return;
         }
         boolean pauseIsOver = pausedUntilMillis != 0 && pausedUntilMillis <= now;
@@ -248,9 +248,9 @@ final class PeerConnection {
             interest();
         }
         if (now - heardMillis >= SILENCE_MILLIS && pausedUntilMillis == 0) {
-            close(Closure.SILENT);
+            close(CloseReason.SILENT);
         } else if (!queue.isEmpty() && now - wroteMillis >= SILENCE_MILLIS) {
-            close(Closure.SLOW_READER);
+            close(CloseReason.SLOW_READER);
         } else if (open && queue.isEmpty() && now - wroteMillis >= PING_MILLIS) {
             send(PING, now);
         }

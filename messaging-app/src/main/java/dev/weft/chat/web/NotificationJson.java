@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.ChatAccess;
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.Room;
-import dev.weft.chat.core.people.Talks;
+import dev.weft.chat.core.people.PersonConversations;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.text.FileLink;
 import dev.weft.chat.text.SafeText;
@@ -44,7 +44,7 @@ final class NotificationJson {
         NodeId peer = notified.with().peer();
         Room room = peer == null ? null : labels.get(peer).orElse(null);
         if (room != null) {
-            boolean isTalk = new Talks(
+            boolean isTalk = new PersonConversations(
                             chat.view().self(), chat.view().rooms(), chat.view().people())
                     .with(room)
                     .isPresent();

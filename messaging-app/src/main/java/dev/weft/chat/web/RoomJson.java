@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.ChatAccess;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.Scope;
-import dev.weft.chat.core.people.Talks;
+import dev.weft.chat.core.people.PersonConversations;
 import dev.weft.chat.store.ChatStore;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.json.Json;
@@ -20,14 +20,15 @@ final class RoomJson {
     private final NodeId self;
     private final Names names;
     private final RoomLabels labels;
-    private final Talks talks;
+    private final PersonConversations talks;
 
     RoomJson(ChatAccess chat) {
         this.chat = chat;
         this.self = chat.view().self();
         this.names = new Names(chat.view());
         this.labels = new RoomLabels(chat.view());
-        this.talks = new Talks(self, chat.view().rooms(), chat.view().people());
+        this.talks =
+                new PersonConversations(self, chat.view().rooms(), chat.view().people());
     }
 
     /** All rooms that this chat is or was in; those it has left come last. */

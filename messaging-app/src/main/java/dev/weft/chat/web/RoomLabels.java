@@ -3,7 +3,7 @@ package dev.weft.chat.web;
 import dev.weft.chat.conversation.ChatView;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.RoomNames;
-import dev.weft.chat.core.people.Talks;
+import dev.weft.chat.core.people.PersonConversations;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.http.Problem;
 import java.util.List;
@@ -82,7 +82,7 @@ final class RoomLabels {
         }
         Names names = new Names(view);
         return names.otherPerson(typed)
-                .map(person -> new Talks(view.self(), view.rooms(), view.people())
+                .map(person -> new PersonConversations(view.self(), view.rooms(), view.people())
                         .with(person)
                         .map(Room::id)
                         .orElseGet(() -> person.machines().iterator().next()))

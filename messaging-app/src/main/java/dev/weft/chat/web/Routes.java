@@ -14,7 +14,7 @@ import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Person;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Scope;
-import dev.weft.chat.core.people.Talks;
+import dev.weft.chat.core.people.PersonConversations;
 import dev.weft.chat.text.Addition;
 import dev.weft.chat.text.Mentions;
 import dev.weft.controlplane.identity.NodeId;
@@ -92,7 +92,7 @@ final class Routes {
         ChatView view = chat.view();
         return new Names(view)
                 .otherPerson(typed)
-                .flatMap(person -> new Talks(view.self(), view.rooms(), view.people()).with(person))
+                .flatMap(person -> new PersonConversations(view.self(), view.rooms(), view.people()).with(person))
                 .map(room -> Scope.with(room.id()))
                 .orElse(Scope.with(NOBODY));
     }
@@ -210,7 +210,7 @@ final class Routes {
     /** Resolves the recipient. A person's machines are reached through a room, which the first message creates. */
     private static NodeId receiver(ChatAccess chat, String to) throws ChatRefusedException {
         ChatView before = chat.core().view();
-        Talks talks = new Talks(before.self(), before.rooms(), before.people());
+        PersonConversations talks = new PersonConversations(before.self(), before.rooms(), before.people());
         // Look up the person even when given the room's id: a machine may have been linked since.
         Optional<Person> person = new Names(before)
                 .otherPerson(to)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.chat.cli.command.DaemonFile;
-import dev.weft.chat.cli.text.Place;
+import dev.weft.chat.cli.text.PositionArgument;
 import dev.weft.chat.cli.text.TypedArguments;
 import dev.weft.chat.web.FakeDaemon;
 import dev.weft.chat.web.Scene;
@@ -78,13 +78,13 @@ class TypedTest {
     void timesAreReadAsPeopleWriteThem() {
         LocalDateTime now = LocalDateTime.parse("2026-12-18T12:00");
         for (String typed : List.of("10:30", "2026-12-18 10:30", "2026-12-18T10:30:00")) {
-            assertThat(Place.time(typed, now))
+            assertThat(PositionArgument.time(typed, now))
                     .contains(LocalDateTime.parse("2026-12-18T10:30")
                             .atZone(ZoneId.systemDefault())
                             .toInstant());
         }
-        assertThat(Place.time("2026-12-18T10:30:00Z", now)).isPresent();
-        assertThat(Place.time("soon", now)).isEmpty();
+        assertThat(PositionArgument.time("2026-12-18T10:30:00Z", now)).isPresent();
+        assertThat(PositionArgument.time("soon", now)).isEmpty();
     }
 
     @Test

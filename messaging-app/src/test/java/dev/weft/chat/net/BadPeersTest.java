@@ -46,18 +46,18 @@ class BadPeersTest {
         return hello(TestChat.NETWORK, memberPublicKey, List.of(Hello.VERSION));
     }
 
-    private void awaitClosure(Closure reason) throws IOException {
+    private void awaitClosure(CloseReason reason) throws IOException {
         awaitClosure(reason, START);
     }
 
-    private void awaitClosure(Closure reason, long now) throws IOException {
+    private void awaitClosure(CloseReason reason, long now) throws IOException {
         TestChat.turnUntil(() -> chat.network.closures().containsKey(reason.word()), now, chat);
     }
 
     @Test
     void anAddressOfNoMember() throws IOException {
         try (RawPeer raw = new RawPeer(TestChat.address(22), chat)) {
-            awaitClosure(Closure.NOT_A_MEMBER);
+            awaitClosure(CloseReason.NOT_A_MEMBER);
             assertThat(raw.isEnded()).isTrue();
         }
     }
@@ -77,7 +77,7 @@ class BadPeersTest {
     void noHelloAtAll() throws IOException {
         try (RawPeer raw = new RawPeer(member, chat)) {
             raw.frame("GET / HTTP/1.1".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
-            awaitClosure(Closure.MALFORMED);
+            awaitClosure(CloseReason.MALFORMED);
         }
     }
 
@@ -88,7 +88,7 @@ class BadPeersTest {
                     FrameTypes.HELLO,
                     hello(new NetworkId(8, 8), memberPublicKey, List.of(Hello.VERSION))
                             .encode()));
-            awaitClosure(Closure.WRONG_NETWORK);
+            awaitClosure(CloseReason.WRONG_NETWORK);
         }
     }
 
@@ -98,7 +98,7 @@ class BadPeersTest {
             raw.frame(FrameTypes.frame(
                     FrameTypes.HELLO,
                     hello(TestChat.NETWORK, memberPublicKey, List.of(7, 8)).encode()));
-            awaitClosure(Closure.NO_COMMON_VERSION);
+            awaitClosure(CloseReason.NO_COMMON_VERSION);
         }
     }
 
@@ -109,7 +109,7 @@ class BadPeersTest {
             raw.frame(FrameTypes.frame(
                     FrameTypes.HELLO,
                     hello(TestChat.NETWORK, other, List.of(Hello.VERSION)).encode()));
-            awaitClosure(Closure.WRONG_KEY);
+            awaitClosure(CloseReason.WRONG_KEY);
         }
     }
 
@@ -118,7 +118,7 @@ class BadPeersTest {
         try (RawPeer raw = new RawPeer(member, chat)) {
             raw.frame(FrameTypes.frame(FrameTypes.HELLO, goodHello().encode()));
             raw.frame(FrameTypes.frame(FrameTypes.PROOF, new byte[Crypto.SIGNATURE_BYTES]));
-            awaitClosure(Closure.FORGED);
+            awaitClosure(CloseReason.FORGED);
         }
     }
 
@@ -132,7 +132,7 @@ class BadPeersTest {
         try (RawPeer raw = new RawPeer(member, chat)) {
             raw.frame(FrameTypes.frame(FrameTypes.HELLO, goodHello().encode()));
             raw.frame(recorded);
-            awaitClosure(Closure.FORGED);
+            awaitClosure(CloseReason.FORGED);
         }
     }
 
@@ -153,7 +153,7 @@ class BadPeersTest {
             chat.turn(START);
             byte[] unused = raw.read();
             raw.frame(raw.read());
-            awaitClosure(Closure.FORGED);
+            awaitClosure(CloseReason.FORGED);
         }
     }
 
@@ -161,7 +161,7 @@ class BadPeersTest {
     void nothingAtAll() throws IOException {
         try (RawPeer raw = new RawPeer(member, chat)) {
             chat.turn(START);
-            awaitClosure(Closure.HANDSHAKE_TIMEOUT, START + PeerConnection.HANDSHAKE_MILLIS);
+            awaitClosure(CloseReason.HANDSHAKE_TIMEOUT, START + PeerConnection.HANDSHAKE_MILLIS);
             byte[] unused = raw.read();
             assertThat(raw.isEnded()).isTrue();
         }
@@ -173,7 +173,7 @@ class BadPeersTest {
         for (int i = 0; i < raws.length; i++) {
             raws[i] = new RawPeer(member, chat);
         }
-        awaitClosure(Closure.TOO_MANY);
+        awaitClosure(CloseReason.TOO_MANY);
         for (RawPeer raw : raws) {
             raw.close();
         }
@@ -190,7 +190,7 @@ class BadPeersTest {
             raw.frame(handshake.receive(raw.read()));
             TestChat.turnUntil(() -> !chat.open.isEmpty(), START, chat);
             raw.length(FrameReader.MAX_FRAME_BYTES + 1);
-            awaitClosure(Closure.OVERSIZE);
+            awaitClosure(CloseReason.OVERSIZE);
         }
     }
 }

@@ -33,7 +33,7 @@ public final class UsageText {
 
     /** A "did you mean" suffix for a message; empty if no word is close. */
     public static String meant(String typed, Collection<String> words) {
-        return Near.of(typed, words)
+        return TypoSuggestion.of(typed, words)
                 .map(word -> "; did you mean '" + word + "'?")
                 .orElse("");
     }

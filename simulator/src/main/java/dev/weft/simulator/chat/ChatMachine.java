@@ -28,7 +28,7 @@ final class ChatMachine {
     private final Crypto crypto;
     ChatIdentity identity;
     MemoryChatStore disk = new MemoryChatStore();
-    Platter platter = new Platter(disk);
+    SimulatedChatDisk platter = new SimulatedChatDisk(disk);
     /** Old copies of the disk, the oldest first. */
     final List<MemoryChatStore> backups = new ArrayList<>();
 
@@ -68,7 +68,7 @@ final class ChatMachine {
     /** Frames that a bad machine has seen and may send again. */
     final List<byte[]> overheard = new ArrayList<>();
 
-    final List<Cable.End> ends = new ArrayList<>();
+    final List<SimulatedConnection.End> ends = new ArrayList<>();
     long lastConnection;
     /** The core was given something of which no step was taken yet. */
     boolean hasGathered;
@@ -119,7 +119,7 @@ final class ChatMachine {
 
     void boot(ChatConfig config, Moment now, RandomGenerator random) {
         bootedAt = now.millis();
-        platter = new Platter(disk);
+        platter = new SimulatedChatDisk(disk);
         core = new ChatCore(config, identity, crypto, random, disk, now);
         run++;
     }

@@ -14,12 +14,12 @@ final class ChatMachines {
 
     private final ChatWorld world;
     private final ChatOracles oracles;
-    final ChatCables cables;
+    final ChatConnections cables;
 
     ChatMachines(ChatWorld world, ChatOracles oracles) {
         this.world = world;
         this.oracles = oracles;
-        this.cables = new ChatCables(world, this);
+        this.cables = new ChatConnections(world, this);
     }
 
     void boot(ChatMachine machine) {
@@ -150,7 +150,7 @@ final class ChatMachines {
         }
     }
 
-    private static List<Cable.End> ends(ChatMachine machine, long connection) {
+    private static List<SimulatedConnection.End> ends(ChatMachine machine, long connection) {
         return machine.ends.stream()
                 .filter(end -> end.connection == connection && end.isOpen)
                 .toList();

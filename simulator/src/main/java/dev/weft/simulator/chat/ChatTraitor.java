@@ -27,11 +27,11 @@ final class ChatTraitor {
     private static final int TAIL_BYTES = 66;
 
     private final ChatWorld world;
-    private final ChatCables cables;
+    private final ChatConnections cables;
     private final RandomGenerator random;
     private long lastForged = 1_000_000;
 
-    ChatTraitor(ChatWorld world, ChatCables cables) {
+    ChatTraitor(ChatWorld world, ChatConnections cables) {
         this.world = world;
         this.cables = cables;
         this.random = world.random;
@@ -90,7 +90,7 @@ final class ChatTraitor {
         if (!machine.isRunning() || machine.ends.isEmpty()) {
             return;
         }
-        Cable.End end = machine.ends.get(random.nextInt(machine.ends.size()));
+        SimulatedConnection.End end = machine.ends.get(random.nextInt(machine.ends.size()));
         if (random.nextInt(3) == 0) {
             List.copyOf(machine.ends).forEach(each -> forgeReceipts(machine, each));
         }
@@ -110,19 +110,19 @@ final class ChatTraitor {
         }
     }
 
-    private void send(Cable.End end, Frame frame) {
+    private void send(SimulatedConnection.End end, Frame frame) {
         if (end.isOpen) {
             cables.send(end, FrameCodec.encode(end.machine.core().startNumber(), frame));
         }
     }
 
-    private void raw(Cable.End end, byte[] frame) {
+    private void raw(SimulatedConnection.End end, byte[] frame) {
         if (end.isOpen) {
             cables.send(end, frame);
         }
     }
 
-    private void replay(ChatMachine machine, Cable.End end) {
+    private void replay(ChatMachine machine, SimulatedConnection.End end) {
         if (!machine.overheard.isEmpty()) {
             raw(end, machine.overheard.get(random.nextInt(machine.overheard.size())));
         }
@@ -153,7 +153,7 @@ final class ChatTraitor {
                 body.encode());
     }
 
-    private void live(Cable.End end, Entry entry) {
+    private void live(SimulatedConnection.End end, Entry entry) {
         send(end, new Frame.Live(entry.wire()));
     }
 
@@ -161,7 +161,7 @@ final class ChatTraitor {
         return (1_800_000_000_000L + world.now() + random.nextLong(1_000)) << 16;
     }
 
-    private void forgeAuthor(ChatMachine machine, Cable.End end) {
+    private void forgeAuthor(ChatMachine machine, SimulatedConnection.End end) {
         ChatMachine victim = world.anyMachine();
         Entry forged = sign(machine, victim.identity.key(), random.nextLong(1, 50), soon(), List.of());
         send(end, new Frame.Entries(random.nextLong(1, 40), 1, forged.sequence(), List.of(forged.wire())));
@@ -169,7 +169,7 @@ final class ChatTraitor {
     }
 
     /** For what a good other side still wants receipts for, whoever is to give them. */
-    private void forgeReceipts(ChatMachine machine, Cable.End end) {
+    private void forgeReceipts(ChatMachine machine, SimulatedConnection.End end) {
         ChatMachine victim = end.other().machine;
         for (StoredDirect message :
                 victim.isBad ? List.<StoredDirect>of() : victim.disk.load().open()) {
@@ -183,7 +183,7 @@ final class ChatTraitor {
         }
     }
 
-    private void claim(Cable.End end) {
+    private void claim(SimulatedConnection.End end) {
         List<Frame.Held> held = new ArrayList<>();
         for (ChatMachine other : world.machines) {
             long first = random.nextLong(1, 60);
@@ -194,12 +194,12 @@ final class ChatTraitor {
 
     /** Tells one something else than the others. */
     private void fork(ChatMachine machine) {
-        for (Cable.End end : List.copyOf(machine.ends)) {
+        for (SimulatedConnection.End end : List.copyOf(machine.ends)) {
             live(end, entry(machine, 1, soon(), List.of()));
         }
     }
 
-    private void nameFalseParents(ChatMachine machine, Cable.End end) {
+    private void nameFalseParents(ChatMachine machine, SimulatedConnection.End end) {
         ChatMachine victim = world.anyMachine();
         live(
                 end,
@@ -210,7 +210,7 @@ final class ChatTraitor {
                         List.of(new GroupBody.Parent(victim.chatId(), random.nextLong(1, 500), random.nextLong()))));
     }
 
-    private void junk(Cable.End end) {
+    private void junk(SimulatedConnection.End end) {
         byte[] bytes = new byte[random.nextInt(2, 200)];
         random.nextBytes(bytes);
         if (random.nextBoolean()) {
@@ -219,7 +219,7 @@ final class ChatTraitor {
         raw(end, bytes);
     }
 
-    private void flood(ChatMachine machine, Cable.End end) {
+    private void flood(ChatMachine machine, SimulatedConnection.End end) {
         int kind = random.nextInt(3);
         long time = soon();
         for (int i = 0; i < FLOOD; i++) {
@@ -232,7 +232,7 @@ final class ChatTraitor {
     }
 
     /** With an id of another one, or for somebody else. */
-    private void direct(ChatMachine machine, Cable.End end) {
+    private void direct(ChatMachine machine, SimulatedConnection.End end) {
         List<MessageId.Direct> ids = List.copyOf(world.truth.directs.keySet());
         MessageId.Direct id = ids.isEmpty() || random.nextBoolean()
                 ? new MessageId.Direct(random.nextLong(), random.nextLong())

@@ -73,7 +73,7 @@ final class ChatWorld {
         }
     }
 
-    void noteFrame(Cable.End end, byte[] frame) {
+    void noteFrame(SimulatedConnection.End end, byte[] frame) {
         if (VERBOSE) {
             try {
                 note(end.machine, "hears from " + end.other().machine + ": " + FrameCodec.decode(frame));

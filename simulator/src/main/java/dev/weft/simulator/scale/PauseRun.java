@@ -1,7 +1,7 @@
 package dev.weft.simulator.scale;
 
+import dev.weft.simulator.scale.network.LinkConditions;
 import dev.weft.simulator.scale.network.Mesh;
-import dev.weft.simulator.scale.network.Weather;
 import java.util.SplittableRandom;
 
 /**
@@ -30,7 +30,7 @@ public final class PauseRun {
 
     private PauseRun(PausePlan plan) {
         this.plan = plan;
-        this.mesh = plan.rules().mesh(plan.nodes(), Weather.withLoss(plan.lossPercent()), plan.seed());
+        this.mesh = plan.rules().mesh(plan.nodes(), LinkConditions.withLoss(plan.lossPercent()), plan.seed());
         this.random = new SplittableRandom(~plan.seed());
     }
 

@@ -1,8 +1,8 @@
 package dev.weft.simulator.scale;
 
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
+import dev.weft.simulator.scale.network.LinkConditions;
 import dev.weft.simulator.scale.network.Mesh;
-import dev.weft.simulator.scale.network.Weather;
 import dev.weft.simulator.scale.swim.SwimPeer;
 import dev.weft.simulator.scale.swim.SwimRules;
 import dev.weft.simulator.scale.weft.Feeds;
@@ -22,7 +22,7 @@ public enum RuleSet {
     }
 
     /** A mesh of such nodes, not started yet. */
-    Mesh mesh(int nodes, Weather weather, long seed) {
+    Mesh mesh(int nodes, LinkConditions weather, long seed) {
         return switch (this) {
             case WEFT -> {
                 Feeds feeds = new Feeds(new Population(nodes, new SplittableRandom(seed)));

@@ -1,8 +1,8 @@
 package dev.weft.simulator.scale;
 
+import dev.weft.simulator.scale.network.LinkConditions;
 import dev.weft.simulator.scale.network.Mesh;
 import dev.weft.simulator.scale.network.Tally;
-import dev.weft.simulator.scale.network.Weather;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -26,7 +26,7 @@ public final class ScaleRun {
 
     private ScaleRun(ScalePlan plan, Consumer<String> progress) {
         this.plan = plan;
-        this.mesh = plan.rules().mesh(plan.nodes(), Weather.withLoss(plan.lossPercent()), plan.seed());
+        this.mesh = plan.rules().mesh(plan.nodes(), LinkConditions.withLoss(plan.lossPercent()), plan.seed());
         this.random = new SplittableRandom(~plan.seed());
         this.progress = progress;
     }

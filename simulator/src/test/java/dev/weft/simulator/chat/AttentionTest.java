@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Preferences;
 import dev.weft.chat.conversation.Scope;
-import dev.weft.chat.core.attention.Attention;
+import dev.weft.chat.core.attention.Notifier;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.text.Reply;
 import java.util.List;
@@ -48,7 +48,7 @@ class AttentionTest {
         circle.say(beta, "one");
         circle.say(beta, "two");
         assertThat(told()).isEmpty();
-        circle.pass(Attention.UNREAD_MILLIS);
+        circle.pass(Notifier.UNREAD_MILLIS);
         assertThat(told()).singleElement().satisfies(told -> {
             assertThat(told.with()).isEqualTo(Scope.GROUP);
             assertThat(told.count()).isEqualTo(2);
@@ -57,7 +57,7 @@ class AttentionTest {
         });
         circle.say(beta, "three");
         circle.say(beta, "four");
-        circle.pass(Attention.APART_MILLIS - 500);
+        circle.pass(Notifier.APART_MILLIS - 500);
         assertThat(told()).hasSize(1);
         circle.pass(1_000);
         assertThat(told()).extracting(Notice.Notified::count).containsExactly(2, 2);

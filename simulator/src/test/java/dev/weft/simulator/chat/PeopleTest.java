@@ -7,7 +7,7 @@ import dev.weft.chat.conversation.ChatRefusedException;
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.Person;
 import dev.weft.chat.conversation.Scope;
-import dev.weft.chat.core.attention.Attention;
+import dev.weft.chat.core.attention.Notifier;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.frame.FrameCodec;
 import dev.weft.chat.core.frame.PersonClaim;
@@ -116,7 +116,7 @@ class PeopleTest {
         circle.say(phone, "@ann lunch?");
         circle.say(phone, "> ann (" + laptop.id().shortText() + "/1): from my laptop\nreally?");
         circle.say(phone, "@laptop is that you?");
-        circle.pass(Attention.UNREAD_MILLIS);
+        circle.pass(Notifier.UNREAD_MILLIS);
         for (Circle.Chat machine : List.of(laptop, desktop)) {
             assertThat(machine.core.unreadMentions()).as(machine.name).isEqualTo(3);
             assertThat(machine.notices)

@@ -7,7 +7,7 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.nodeplane.admission.IntroductionHandler;
-import dev.weft.controlplane.nodeplane.core.Relays;
+import dev.weft.controlplane.nodeplane.core.IndirectPings;
 import dev.weft.controlplane.nodeplane.replication.SyncStarts;
 import dev.weft.controlplane.nodeplane.step.DropReason;
 import dev.weft.controlplane.nodeplane.step.Outbox;
@@ -90,7 +90,7 @@ class FloodTest extends BadInput {
 
     @Test
     void aFloodOfPingsToPassOn() {
-        for (int i = 0; i < Relays.MAX_PER_REQUESTER; i++) {
+        for (int i = 0; i < IndirectPings.MAX_PER_REQUESTER; i++) {
             assertTaken(seal(new PingRequest(i, anna.author.id)));
         }
         assertDropped(DropReason.RELAY_LIMIT, seal(new PingRequest(1, anna.author.id)));

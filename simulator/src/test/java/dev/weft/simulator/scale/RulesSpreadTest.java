@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
+import dev.weft.simulator.scale.network.LinkConditions;
 import dev.weft.simulator.scale.network.Mesh;
-import dev.weft.simulator.scale.network.Weather;
 import dev.weft.simulator.scale.weft.Feeds;
 import dev.weft.simulator.scale.weft.Population;
 import dev.weft.simulator.scale.weft.WeftPeer;
@@ -61,7 +61,7 @@ class RulesSpreadTest {
     private static long spread(List<Integer> sizes, int lossPercent) {
         Feeds feeds = new Feeds(new Population(MEMBERS, new SplittableRandom(1)));
         List<WeftPeer> peers = new ArrayList<>();
-        Mesh mesh = new Mesh(MEMBERS, Weather.withLoss(lossPercent), 1, (index, whole, random) -> {
+        Mesh mesh = new Mesh(MEMBERS, LinkConditions.withLoss(lossPercent), 1, (index, whole, random) -> {
             WeftPeer peer = new WeftPeer(index, CoreConfig.DEFAULT, whole, feeds, random);
             peers.add(peer);
             return peer;

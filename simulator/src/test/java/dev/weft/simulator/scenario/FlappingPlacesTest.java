@@ -6,7 +6,7 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.ledger.NodeRecord;
-import dev.weft.controlplane.nodeplane.admission.PlacePace;
+import dev.weft.controlplane.nodeplane.admission.EndpointChangeBackoff;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.util.List;
 import java.util.Map;
@@ -33,14 +33,14 @@ class FlappingPlacesTest {
         long before = entries();
         change(40);
         assertThat(entries() - before).isBetween(3L, 8L);
-        mesh.run(PlacePace.MAX_GAP_MILLIS);
+        mesh.run(EndpointChangeBackoff.MAX_GAP_MILLIS);
         assertThat(shownPlaces()).as("the last ones are told in the end").isEqualTo(places(40));
     }
 
     @Test
     void oneChangeIsToldAtOnceAndOtherNewsToo() {
         change(20);
-        mesh.run(PlacePace.MAX_GAP_MILLIS + PlacePace.CALM_MILLIS);
+        mesh.run(EndpointChangeBackoff.MAX_GAP_MILLIS + EndpointChangeBackoff.CALM_MILLIS);
         mesh.announce(flapping, facts(21, List.of()));
         mesh.run(100);
         assertThat(shownPlaces()).isEqualTo(places(21));

@@ -3,7 +3,7 @@ package dev.weft.simulator.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.nodeplane.replication.OwnTimes;
+import dev.weft.controlplane.nodeplane.replication.ClockAheadDetector;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** A member whose clock was wrong for a while, and what the others show of it after that. */
 class OwnTimesTest {
     private static final long YEARS = Duration.ofDays(1_500).toMillis();
-    private static final long SOON_MILLIS = 3 * OwnTimes.PERIOD_MILLIS;
+    private static final long SOON_MILLIS = 3 * ClockAheadDetector.PERIOD_MILLIS;
 
     private final VirtualMesh mesh = new VirtualMesh(9, 4, 0);
     private final SimulatedNode other = mesh.nodes.get(0);

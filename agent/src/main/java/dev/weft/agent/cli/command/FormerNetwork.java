@@ -2,13 +2,13 @@ package dev.weft.agent.cli.command;
 
 import dev.weft.agent.AgentPaths;
 import dev.weft.agent.instance.FolderOwner;
-import dev.weft.agent.instance.FormerState;
 import dev.weft.agent.instance.InstanceException;
+import dev.weft.agent.instance.LegacyStateMigration;
 import java.nio.file.Path;
 
 /** The unnamed network of version 0.1. The first command run as root moves it into the instance layout. */
 public final class FormerNetwork {
-    public static final FormerState STATE = new FormerState(AgentPaths.STATE_BASE);
+    public static final LegacyStateMigration STATE = new LegacyStateMigration(AgentPaths.STATE_BASE);
 
     private FormerNetwork() {}
 

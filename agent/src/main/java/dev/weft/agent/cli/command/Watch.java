@@ -2,7 +2,7 @@ package dev.weft.agent.cli.command;
 
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.cli.text.ErrorText;
-import dev.weft.agent.cli.text.Facts;
+import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
@@ -66,7 +66,7 @@ final class Watch {
     }
 
     private static void failure(RuntimeException e, Screen screen) {
-        new Facts(screen).print("problem", Style.RED, ErrorText.of(e));
+        new FieldPrinter(screen).print("problem", Style.RED, ErrorText.of(e));
         screen.out().println("Trying again.");
     }
 

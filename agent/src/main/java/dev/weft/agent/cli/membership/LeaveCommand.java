@@ -2,7 +2,7 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.text.Question;
+import dev.weft.agent.cli.text.ConfirmationPrompt;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.instance.Service;
 import dev.weft.program.command.Terminal;
@@ -34,7 +34,7 @@ public final class LeaveCommand extends WeftCommand {
                         .node()
                         .id()));
         if (!yes && Terminal.is(Terminal.INPUT)) {
-            Question.ask(
+            ConfirmationPrompt.ask(
                     weft().input(), err(), "Leave for good? This machine needs a new invite to come back.\n" + rules);
         } else {
             err().print(rules);

@@ -1,8 +1,8 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.ConfirmationPrompt;
 import dev.weft.agent.cli.text.Query;
-import dev.weft.agent.cli.text.Question;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.json.InvitesJson;
@@ -73,7 +73,7 @@ public final class RevokeCommand extends WeftCommand {
         }
         Instant end = since == null ? null : since.time();
         if (!yes && Terminal.is(Terminal.INPUT)) {
-            Question.ask(weft().input(), err(), preview(end));
+            ConfirmationPrompt.ask(weft().input(), err(), preview(end));
         } else {
             err().print(EndingRules.of(this, () -> {
                 MemberJson member = member();

@@ -5,7 +5,7 @@ import dev.weft.agent.cli.command.RootCommand;
 import dev.weft.agent.cli.command.Version;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
-import dev.weft.controlplane.coordinator.service.CoordinatorCard;
+import dev.weft.controlplane.coordinator.service.CoordinatorIdentity;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
 import dev.weft.controlplane.coordinator.service.CoordinatorSettings;
 import dev.weft.controlplane.coordinator.service.core.HeartbeatTimes;
@@ -135,7 +135,7 @@ final class CoordinatorCommand implements Runnable {
                 settings,
                 Version.text(),
                 service -> print(
-                        new CoordinatorCard(service.network(), service.key()),
+                        new CoordinatorIdentity(service.network(), service.key()),
                         service.address().getPort()));
     }
 
@@ -162,7 +162,7 @@ final class CoordinatorCommand implements Runnable {
         return named.isEmpty() ? USUAL_FOLDER : Path.of(named);
     }
 
-    private void print(CoordinatorCard card, int port) {
+    private void print(CoordinatorIdentity card, int port) {
         PrintWriter out = spec.commandLine().getOut();
         String place = "THIS-HOST:" + port;
         Path token = folder().resolve("reader.token");

@@ -2,7 +2,7 @@ package dev.weft.agent.cli.plane;
 
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.text.Facts;
+import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.plane.PlaneJson;
@@ -41,7 +41,7 @@ final class PlaneCommand extends WeftCommand {
     }
 
     static void print(PlaneJson plane, Screen screen) {
-        Facts facts = new Facts(screen);
+        FieldPrinter facts = new FieldPrinter(screen);
         facts.print("plane", plane.plane() + ",", "since " + plane.since());
         if (plane.source() != null) {
             facts.print("source", plane.source());

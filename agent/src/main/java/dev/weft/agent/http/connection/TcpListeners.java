@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class TcpListeners {
     private static final Logger LOG = LoggerFactory.getLogger(TcpListeners.class);
 
-    private final Listen listen;
+    private final ListenAddresses listen;
     private final Map<InetSocketAddress, Port> open = new ConcurrentHashMap<>();
     private final Map<String, String> failures = new TreeMap<>();
     private Use use;
@@ -36,7 +36,7 @@ public final class TcpListeners {
     }
 
     /** @param activation watches each port until the server has started */
-    public TcpListeners(Listen listen, SocketActivation activation) {
+    public TcpListeners(ListenAddresses listen, SocketActivation activation) {
         this.listen = listen;
         this.use = port -> activation.watch(port.socket());
     }

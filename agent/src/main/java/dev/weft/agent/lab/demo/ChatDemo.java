@@ -1,6 +1,6 @@
 package dev.weft.agent.lab.demo;
 
-import static dev.weft.agent.lab.demo.Shown.each;
+import static dev.weft.agent.lab.demo.ChatTranscript.each;
 import static dev.weft.agent.lab.demo.StepPrinter.check;
 import static dev.weft.agent.lab.demo.StepPrinter.seconds;
 import static dev.weft.agent.lab.demo.StepPrinter.within;
@@ -60,12 +60,12 @@ final class ChatDemo {
         ALL.parallelStream().forEach(node -> chatLines.send(node, "hello from node" + node));
         String id = chatLines.direct(1, 2, "for you alone");
         within(SOON, "all have the greetings in one order, and node1 knows who has what", () -> {
-            List<Shown> shown = chatLines.shown(ALL);
+            List<ChatTranscript> shown = chatLines.shown(ALL);
             return isOneHistory(shown, 3)
                     && shown.get(0).holdersOfNewestOwn() == 2
                     && shown.get(0).find(id).path("state").asText().equals("delivered");
         });
-        List<Shown> shown = chatLines.shown(ALL);
+        List<ChatTranscript> shown = chatLines.shown(ALL);
         check(each(shown.get(1).directs(), "text").equals(List.of("for you alone")), "node2 does not show it");
         check(shown.get(2).directs().isEmpty(), "node3 shows what was for node2 alone");
         check(chatLines.whatHappened(1, id).contains("receipt"), "'explain' knows of no receipt");
@@ -103,7 +103,7 @@ final class ChatDemo {
         story.step("node3 starts again", () -> {
             Deadline clock = Deadline.unlimited();
             lab.start(List.of(3));
-            Shown node3 = awaitOneHistory(3 + written.size() + 1);
+            ChatTranscript node3 = awaitOneHistory(3 + written.size() + 1);
             story.fact("killed chat back, with all that it missed", clock.elapsedMillis());
             missed.forEach(id -> check(
                     node3.find(id).path("origin").asText().equals("recovered"),
@@ -129,7 +129,7 @@ final class ChatDemo {
                             && lacks(3, List.of("node1", "node2")));
             story.fact("split seen by the chats on both sides", clock.elapsedMillis());
             toNode3.add(chatLines.direct(1, 3, "for later"));
-            List<Shown> shown = chatLines.shown(ALL);
+            List<ChatTranscript> shown = chatLines.shown(ALL);
             List<String> states = states(shown.get(0)).subList(toNode3.size() - 2, toNode3.size());
             check(List.of("queued", "unknown").contains(states.get(0)), "across the cut: " + states);
             check(states.get(1).equals("queued"), "for later: " + states);
@@ -144,7 +144,7 @@ final class ChatDemo {
         story.step("The network heals", () -> {
             Deadline clock = Deadline.unlimited();
             lab.breakUp(faults -> Faults.NONE);
-            Shown node3 = awaitOneHistory(before + 3);
+            ChatTranscript node3 = awaitOneHistory(before + 3);
             long millis = clock.elapsedMillis();
             story.fact("both histories one after healing", millis);
             within(SOON, "everybody can be reached", () -> ALL.stream().allMatch(node -> lacks(node, List.of())));
@@ -175,8 +175,8 @@ final class ChatDemo {
      * Waits until all nodes have exactly this many messages in the same order, and node3 has each of its direct
      * messages once.
      */
-    private Shown awaitOneHistory(int messages) {
-        List<Shown> last = new ArrayList<>();
+    private ChatTranscript awaitOneHistory(int messages) {
+        List<ChatTranscript> last = new ArrayList<>();
         within(COMES_BACK, "all have one history, and node1 and node3 show what node1 wrote to node3 alone", () -> {
             // The nodes are queried at different moments, so one may be ahead of another.
             last.clear();
@@ -189,21 +189,21 @@ final class ChatDemo {
         return last.get(2);
     }
 
-    private static boolean isOneHistory(List<Shown> shown, int messages) {
-        check(shown.stream().noneMatch(Shown::hasTwice), "something is shown twice");
+    private static boolean isOneHistory(List<ChatTranscript> shown, int messages) {
+        check(shown.stream().noneMatch(ChatTranscript::hasTwice), "something is shown twice");
         Stream<List<String>> histories = shown.stream().map(one -> each(one.messages(), "id"));
-        return shown.stream().noneMatch(Shown::hasGap)
+        return shown.stream().noneMatch(ChatTranscript::hasGap)
                 && shown.get(0).messages().size() == messages
                 && histories.distinct().count() == 1;
     }
 
-    private static List<JsonNode> toNode3(Shown shown) {
+    private static List<JsonNode> toNode3(ChatTranscript shown) {
         return shown.directs().stream()
                 .filter(item -> item.path("to").path("name").asText().equals("node3"))
                 .toList();
     }
 
-    private static List<String> states(Shown node1) {
+    private static List<String> states(ChatTranscript node1) {
         return each(toNode3(node1), "state");
     }
 

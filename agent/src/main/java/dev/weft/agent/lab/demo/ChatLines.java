@@ -43,15 +43,15 @@ public final class ChatLines {
     }
 
     /** The conversation that a node currently shows. */
-    public Shown shown(int node) {
-        return new Shown(run(node, "log", "--json", "--limit", MOST_ITEMS)
+    public ChatTranscript shown(int node) {
+        return new ChatTranscript(run(node, "log", "--json", "--limit", MOST_ITEMS)
                 .lines()
                 .map(ChatLines::parse)
                 .toList());
     }
 
     /** Queries several nodes in parallel, since each command occupies a core for a moment. */
-    public List<Shown> shown(List<Integer> nodes) {
+    public List<ChatTranscript> shown(List<Integer> nodes) {
         return nodes.parallelStream().map(this::shown).toList();
     }
 

@@ -137,10 +137,11 @@ public final class PlanesDemo {
     /** Waits until every message is shown on every node it was addressed to. */
     private static void awaitDelivery(ChatLines chatLines, BackgroundChat backgroundChat) {
         within(SOON, "every message has arrived", () -> {
-            List<Shown> shown = chatLines.shown(ALL);
+            List<ChatTranscript> shown = chatLines.shown(ALL);
             return shown.stream()
-                            .allMatch(one -> Shown.each(one.messages(), "id").containsAll(backgroundChat.toAll()))
-                    && Shown.each(shown.get(1).directs(), "id").containsAll(backgroundChat.toOne());
+                            .allMatch(one ->
+                                    ChatTranscript.each(one.messages(), "id").containsAll(backgroundChat.toAll()))
+                    && ChatTranscript.each(shown.get(1).directs(), "id").containsAll(backgroundChat.toOne());
         });
     }
 }

@@ -29,7 +29,7 @@ final class Stage {
     private final Lab lab;
     private final Mesh mesh;
     private final NodeLogs logs;
-    private final Letters letters;
+    private final ScenarioMessages letters;
     private final Consumer<String> progress;
     private final Instant begin = Deadline.now();
     private final List<Step> steps = new ArrayList<>();
@@ -47,7 +47,7 @@ final class Stage {
         this.lab = lab;
         this.mesh = new Mesh(lab);
         this.logs = logs;
-        this.letters = new Letters(lab);
+        this.letters = new ScenarioMessages(lab);
         this.progress = progress;
     }
 
@@ -115,7 +115,7 @@ final class Stage {
         }
     }
 
-    Letters letters() {
+    ScenarioMessages letters() {
         return letters;
     }
 

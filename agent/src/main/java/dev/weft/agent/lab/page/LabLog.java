@@ -1,7 +1,7 @@
 package dev.weft.agent.lab.page;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.weft.agent.lab.DeedLog;
+import dev.weft.agent.lab.LabActionLog;
 import dev.weft.agent.lab.network.LabState;
 import dev.weft.agent.lab.process.GrowingLog;
 import dev.weft.agent.lab.process.LabFolder;
@@ -62,7 +62,7 @@ final class LabLog {
 
     /** The lines after the given line number; 0 returns all retained lines. */
     synchronized List<Line> after(long number, List<LabState.Node> nodes) {
-        List<Found> found = new ArrayList<>(readOn("", DeedLog.file(folder)));
+        List<Found> found = new ArrayList<>(readOn("", LabActionLog.file(folder)));
         for (LabState.Node node : nodes) {
             found.addAll(readOn(node.name(), folder.node(node.name()).agentLog()));
         }

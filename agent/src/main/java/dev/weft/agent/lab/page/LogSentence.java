@@ -1,6 +1,6 @@
 package dev.weft.agent.lab.page;
 
-import dev.weft.agent.lab.DeedLog;
+import dev.weft.agent.lab.LabActionLog;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ record LogSentence(String kind, String text, @Nullable String entry) {
         Words words = new Words(fields, names);
         return Optional.ofNullable(
                 switch (words.of("event")) {
-                    case DeedLog.EVENT -> new LogSentence("deed", words.of("text"), null);
+                    case LabActionLog.EVENT -> new LogSentence("deed", words.of("text"), null);
                     case "node.started" ->
                         words.said(
                                 "good",

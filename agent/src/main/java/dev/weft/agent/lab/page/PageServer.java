@@ -86,16 +86,16 @@ public final class PageServer implements AutoCloseable {
             throw Problem.ofField("after", "the number of a line");
         }
         LabState state = lab.state();
-        answer(context, SeenJson.of(lab, state, log.after(number, state.hosts())));
+        answer(context, LabSnapshotJson.of(lab, state, log.after(number, state.hosts())));
     }
 
     private void change(Context context) throws IOException {
-        RequestBody.read(context, Deed.class, MAX_BODY_BYTES).doTo(lab);
+        RequestBody.read(context, LabAction.class, MAX_BODY_BYTES).doTo(lab);
         LabState state = lab.state();
-        answer(context, SeenJson.of(lab, state, List.of()));
+        answer(context, LabSnapshotJson.of(lab, state, List.of()));
     }
 
-    private static void answer(Context context, SeenJson seen) {
+    private static void answer(Context context, LabSnapshotJson seen) {
         context.contentType("application/json")
                 .header("Cache-Control", "no-store")
                 .result(Json.bytes(seen));

@@ -166,7 +166,7 @@ public final class Netlink implements NetworkState {
 
     @Override
     public boolean mayHaveIptables() {
-        return OlderFilters.mayBeInUse();
+        return LegacyIptables.mayBeInUse();
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.network.IpPrefix;
-import dev.weft.agent.os.network.LinkNature;
+import dev.weft.agent.os.network.LinkProperties;
 import dev.weft.agent.os.network.Rule;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -43,10 +43,10 @@ sealed interface RouteMessage {
             boolean loopback,
             int mtu,
             boolean forwards,
-            LinkNature nature)
+            LinkProperties nature)
             implements RouteMessage {}
 
-    /** An interface address; see {@link LinkNature} for {@code passing}. */
+    /** An interface address; see {@link LinkProperties} for {@code passing}. */
     record OfAddress(boolean removed, int index, IpPrefix address, boolean passing) implements RouteMessage {}
 
     /** A routing rule for packets that arrive on an interface. */
@@ -101,12 +101,12 @@ sealed interface RouteMessage {
     }
 
     /** IFLA_LINKINFO with IFLA_INFO_KIND, IFLA_MASTER, and IFLA_LINK without IFLA_LINK_NETNSID. */
-    private static LinkNature nature(Map<Integer, ByteBuffer> attributes) {
+    private static LinkProperties nature(Map<Integer, ByteBuffer> attributes) {
         String kind = Optional.ofNullable(attributes.get(18))
                 .map(info -> new NetlinkMessage(0, 0, 0, info).attributes(0))
                 .flatMap(info -> NetlinkMessage.text(info, 1))
                 .orElse("");
-        return new LinkNature(
+        return new LinkProperties(
                 kind,
                 NetlinkMessage.number(attributes, 10).orElse(0),
                 kind.equals("veth") && attributes.containsKey(5) && !attributes.containsKey(37),

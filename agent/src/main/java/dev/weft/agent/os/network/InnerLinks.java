@@ -42,7 +42,7 @@ final class InnerLinks {
     }
 
     boolean isInner(Link link) {
-        LinkNature nature = link.nature();
+        LinkProperties nature = link.nature();
         return switch (nature.kind()) {
             // A bridge with a hardware port is the machine's uplink, whatever its name.
             case "bridge" -> all.stream().noneMatch(port -> port.nature().master() == link.index() && isHardware(port));

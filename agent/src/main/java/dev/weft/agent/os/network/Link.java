@@ -14,14 +14,20 @@ import java.util.List;
  * @param nature what kind of interface it is
  */
 public record Link(
-        int index, String name, boolean up, boolean loopback, int mtu, List<IpPrefix> addresses, LinkNature nature) {
+        int index,
+        String name,
+        boolean up,
+        boolean loopback,
+        int mtu,
+        List<IpPrefix> addresses,
+        LinkProperties nature) {
     public Link {
         addresses = List.copyOf(addresses);
     }
 
     /** Creates a hardware interface. */
     public Link(int index, String name, boolean up, boolean loopback, int mtu, List<IpPrefix> addresses) {
-        this(index, name, up, loopback, mtu, addresses, LinkNature.HARDWARE);
+        this(index, name, up, loopback, mtu, addresses, LinkProperties.HARDWARE);
     }
 
     /** The kernel's interface kind, such as {@code bridge}; empty for hardware. */

@@ -5,9 +5,9 @@ import dev.weft.agent.os.machine.FilterTable;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.PortSet;
-import dev.weft.controlplane.rules.Word;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,12 +73,12 @@ public record AccessTable(String text, List<String> sources, Map<InetAddress, Po
                 }
             });
         }
-        Word refusing = incoming.refuses(null);
+        AuthorRules refusing = incoming.refuses(null);
         TableText text =
                 new TableText(nameOf(interfaceName), interfaceName, controlPort(incoming, view), untrackedPort);
         text.others(others, refusing == null ? "" : source(refusing));
         for (Member member : exceptions) {
-            Word word = incoming.refuses(member.id());
+            AuthorRules word = incoming.refuses(member.id());
             text.sender(member, named.getOrDefault(member.meshIp6(), others), word == null ? "" : source(word));
         }
         return new AccessTable(
@@ -89,7 +89,7 @@ public record AccessTable(String text, List<String> sources, Map<InetAddress, Po
                 others);
     }
 
-    private static String source(Word word) {
+    private static String source(AuthorRules word) {
         return word.signed() == null ? "in weft.toml" : word.signed().entry().shortText();
     }
 

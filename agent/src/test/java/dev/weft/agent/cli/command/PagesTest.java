@@ -2,7 +2,7 @@ package dev.weft.agent.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.cli.text.Facts;
+import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.NaturalOrder;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
@@ -82,8 +82,8 @@ class PagesTest {
     @ParameterizedTest
     @ValueSource(ints = {20, 30, 40, 200})
     void factsGoOnBelowAndFit(int width) {
-        new Facts(screen(width)).print("node", "node1", "(vlchpoxydgmhz4xhl5mzed7yam)");
-        new Facts(screen(width)).print("problem", Style.RED, "interface wg0 is not there and cannot be made");
+        new FieldPrinter(screen(width)).print("node", "node1", "(vlchpoxydgmhz4xhl5mzed7yam)");
+        new FieldPrinter(screen(width)).print("problem", Style.RED, "interface wg0 is not there and cannot be made");
 
         List<String> lines = text.toString().lines().toList();
         assertThat(lines).allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(width));

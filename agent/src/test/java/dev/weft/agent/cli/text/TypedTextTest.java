@@ -147,12 +147,12 @@ class TypedTextTest {
         StringWriter shown = new StringWriter();
         PrintWriter terminal = new PrintWriter(shown);
 
-        Question.ask(typed("Yes\n"), terminal, "Revoke node3?");
+        ConfirmationPrompt.ask(typed("Yes\n"), terminal, "Revoke node3?");
 
         assertThat(shown.toString()).isEqualTo("Revoke node3?\nGo on? [y/N] ");
         for (String answer : List.of("", "\n", "no\n", "yesterday\n")) {
             Assertions.assertThatExceptionOfType(CliException.class)
-                    .isThrownBy(() -> Question.ask(typed(answer), terminal, "Revoke node3?"))
+                    .isThrownBy(() -> ConfirmationPrompt.ask(typed(answer), terminal, "Revoke node3?"))
                     .withMessage("nothing was done");
         }
     }

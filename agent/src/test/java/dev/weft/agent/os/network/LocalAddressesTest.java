@@ -75,7 +75,7 @@ class LocalAddressesTest {
                 false,
                 1500,
                 addresses,
-                new LinkNature("", 0, false, true, Set.copyOf(addresses.subList(1, 3))));
+                new LinkProperties("", 0, false, true, Set.copyOf(addresses.subList(1, 3))));
         // The kernel prefers to send from the temporary one.
         assertThat(find(List.of(ethernet), "2001:db8:0:0:0:0:0:77")).containsExactly("2001:db8:0:0:0:0:0:5");
     }
@@ -88,7 +88,7 @@ class LocalAddressesTest {
                 false,
                 1500,
                 prefixes(addresses),
-                new LinkNature(kind, master, false, true, Set.of()));
+                new LinkProperties(kind, master, false, true, Set.of()));
     }
 
     private static List<String> find(Link... links) {

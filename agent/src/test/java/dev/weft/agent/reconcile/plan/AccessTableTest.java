@@ -8,9 +8,9 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
-import dev.weft.controlplane.rules.Word;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -26,7 +26,7 @@ class AccessTableTest {
         View view = Worlds.view(IntStream.rangeClosed(1, members)
                 .mapToObj(number -> Worlds.member(number, MemberStatus.ALIVE))
                 .toArray(Member[]::new));
-        Word word = new Word(Worlds.node(1), RuleFile.parseSigned(text), null);
+        AuthorRules word = new AuthorRules(Worlds.node(1), RuleFile.parseSigned(text), null);
         return AccessTable.of(new Rulebook(view, List.of(word)).into(Worlds.node(1)), view, "wg0", 0);
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
  *     current one
  * @param seen the counter of the newest update received; later updates may still be in transit
  * @param digest the digest of all the machine's entries; if the coordinator's matches, it sends no entries and
- *     identifies machines by their {@link Places}
+ *     identifies machines by their {@link AuthorIndex}
  * @param entries how many entries of that run's log the machine has received
  * @param statuses the number of the last status change received
  * @param leaving whether the coordinator should stop tracking the machine's liveness

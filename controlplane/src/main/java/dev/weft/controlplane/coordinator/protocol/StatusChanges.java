@@ -15,7 +15,7 @@ import java.util.Map;
  *
  * @param window the numbers of the changes
  * @param changes each machine's new status
- * @param byPlace the same for machines identified by their {@link Places}
+ * @param byPlace the same for machines identified by their {@link AuthorIndex}
  */
 public record StatusChanges(Window window, Map<NodeId, Heard> changes, Map<Integer, Heard> byPlace) {
     public static final int BYTES_BY_ID = NodeId.BYTES + 1;

@@ -129,9 +129,9 @@ public final class CoordinatorService implements AutoCloseable {
      * @return the network and the key that machines will pin
      * @throws StoreException if the folder belongs to another network, or has no network yet and none is given
      */
-    public static CoordinatorCard prepare(Path folder, Optional<NetworkId> network) {
+    public static CoordinatorIdentity prepare(Path folder, Optional<NetworkId> network) {
         NetworkId known = CoordinatorFolder.network(folder, network);
-        return new CoordinatorCard(known, CoordinatorFolder.tls(folder).name());
+        return new CoordinatorIdentity(known, CoordinatorFolder.tls(folder).name());
     }
 
     /** Whether the core responds within the given time. */

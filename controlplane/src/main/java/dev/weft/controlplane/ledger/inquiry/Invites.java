@@ -58,7 +58,7 @@ public final class Invites {
      * @param now decides which of them have expired
      */
     public static List<Item> of(LedgerCopy copy, Instant now) {
-        Ledger ledger = CheckedBefore.ledger(copy);
+        Ledger ledger = NonVerifyingCrypto.ledger(copy);
         Map<PublicKey32, List<NodeId>> joined = joined(ledger);
         Set<Invite> seen = new HashSet<>();
         return ledger.feeds().entries().stream()

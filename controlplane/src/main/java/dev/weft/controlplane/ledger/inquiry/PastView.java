@@ -36,7 +36,10 @@ public record PastView(
     /** Replays the entries written at or before {@code time}. */
     public static PastView at(LedgerCopy ledger, Instant time) {
         View view = Replay.ofHeld(
-                        ledger.view().network(), CheckedBefore.CRYPTO, ledger.self(), LedgerPage.until(ledger, time))
+                        ledger.view().network(),
+                        NonVerifyingCrypto.CRYPTO,
+                        ledger.self(),
+                        LedgerPage.until(ledger, time))
                 .view();
         Gaps gaps = Gaps.of(ledger);
         Instant over = gaps.overAt(time).orElse(null);

@@ -41,7 +41,7 @@ public final class Announcer {
     private final EntryIntake intake;
     private final GossipRounds gossip;
     private final Outbox outbox;
-    private final PlacePace places = new PlacePace();
+    private final EndpointChangeBackoff places = new EndpointChangeBackoff();
     private @Nullable LocalFacts facts;
     private long repeatAt = Long.MAX_VALUE;
     private long placesAt = Long.MAX_VALUE;

@@ -12,7 +12,7 @@ import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import dev.weft.controlplane.nodeplane.replication.SyncEngine;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.DropReason;
-import dev.weft.controlplane.nodeplane.step.LeastRecent;
+import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.ThrottledLog;
 import dev.weft.controlplane.nodeplane.wire.Introduction;
@@ -61,8 +61,8 @@ public final class IntroductionHandler {
     private final Transmitter transmitter;
     private final Reachability reachability;
     private final Outbox outbox;
-    private final LeastRecent<NodeId, Long> answeredAt = new LeastRecent<>(MAX_ANSWERED);
-    private final LeastRecent<NodeId, Long> packetsAt = new LeastRecent<>(MAX_ANSWERED);
+    private final LruMap<NodeId, Long> answeredAt = new LruMap<>(MAX_ANSWERED);
+    private final LruMap<NodeId, Long> packetsAt = new LruMap<>(MAX_ANSWERED);
     private final ThrottledLog refusals;
 
     private long second;
@@ -223,7 +223,7 @@ public final class IntroductionHandler {
         return isDue(node, answeredAt, ANSWER_PERIOD_MILLIS);
     }
 
-    private boolean isDue(NodeId node, LeastRecent<NodeId, Long> lastAt, long periodMillis) {
+    private boolean isDue(NodeId node, LruMap<NodeId, Long> lastAt, long periodMillis) {
         Long last = lastAt.get(node);
         if (last != null && clock.millis() - last < periodMillis) {
             return false;

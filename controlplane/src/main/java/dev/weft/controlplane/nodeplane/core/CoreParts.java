@@ -24,16 +24,16 @@ import dev.weft.controlplane.nodeplane.delivery.PeerDirectory;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
 import dev.weft.controlplane.nodeplane.reach.Firewalls;
-import dev.weft.controlplane.nodeplane.reach.Observed;
+import dev.weft.controlplane.nodeplane.reach.ObservedEndpoints;
 import dev.weft.controlplane.nodeplane.reach.Reachability;
 import dev.weft.controlplane.nodeplane.reach.RelayChoice;
 import dev.weft.controlplane.nodeplane.reach.Sightings;
 import dev.weft.controlplane.nodeplane.reach.TunnelProbes;
 import dev.weft.controlplane.nodeplane.reach.TunnelSurvey;
+import dev.weft.controlplane.nodeplane.replication.ClockAheadDetector;
 import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import dev.weft.controlplane.nodeplane.replication.GossipRounds;
 import dev.weft.controlplane.nodeplane.replication.OwnFeed;
-import dev.weft.controlplane.nodeplane.replication.OwnTimes;
 import dev.weft.controlplane.nodeplane.replication.Pull;
 import dev.weft.controlplane.nodeplane.replication.Retention;
 import dev.weft.controlplane.nodeplane.replication.SyncDialogue;
@@ -73,7 +73,7 @@ final class CoreParts {
     final OwnStanding standing;
     final Joining joining;
     final Retention retention;
-    final OwnTimes ownTimes;
+    final ClockAheadDetector ownTimes;
     final LeaveAnnouncement leaveAnnouncement;
     final FailureDetector detector;
     final Reachability reachability;
@@ -120,7 +120,7 @@ final class CoreParts {
         this.joining =
                 new Joining(clock, config, activeRole, ledger, members, this.contacts.keySet(), transmitter, outbox);
         this.retention = new Retention(self, clock, config.retention(), ledger, intake);
-        this.ownTimes = new OwnTimes(clock, ledger, ownFeed, intake, outbox);
+        this.ownTimes = new ClockAheadDetector(clock, ledger, ownFeed, intake, outbox);
         this.gossip = new GossipRounds(config, activeRole, ledger, members, news, transmitter, random);
         this.announcer = new Announcer(self, clock, ledger, ownFeed, intake, gossip, outbox);
         this.inviter = new Inviter(self, clock, crypto, keys, ledger, members, intake, announcer, random);
@@ -138,7 +138,7 @@ final class CoreParts {
                 addresses,
                 tunnels,
                 new Sightings(clock, ledger, members, addresses, tunnels, transmitter),
-                new Observed(clock, tunnels, members::isPresent),
+                new ObservedEndpoints(clock, tunnels, members::isPresent),
                 relays,
                 probes,
                 new Firewalls(self, activeRole, ledger, tunnels, probes, transmitter),

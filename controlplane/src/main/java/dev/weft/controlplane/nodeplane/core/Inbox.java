@@ -62,7 +62,7 @@ final class Inbox {
     private final Answers answers;
     private final Outbox outbox;
     private final RandomGenerator random;
-    private final Relays relays = new Relays();
+    private final IndirectPings relays = new IndirectPings();
     private final SourceLimits sources = new SourceLimits();
 
     /** Receives peers' responses to this node's introductions and digests. */
@@ -282,7 +282,7 @@ final class Inbox {
     private void relay(NodeId requester, PingRequest request) {
         long probeId = random.nextLong() >>> 1;
         long millis = clock.millis();
-        if (relays.add(probeId, new Relays.Relay(requester, request.probeId(), request.target(), millis))) {
+        if (relays.add(probeId, new IndirectPings.Relay(requester, request.probeId(), request.target(), millis))) {
             transmitter.send(request.target(), new Ping(probeId, ledger.digest()), millis);
         } else {
             drop(DropReason.RELAY_LIMIT);

@@ -9,7 +9,7 @@ import dev.weft.controlplane.ledger.event.Event.Suspected;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
-import dev.weft.controlplane.nodeplane.step.LeastRecent;
+import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.wire.Message.Ping;
 import dev.weft.controlplane.nodeplane.wire.Message.PingRequest;
@@ -27,7 +27,7 @@ final class ProbeActions implements DetectorActions {
     private final EntryIntake intake;
     private final Outbox outbox;
     private final RandomGenerator random;
-    private final LeastRecent<NodeId, FirstPing> firstPings = new LeastRecent<>(MAX_FIRST_PINGS);
+    private final LruMap<NodeId, FirstPing> firstPings = new LruMap<>(MAX_FIRST_PINGS);
 
     /** The first ping of a probe. */
     private record FirstPing(long probeId, long sentAt) {}

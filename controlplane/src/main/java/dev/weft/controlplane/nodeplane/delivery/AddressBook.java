@@ -3,7 +3,7 @@ package dev.weft.controlplane.nodeplane.delivery;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
-import dev.weft.controlplane.nodeplane.step.LeastRecent;
+import dev.weft.controlplane.nodeplane.step.LruMap;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
@@ -31,7 +31,7 @@ public final class AddressBook {
     /** Never reached, since only datagrams sealed by members are recorded. */
     static final int MAX_PEERS = LedgerLimits.MAX_MEMBERS;
 
-    private final LeastRecent<NodeId, Heard> heard = new LeastRecent<>(MAX_PEERS);
+    private final LruMap<NodeId, Heard> heard = new LruMap<>(MAX_PEERS);
     private final Function<NodeId, List<Endpoint>> announced;
     private final TunnelPaths tunnels;
 

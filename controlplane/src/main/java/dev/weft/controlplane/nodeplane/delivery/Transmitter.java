@@ -6,7 +6,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
-import dev.weft.controlplane.nodeplane.step.LeastRecent;
+import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Introduction;
@@ -51,12 +51,12 @@ public final class Transmitter {
     private final SealedDatagrams sealed;
     private final AddressBook addresses;
     private final PeerDirectory directory;
-    private final FormerPlaces formerPlaces;
+    private final FormerAddresses formerPlaces;
     private final GossipQueue news;
     private final Outbox outbox;
     private final RandomGenerator random;
-    private final LeastRecent<NodeId, Long> introducedAt = new LeastRecent<>(MAX_INTRODUCED);
-    private final LeastRecent<NodeId, Long> vouchedAt = new LeastRecent<>(MAX_INTRODUCED);
+    private final LruMap<NodeId, Long> introducedAt = new LruMap<>(MAX_INTRODUCED);
+    private final LruMap<NodeId, Long> vouchedAt = new LruMap<>(MAX_INTRODUCED);
     /** Whether another member holds all of this node's entries: then they spread by themselves. */
     private boolean isKnown;
     /** Until this time, the member that admitted this node is relied on to tell the others. */
@@ -80,7 +80,7 @@ public final class Transmitter {
         this.sealed = sealed;
         this.addresses = addresses;
         this.directory = directory;
-        this.formerPlaces = new FormerPlaces(directory);
+        this.formerPlaces = new FormerAddresses(directory);
         this.news = news;
         this.outbox = outbox;
         this.random = random;
@@ -212,7 +212,7 @@ public final class Transmitter {
         });
     }
 
-    /** Introduces this node to an unresponsive peer at its {@link FormerPlaces former addresses}. */
+    /** Introduces this node to an unresponsive peer at its {@link FormerAddresses former addresses}. */
     public void seek(NodeId peer, long now) {
         List<InetSocketAddress> places = formerPlaces.next(peer, addresses.addressesOf(peer, now));
         if (!places.isEmpty()) {

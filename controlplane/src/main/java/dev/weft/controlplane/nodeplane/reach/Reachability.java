@@ -32,7 +32,7 @@ public final class Reachability {
     private final AddressBook addresses;
     private final TunnelPaths tunnels;
     private final Sightings sightings;
-    private final Observed observed;
+    private final ObservedEndpoints observed;
     private final RelayChoice relays;
     private final TunnelProbes probes;
     private final Firewalls firewalls;
@@ -57,7 +57,7 @@ public final class Reachability {
             AddressBook addresses,
             TunnelPaths tunnels,
             Sightings sightings,
-            Observed observed,
+            ObservedEndpoints observed,
             RelayChoice relays,
             TunnelProbes probes,
             Firewalls firewalls,

@@ -11,7 +11,7 @@ import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
-import dev.weft.controlplane.nodeplane.step.LeastRecent;
+import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.wire.Message.Sighted;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class Sightings {
     private final AddressBook addresses;
     private final TunnelPaths tunnels;
     private final Transmitter transmitter;
-    private final LeastRecent<NodeId, Told> told = new LeastRecent<>(MAX_TOLD);
+    private final LruMap<NodeId, Told> told = new LruMap<>(MAX_TOLD);
     private long lookAt = Long.MAX_VALUE;
 
     private record Told(Sighted sighted, long at) {}

@@ -7,7 +7,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
 import dev.weft.controlplane.nodeplane.delivery.Transmitter;
 import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
-import dev.weft.controlplane.nodeplane.step.LeastRecent;
+import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.wire.Message.Tunnels;
 import dev.weft.controlplane.nodeplane.wire.Message.Tunnels.Others;
 import dev.weft.controlplane.nodeplane.wire.Message.TunnelsRequest;
@@ -50,7 +50,7 @@ public final class TunnelSurvey {
     private final RelayChoice relays;
     private final TunnelProbes probes;
     private final Transmitter transmitter;
-    private final LeastRecent<NodeId, Answer> answers = new LeastRecent<>(MAX_ANSWERS);
+    private final LruMap<NodeId, Answer> answers = new LruMap<>(MAX_ANSWERS);
 
     /** One member's last report, and the number of requests since. */
     private record Answer(

@@ -2,7 +2,7 @@ package dev.weft.controlplane.nodeplane.replication;
 
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
-import dev.weft.controlplane.nodeplane.step.LeastRecent;
+import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.time.TokenBucket;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ public final class SyncStarts {
     static final long NEWCOMER_MILLIS = 1_000;
 
     private final CoreConfig config;
-    private final LeastRecent<NodeId, Peer> peers = new LeastRecent<>(MAX_PEERS);
+    private final LruMap<NodeId, Peer> peers = new LruMap<>(MAX_PEERS);
     private final TokenBucket allAnswers = new TokenBucket(PACKETS_PER_SECOND, PACKETS_AT_ONCE);
     private long newcomerUntil = Long.MIN_VALUE / 2;
     private long lastChangeAt = Long.MIN_VALUE / 2;

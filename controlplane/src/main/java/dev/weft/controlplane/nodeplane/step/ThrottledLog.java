@@ -8,7 +8,7 @@ public final class ThrottledLog {
     private static final int MAX_REMEMBERED = 256;
 
     private final CoreClock clock;
-    private final LeastRecent<String, Long> toldAt = new LeastRecent<>(MAX_REMEMBERED);
+    private final LruMap<String, Long> toldAt = new LruMap<>(MAX_REMEMBERED);
 
     public ThrottledLog(CoreClock clock) {
         this.clock = clock;

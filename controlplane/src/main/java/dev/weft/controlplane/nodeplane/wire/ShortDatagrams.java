@@ -5,7 +5,7 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.step.DropReason;
-import dev.weft.controlplane.nodeplane.step.LeastRecent;
+import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.nodeplane.wire.Message.Ack;
 import dev.weft.controlplane.nodeplane.wire.Message.Ping;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams.Incoming;
@@ -50,9 +50,9 @@ public final class ShortDatagrams {
 
     private final Crypto crypto;
     private final SealedDatagrams sealed;
-    private final LeastRecent<NodeId, Reader> readers = new LeastRecent<>(SealedDatagrams.MAX_OUTGOING);
+    private final LruMap<NodeId, Reader> readers = new LruMap<>(SealedDatagrams.MAX_OUTGOING);
     /** The last ping sent to each peer, which an ack without a digest refers to. */
-    private final LeastRecent<NodeId, Ping> asked = new LeastRecent<>(SealedDatagrams.MAX_OUTGOING);
+    private final LruMap<NodeId, Ping> asked = new LruMap<>(SealedDatagrams.MAX_OUTGOING);
 
     /** Records that a peer's run has answered a datagram from the given session of this node. */
     private record Reader(ReplayWindow peerRun, long ownSession) {}

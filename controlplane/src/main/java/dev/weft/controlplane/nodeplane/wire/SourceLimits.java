@@ -1,6 +1,6 @@
 package dev.weft.controlplane.nodeplane.wire;
 
-import dev.weft.controlplane.nodeplane.step.LeastRecent;
+import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.time.TokenBucket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,8 +25,8 @@ public final class SourceLimits {
     static final int STRANGERS_PER_SECOND = 2_000;
     static final int STRANGERS_AT_ONCE = 4_000;
 
-    private final LeastRecent<InetSocketAddress, TokenBucket> members = new LeastRecent<>(MAX_MEMBER_SOURCES);
-    private final LeastRecent<InetAddress, TokenBucket> strangers = new LeastRecent<>(MAX_STRANGERS);
+    private final LruMap<InetSocketAddress, TokenBucket> members = new LruMap<>(MAX_MEMBER_SOURCES);
+    private final LruMap<InetAddress, TokenBucket> strangers = new LruMap<>(MAX_STRANGERS);
     private final TokenBucket allStrangers = new TokenBucket(STRANGERS_PER_SECOND, STRANGERS_AT_ONCE);
 
     /** Whether a datagram from this address may be opened. */

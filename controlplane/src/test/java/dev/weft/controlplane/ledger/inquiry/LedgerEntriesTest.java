@@ -98,7 +98,7 @@ class LedgerEntriesTest extends LedgerStory {
                     assertThat(method.getName()).isEqualTo("sign");
                     return new byte[Crypto.SIGNATURE_BYTES];
                 });
-        Ledger trusting = new Ledger(network, CheckedBefore.CRYPTO, founder.id);
+        Ledger trusting = new Ledger(network, NonVerifyingCrypto.CRYPTO, founder.id);
         assertThat(trusting.offer(genesis)).isEqualTo(Verdict.ACCEPTED);
         Entry last = genesis;
         // Of these nothing can be let go.

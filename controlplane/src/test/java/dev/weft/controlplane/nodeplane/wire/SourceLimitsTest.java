@@ -3,7 +3,7 @@ package dev.weft.controlplane.nodeplane.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.nodeplane.step.LeastRecent;
+import dev.weft.controlplane.nodeplane.step.LruMap;
 import dev.weft.controlplane.time.TokenBucket;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
@@ -62,7 +62,7 @@ class SourceLimitsTest {
 
     @Test
     void aFullMapForgetsWhatWasNotLookedAtForTheLongestTime() {
-        LeastRecent<String, Integer> map = new LeastRecent<>(2);
+        LruMap<String, Integer> map = new LruMap<>(2);
         map.put("a", 1);
         map.put("b", 2);
         assertThat(map.get("a")).isEqualTo(1);

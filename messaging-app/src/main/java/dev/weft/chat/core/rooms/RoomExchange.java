@@ -36,13 +36,18 @@ final class RoomExchange {
 
     private final CoreContext context;
     private final Connections connections;
-    private final RoomBook book;
+    private final RoomRegistry book;
     private final RoomLog log;
     private final RoomPulls pulls;
-    private final RoomPost post;
+    private final RoomTransport post;
 
     RoomExchange(
-            CoreContext context, Connections connections, RoomBook book, RoomLog log, RoomPulls pulls, RoomPost post) {
+            CoreContext context,
+            Connections connections,
+            RoomRegistry book,
+            RoomLog log,
+            RoomPulls pulls,
+            RoomTransport post) {
         this.context = context;
         this.connections = connections;
         this.book = book;

@@ -22,11 +22,17 @@ final class RoomGaps {
     private final CoreContext context;
     private final Peers peers;
     private final Connections connections;
-    private final RoomBook book;
+    private final RoomRegistry book;
     private final RoomLog log;
     private final RoomPulls pulls;
 
-    RoomGaps(CoreContext context, Peers peers, Connections connections, RoomBook book, RoomLog log, RoomPulls pulls) {
+    RoomGaps(
+            CoreContext context,
+            Peers peers,
+            Connections connections,
+            RoomRegistry book,
+            RoomLog log,
+            RoomPulls pulls) {
         this.context = context;
         this.peers = peers;
         this.connections = connections;

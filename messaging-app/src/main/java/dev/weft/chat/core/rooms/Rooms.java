@@ -13,7 +13,7 @@ import dev.weft.chat.conversation.RoomNames;
 import dev.weft.chat.core.frame.RoomChange;
 import dev.weft.chat.core.frame.RoomFrame;
 import dev.weft.chat.core.frame.RoomMessage;
-import dev.weft.chat.core.people.Talks;
+import dev.weft.chat.core.people.PersonConversations;
 import dev.weft.chat.core.step.Connection;
 import dev.weft.chat.core.step.Connections;
 import dev.weft.chat.core.step.CoreContext;
@@ -37,9 +37,9 @@ public final class Rooms {
     private final CoreContext context;
     private final Peers peers;
     private final Connections connections;
-    private final RoomBook book;
+    private final RoomRegistry book;
     private final RoomLog log;
-    private final RoomPost post;
+    private final RoomTransport post;
     private final RoomPulls pulls;
     private final RoomExchange exchange;
     private final RoomGaps gaps;
@@ -53,9 +53,9 @@ public final class Rooms {
         this.context = context;
         this.peers = peers;
         this.connections = connections;
-        this.book = new RoomBook(context);
+        this.book = new RoomRegistry(context);
         this.log = new RoomLog(context);
-        this.post = new RoomPost(context, peers, connections, book);
+        this.post = new RoomTransport(context, peers, connections, book);
         this.pulls = new RoomPulls(context, connections, post::send);
         this.exchange = new RoomExchange(context, connections, book, log, pulls, post);
         this.gaps = new RoomGaps(context, peers, connections, book, log, pulls);
@@ -151,7 +151,7 @@ public final class Rooms {
      * the machine itself if there is only one.
      */
     public NodeId talkWith(Person person, List<Person> people, Moment now) throws ChatRefusedException {
-        Talks talks = new Talks(context.self, book.all(), people);
+        PersonConversations talks = new PersonConversations(context.self, book.all(), people);
         Set<NodeId> theirs = able(person.machines());
         Set<NodeId> machines = able(talks.ownOthers());
         machines.addAll(theirs);

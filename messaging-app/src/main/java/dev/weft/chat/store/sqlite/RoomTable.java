@@ -103,7 +103,7 @@ final class RoomTable implements RoomStore {
         try {
             return sql.query(query, row, arguments);
         } catch (SQLException | IllegalArgumentException e) {
-            throw Unreadable.toAnswer(file, e);
+            throw StoreErrors.toAnswer(file, e);
         }
     }
 }

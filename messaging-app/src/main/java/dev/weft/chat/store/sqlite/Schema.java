@@ -117,7 +117,7 @@ final class Schema {
         String verdict =
                 sql.first("PRAGMA integrity_check(1)", row -> row.getString(1)).orElse("no answer");
         if (!verdict.equals("ok")) {
-            throw Unreadable.damaged(file, verdict, null);
+            throw StoreErrors.damaged(file, verdict, null);
         }
         String ofNetwork = meta(sql, "network");
         if (!ofNetwork.equals(network)) {

@@ -91,11 +91,11 @@ public final class SqliteChatStore implements ChatStore {
             } else {
                 Schema.check(file, sql, network.toString(), self.toString());
             }
-            WordsIndex.renew(sql);
+            SearchIndexMigration.renew(sql);
             return new SqliteChatStore(file, sql, self);
         } catch (SQLException | RuntimeException e) {
             Sql.closeQuietly(sql, e);
-            throw e instanceof StoreException refused ? refused : Unreadable.toOpen(file, e);
+            throw e instanceof StoreException refused ? refused : StoreErrors.toOpen(file, e);
         }
     }
 
@@ -362,7 +362,7 @@ public final class SqliteChatStore implements ChatStore {
         try {
             return question.answer();
         } catch (SQLException | IllegalArgumentException e) {
-            throw Unreadable.toAnswer(file, e);
+            throw StoreErrors.toAnswer(file, e);
         }
     }
 

@@ -51,7 +51,7 @@ final class ConversationLines {
     /** Folds consecutive membership changes into one line. */
     private static List<Item> folded(List<Item> items, ZoneId zone) {
         List<Item> folded = new ArrayList<>();
-        Changes changes = new Changes();
+        MembershipSummary changes = new MembershipSummary();
         for (Item item : items) {
             Item before = folded.isEmpty() ? null : folded.get(folded.size() - 1);
             boolean isNext = before != null
@@ -59,7 +59,7 @@ final class ConversationLines {
                     && changes.size() > 0
                     && LocalDate.ofInstant(before.at(), zone).equals(LocalDate.ofInstant(item.at(), zone));
             if (!isNext) {
-                changes = new Changes();
+                changes = new MembershipSummary();
             }
             if (item.kind() == Item.Kind.MEMBERSHIP) {
                 changes.add(item.author(), item.state());

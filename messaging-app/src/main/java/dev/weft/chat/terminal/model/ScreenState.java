@@ -18,7 +18,7 @@ public final class ScreenState {
 
     private final TreeMap<String, Item> byOrder = new TreeMap<>();
     private final Map<String, String> orders = new HashMap<>();
-    public final Seen seen = new Seen(byOrder);
+    public final ReadTracker seen = new ReadTracker(byOrder);
     public final LineEditor editor = new LineEditor();
 
     public Status status = Status.NONE;

@@ -14,9 +14,9 @@ public final class Mesh {
 
     private static final long WALL_START_MILLIS = 1_800_000_000_000L;
 
-    public final Agenda agenda = new Agenda();
+    public final EventQueue agenda = new EventQueue();
     public final Tally tally;
-    private final Weather weather;
+    private final LinkConditions weather;
     private final RandomGenerator random;
     private final Peer[] peers;
     private final Wake[] wakes;
@@ -31,7 +31,7 @@ public final class Mesh {
         Peer make(int index, Mesh mesh, RandomGenerator random);
     }
 
-    private final class Wake implements Agenda.Event {
+    private final class Wake implements EventQueue.Event {
         final int index;
         long plannedAt = NEVER;
 
@@ -56,7 +56,7 @@ public final class Mesh {
         }
     }
 
-    public Mesh(int nodes, Weather weather, long seed, Maker maker) {
+    public Mesh(int nodes, LinkConditions weather, long seed, Maker maker) {
         this.weather = weather;
         this.random = new SplittableRandom(seed);
         this.peers = new Peer[nodes];

@@ -1,6 +1,6 @@
 package dev.weft.simulator.scale.weft;
 
-import dev.weft.simulator.scale.network.Weather;
+import dev.weft.simulator.scale.network.LinkConditions;
 import dev.weft.simulator.scale.weft.Statement.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class Feeds {
         if (sequence > MAX_LENGTH) {
             throw new IllegalStateException("node " + author + " has written " + MAX_LENGTH + " entries");
         }
-        long hash = Weather.mixed(((long) author << Integer.SIZE) + sequence);
+        long hash = LinkConditions.mixed(((long) author << Integer.SIZE) + sequence);
         Statement statement =
                 new Statement(written++, author, sequence, kind, target, life, refused, ownLife, hash, bytes);
         feed.add(statement);

@@ -13,7 +13,7 @@ import dev.weft.controlplane.identity.StandInCrypto;
 import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
-import dev.weft.controlplane.nodeplane.core.Relays;
+import dev.weft.controlplane.nodeplane.core.IndirectPings;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
 import dev.weft.controlplane.nodeplane.replication.GossipRounds;
 import dev.weft.controlplane.nodeplane.replication.RepeatSchedule;
@@ -43,7 +43,7 @@ public final class ProductionSizes {
     public static final int MAX_NEWS = GossipQueue.MAX_ENTRIES;
     public static final int MAX_TOLD = GossipRounds.MAX_TOLD;
     public static final List<Long> INSIST_MILLIS = RepeatSchedule.AGAIN_MILLIS;
-    public static final int MAX_RELAYS = Relays.MAX_RELAYS;
+    public static final int MAX_RELAYS = IndirectPings.MAX_RELAYS;
     public static final long NACK_MILLIS = DetectorConfig.NACK_MILLIS;
     public static final long RELAY_MILLIS = DetectorConfig.RELAY_MILLIS;
 

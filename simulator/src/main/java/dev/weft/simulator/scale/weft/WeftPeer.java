@@ -43,7 +43,7 @@ public final class WeftPeer implements Peer, DetectorActions {
     private final FailureDetector detector;
     private final WeftSync sync;
     private final News news = new News();
-    private final Insist insist = new Insist();
+    private final RepeatedNews insist = new RepeatedNews();
     private final WeftRelays relays = new WeftRelays();
     private final BitSet heard = new BitSet();
     private final Map<Integer, Long> introducedAt = new HashMap<>();

@@ -1,7 +1,7 @@
 package dev.weft.controlplane.coordinator.service.core;
 
+import dev.weft.controlplane.coordinator.protocol.AuthorIndex;
 import dev.weft.controlplane.coordinator.protocol.Datagram;
-import dev.weft.controlplane.coordinator.protocol.Places;
 import dev.weft.controlplane.coordinator.protocol.Report;
 import dev.weft.controlplane.coordinator.protocol.StatusChanges;
 import dev.weft.controlplane.coordinator.protocol.StatusChanges.Heard;
@@ -35,7 +35,7 @@ final class UpdateSender {
     private final Effects effects;
     private final long run;
     private long counter;
-    private Places places;
+    private AuthorIndex places;
     private long placesDigest;
 
     UpdateSender(Crypto crypto, Ledger ledger, EntryLog log, StatusLog statuses, Effects effects, long run) {
@@ -45,7 +45,7 @@ final class UpdateSender {
         this.statuses = statuses;
         this.effects = effects;
         this.run = run;
-        this.places = Places.of(ledger.feeds());
+        this.places = AuthorIndex.of(ledger.feeds());
         this.placesDigest = ledger.digest();
     }
 
@@ -107,7 +107,7 @@ final class UpdateSender {
             return byId;
         }
         if (placesDigest != ledger.digest()) {
-            places = Places.of(ledger.feeds());
+            places = AuthorIndex.of(ledger.feeds());
             placesDigest = ledger.digest();
         }
         StatusChanges many = statuses.after(machine.statuses, Update.BUDGET_BYTES / StatusChanges.BYTES_BY_PLACE);

@@ -1,0 +1,19 @@
+package dev.weft.agent.http.connection;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the agent listens.
+ *
+ * @param socket the Unix socket, with full access
+ * @param local the read-only TCP address; null if disabled
+ * @param meshMetricsPort TCP port on the mesh addresses, for metrics and health; 0 if disabled
+ */
+public record ListenAddresses(Path socket, @Nullable InetSocketAddress local, int meshMetricsPort) {
+    /** The Unix socket only. */
+    public static ListenAddresses on(Path socket) {
+        return new ListenAddresses(socket, null, 0);
+    }
+}

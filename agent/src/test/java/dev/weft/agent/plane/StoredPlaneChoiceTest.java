@@ -1,0 +1,90 @@
+package dev.weft.agent.plane;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.config.PlaneSettings;
+import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.coordinator.CoordinatorAddress;
+import dev.weft.controlplane.identity.SecretFiles;
+import dev.weft.controlplane.planes.PlaneChoice;
+import dev.weft.controlplane.planes.PlaneKind;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a machine remembers of its control plane, and whose word it follows. */
+class StoredPlaneChoiceTest {
+    private static final PlaneChoice COORDINATOR =
+            PlaneChoice.ofCoordinator(CoordinatorAddress.parse("hub.example.org", "sha256//" + "A".repeat(43) + "="));
+
+    @TempDir
+    Path folder;
+
+    private Path state = Path.of("");
+
+    @BeforeEach
+    void makeFolder() {
+        state = folder.resolve("state");
+        SecretFiles.makeFolder(state);
+    }
+
+    @Test
+    void theLastChoiceOutlastsARestartUntilTheSettingsSaySomethingNew() {
+        assertThat(StoredPlaneChoice.read(state, PlaneSettings.DEFAULT).choice())
+                .isEqualTo(PlaneChoice.GOSSIP);
+        PlaneOrder order = PlaneOrder.of(COORDINATOR, 7);
+        StoredPlaneChoice note = StoredPlaneChoice.of(COORDINATOR, PlaneSettings.DEFAULT, 7, order);
+        note.write(state);
+        assertThat(StoredPlaneChoice.read(state, PlaneSettings.DEFAULT)).isEqualTo(note);
+        assertThat(note.choice()).isEqualTo(COORDINATOR);
+
+        PlaneSettings changed = new PlaneSettings(PlaneKind.STATIC, null, Path.of("/media/members"));
+        StoredPlaneChoice after = StoredPlaneChoice.read(state, changed);
+        assertThat(after.choice()).isEqualTo(PlaneChoice.ofFile(Path.of("/media/members")));
+        assertThat(after.followedMillis())
+                .as("what all were told before is older")
+                .isEqualTo(7);
+        assertThat(after.order()).isEqualTo(order);
+    }
+
+    @Test
+    void aNoteThatMakesNoSenseCountsForNothing() {
+        SecretFiles.write(state.resolve("plane.properties"), "followedMillis=x\n".getBytes(StandardCharsets.UTF_8));
+        assertThat(StoredPlaneChoice.read(state, PlaneSettings.DEFAULT).choice())
+                .isEqualTo(PlaneChoice.GOSSIP);
+    }
+
+    @Test
+    void theLatestWordOfAnAdminCountsAndNobodyElses() {
+        List<Member> members = List.of(
+                says(1, true, PlaneOrder.of(PlaneChoice.GOSSIP, 5)),
+                says(2, true, PlaneOrder.of(COORDINATOR, 6)),
+                says(3, false, PlaneOrder.of(PlaneChoice.GOSSIP, 7)));
+        PlaneOrder latest = PlaneOrder.latest(
+                        Samples.snapshot(members.toArray(Member[]::new)).view())
+                .orElseThrow();
+        assertThat(latest.atMillis()).isEqualTo(6);
+        assertThat(latest.choice(PlaneSettings.DEFAULT)).isEqualTo(COORDINATOR);
+        assertThat(PlaneOrder.latest(Samples.snapshot(members.get(2)).view())).isEmpty();
+        assertThat(PlaneOrder.of(Map.of("allUse", "gossip", "allUseSince", "soon")))
+                .isEmpty();
+    }
+
+    private static Member says(int number, boolean admin, PlaneOrder order) {
+        Member member = Samples.member(number, "node" + number, MemberStatus.ALIVE);
+        return Samples.with(
+                member,
+                admin,
+                member.meshIp4(),
+                member.endpoints(),
+                List.of(new Service(Service.MESH, 51820, new TreeMap<>(order.attributes()))));
+    }
+}

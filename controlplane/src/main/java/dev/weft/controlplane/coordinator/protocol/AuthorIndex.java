@@ -1,0 +1,37 @@
+package dev.weft.controlplane.coordinator.protocol;
+
+import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.identity.NodeId;
+import java.util.Arrays;
+import java.util.OptionalInt;
+
+/**
+ * The authors of a set of feeds, sorted by id. If two sides hold the same entries, a 3-byte place (index) can replace a
+ * 16-byte id, which matters when thousands of machines each receive thousands of statuses.
+ */
+public final class AuthorIndex {
+    private final NodeId[] authors;
+
+    private AuthorIndex(NodeId[] authors) {
+        this.authors = authors;
+    }
+
+    public static AuthorIndex of(FeedSet feeds) {
+        return new AuthorIndex(feeds.authors().toArray(new NodeId[0]));
+    }
+
+    /** Empty when the node has written nothing. */
+    public OptionalInt of(NodeId node) {
+        int place = Arrays.binarySearch(authors, node);
+        return place < 0 ? OptionalInt.empty() : OptionalInt.of(place);
+    }
+
+    public int size() {
+        return authors.length;
+    }
+
+    /** Returns the author at the given place, which must be less than {@link #size}. */
+    public NodeId at(int place) {
+        return authors[place];
+    }
+}

@@ -1,0 +1,29 @@
+package dev.weft.controlplane.nodeplane.admission;
+
+/**
+ * Limits how often a node announces new endpoints. The first change is announced immediately. A machine with flapping
+ * addresses waits longer each time, so that it does not fill every ledger; meanwhile peers learn its address from its
+ * packets.
+ */
+public final class EndpointChangeBackoff {
+    static final long FIRST_GAP_MILLIS = 1_000;
+    public static final long MAX_GAP_MILLIS = 60_000;
+
+    /** The delay resets after this long without a change. */
+    public static final long CALM_MILLIS = 180_000;
+
+    private long changedAt = Long.MIN_VALUE / 2;
+    private long gapMillis;
+
+    /** When the next change may be announced. */
+    long nextAt() {
+        return changedAt + gapMillis;
+    }
+
+    /** A change was announced. */
+    void announced(long now) {
+        boolean wasCalm = now - changedAt >= CALM_MILLIS;
+        gapMillis = wasCalm ? FIRST_GAP_MILLIS : Math.min(MAX_GAP_MILLIS, 2 * gapMillis);
+        changedAt = now;
+    }
+}

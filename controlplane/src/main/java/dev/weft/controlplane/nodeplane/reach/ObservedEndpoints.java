@@ -1,0 +1,135 @@
+package dev.weft.controlplane.nodeplane.reach;
+
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
+import dev.weft.controlplane.nodeplane.step.CoreClock;
+import dev.weft.controlplane.nodeplane.wire.Message.Sighted;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * This node's addresses as observed and reported by its peers. They change rarely: the majority wins, and each change
+ * lengthens the delay before the next.
+ */
+public final class ObservedEndpoints {
+    /** Time to collect related reports, which arrive one by one and for both ports. */
+    static final long SETTLE_MILLIS = 250;
+
+    /** If no report arrives for this long after the machine's own addresses change, it is no longer behind a NAT. */
+    static final long SILENCE_MILLIS = 30_000;
+
+    /** For this long after such a change, peers unaware of it may still report the old address. */
+    static final long FORMER_MILLIS = 10_000;
+
+    private final CoreClock clock;
+    private final TunnelPaths tunnels;
+    private final Predicate<NodeId> isPresent;
+    private final PortSightings wireguard4 = new PortSightings();
+    private final PortSightings wireguard6 = new PortSightings();
+    private final PortSightings control4 = new PortSightings();
+    private final PortSightings control6 = new PortSightings();
+    private final List<PortSightings> all = List.of(wireguard4, wireguard6, control4, control6);
+    private long electAt = Long.MAX_VALUE;
+    private long silentAt = Long.MAX_VALUE;
+    private Set<Endpoint> former = Set.of();
+    private long formerUntil = Long.MIN_VALUE;
+
+    public ObservedEndpoints(CoreClock clock, TunnelPaths tunnels, Predicate<NodeId> isPresent) {
+        this.clock = clock;
+        this.tunnels = tunnels;
+        this.isPresent = isPresent;
+    }
+
+    List<Endpoint> wireguard() {
+        return elected(wireguard4, wireguard6);
+    }
+
+    List<Endpoint> control() {
+        return elected(control4, control6);
+    }
+
+    private static List<Endpoint> elected(PortSightings ipv4, PortSightings ipv6) {
+        return Stream.of(ipv4, ipv6)
+                .flatMap(portSightings -> portSightings.elected().stream())
+                .toList();
+    }
+
+    /** A member says where it sees this node. */
+    void told(NodeId reporter, Sighted sighted) {
+        sighted.wireguard().forEach(endpoint -> vote(reporter, endpoint, wireguard4, wireguard6));
+        sighted.control().forEach(endpoint -> vote(reporter, endpoint, control4, control6));
+    }
+
+    private void vote(NodeId reporter, Endpoint endpoint, PortSightings ipv4, PortSightings ipv6) {
+        boolean isFormer = clock.millis() < formerUntil && former.contains(endpoint);
+        if (!isFormer && isPlausible(endpoint.address())) {
+            (endpoint.address() instanceof Inet4Address ? ipv4 : ipv6).vote(reporter, endpoint);
+            plan();
+        }
+    }
+
+    private boolean isPlausible(InetAddress address) {
+        return !address.isAnyLocalAddress()
+                && !address.isLoopbackAddress()
+                && !address.isLinkLocalAddress()
+                && !address.isMulticastAddress()
+                && !tunnels.isInside(address);
+    }
+
+    private void plan() {
+        long settled = Math.min(electAt, clock.millis() + SETTLE_MILLIS);
+        electAt = all.stream()
+                .filter(portSightings -> !portSightings.leading(isPresent).equals(portSightings.elected()))
+                .mapToLong(portSightings -> Math.max(settled, portSightings.changeableAt()))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /**
+     * This machine's own addresses have changed, so earlier reports are obsolete.
+     *
+     * @param places its previous endpoints
+     */
+    void moved(Set<Endpoint> places) {
+        former = Set.copyOf(places);
+        formerUntil = clock.millis() + FORMER_MILLIS;
+        all.forEach(PortSightings::forgetVotes);
+        electAt = Long.MAX_VALUE;
+        silentAt = clock.millis() + SILENCE_MILLIS;
+    }
+
+    long nextWakeMillis() {
+        return Math.min(electAt, silentAt);
+    }
+
+    void stop() {
+        electAt = Long.MAX_VALUE;
+        silentAt = Long.MAX_VALUE;
+    }
+
+    /** Returns whether the observed addresses have changed. */
+    boolean wake(long now) {
+        boolean changed = false;
+        if (now >= silentAt) {
+            silentAt = Long.MAX_VALUE;
+            for (PortSightings portSightings : all) {
+                changed |= !portSightings.hasVotes() && portSightings.elect(Optional.empty(), now);
+            }
+        }
+        if (now >= electAt) {
+            electAt = Long.MAX_VALUE;
+            for (PortSightings portSightings : all) {
+                changed |= now >= portSightings.changeableAt()
+                        && portSightings.elect(portSightings.leading(isPresent), now);
+            }
+            plan();
+        }
+        return changed;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.weft.controlplane.planes;
+
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Suspicions and verdicts inherited from the previous control plane. A dead member must not appear alive just because
+ * the new plane has not checked it yet. They apply until the new plane has its own opinion, the member has a new
+ * incarnation, or they time out.
+ */
+final class InheritedStatuses {
+    private final Map<NodeId, Member> doubted = new HashMap<>();
+
+    /** Records the dead and suspect members when another plane takes over. */
+    void take(View before) {
+        doubted.clear();
+        for (Member member : before.members()) {
+            if (member.status() == MemberStatus.DEAD || member.status() == MemberStatus.SUSPECT) {
+                doubted.put(member.id(), member);
+            }
+        }
+    }
+
+    void forget() {
+        doubted.clear();
+    }
+
+    /** Applies the inherited statuses to the leading plane's view. */
+    View on(View view) {
+        doubted.values()
+                .removeIf(member -> view.member(member.id())
+                        .filter(now -> now.incarnation() == member.incarnation())
+                        .filter(now -> now.status() == MemberStatus.ALIVE || now.status() == MemberStatus.SUSPECT)
+                        .isEmpty());
+        if (doubted.isEmpty()) {
+            return view;
+        }
+        return view.withMembers(view.members().stream().map(this::shown).toList());
+    }
+
+    private Member shown(Member member) {
+        Member before = doubted.get(member.id());
+        return before == null ? member : member.withStatus(before.status());
+    }
+}

@@ -1,0 +1,53 @@
+package dev.weft.chat;
+
+import dev.weft.chat.agent.AgentMember;
+import dev.weft.chat.agent.AgentView;
+import dev.weft.chat.net.ChatNetwork;
+import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.NodeId;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The daemon's state outside the core.
+ *
+ * @param member this machine's id in the mesh; null until the agent reports it
+ * @param name this machine's name; empty until then
+ * @param agentProblem why the agent is unreachable, or does not announce this chat; empty when all is well
+ * @param listenProblem why others cannot connect to this chat; empty when they can
+ * @param since when each member's current status began
+ * @param counters event counts since the daemon started, by name
+ */
+public record DaemonState(
+        NetworkId network,
+        String networkName,
+        @Nullable NodeId member,
+        String name,
+        String agentProblem,
+        String listenProblem,
+        Map<NodeId, Instant> since,
+        Map<String, Long> counters) {
+    static DaemonState of(
+            @Nullable AgentView view,
+            NetworkId network,
+            String agentProblem,
+            ChatNetwork connections,
+            Map<String, Long> counters) {
+        AgentMember self = view == null ? null : view.self().orElse(null);
+        Map<NodeId, Instant> since = new HashMap<>();
+        if (view != null) {
+            view.members().forEach(member -> since.put(member.id(), member.since()));
+        }
+        return new DaemonState(
+                network,
+                view == null ? "" : view.networkName(),
+                self == null ? null : self.id(),
+                self == null ? "" : self.name(),
+                agentProblem,
+                connections.listenProblem(),
+                since,
+                counters);
+    }
+}

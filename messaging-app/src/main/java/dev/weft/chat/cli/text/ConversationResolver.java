@@ -1,0 +1,91 @@
+package dev.weft.chat.cli.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.chat.terminal.DaemonException;
+import dev.weft.chat.text.Mentions;
+import dev.weft.chat.text.SafeText;
+import dev.weft.program.command.CliException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Resolves a typed name or id to the member, person or room of a conversation. */
+public final class ConversationResolver {
+    /** The fields to match, least ambiguous first, since two machines may share a name. */
+    private static final List<String> FIELDS = List.of("chatId", "memberId", "label", "name");
+
+    private ConversationResolver() {}
+
+    /** The id that requests use for the conversation with a member or in a room. */
+    public static String chatId(DaemonClient daemon, String typed) throws DaemonException {
+        if (typed.startsWith("#")) {
+            return room(daemon, typed.substring(1));
+        }
+        Optional<String> talk = withPerson(daemon, typed.replaceFirst("^@", ""));
+        if (talk.isPresent()) {
+            return talk.get();
+        }
+        JsonNode members = daemon.get("/v1/members", Map.of()).path("members");
+        for (String field : FIELDS) {
+            List<JsonNode> found = new ArrayList<>();
+            for (JsonNode member : members) {
+                boolean isFormer = member.path("chat").asText().equals("replaced") && !field.equals("chatId");
+                if (member.has("chatId")
+                        && !isFormer
+                        && member.path(field).asText().equals(typed)) {
+                    found.add(member);
+                }
+            }
+            if (found.size() > 1) {
+                throw new CliException(
+                        found.size() + " machines are called '" + typed + "': which one? " + join(found));
+            }
+            if (!found.isEmpty()) {
+                return found.get(0).path("chatId").asText();
+            }
+        }
+        throw new CliException("nobody with a chat is called '" + typed + "'; 'weft-chat members' shows who is there");
+    }
+
+    /** The conversation with a person across all their machines, even if it is still empty. */
+    private static Optional<String> withPerson(DaemonClient daemon, String typed) throws DaemonException {
+        for (JsonNode room : daemon.get("/v1/rooms", Map.of()).path("rooms")) {
+            if (room.path("with").asText().equalsIgnoreCase(typed)) {
+                return Optional.of(room.path("id").asText());
+            }
+        }
+        for (JsonNode member : daemon.get("/v1/members", Map.of()).path("members")) {
+            String person = member.path("person").asText();
+            if (!person.isEmpty()
+                    && person.equalsIgnoreCase(typed)
+                    && !member.path("yours").asBoolean()) {
+                return Optional.of(Mentions.SIGN + person);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String room(DaemonClient daemon, String typed) throws DaemonException {
+        List<JsonNode> found = Rooms.called(daemon, typed);
+        if (found.isEmpty()) {
+            throw new CliException("no room is called '" + typed + "'; 'weft-chat room' shows them");
+        }
+        if (found.size() > 1) {
+            throw new CliException(found.size() + " rooms are called '" + typed + "': which one? "
+                    + found.stream()
+                            .map(room -> SafeText.line("#" + room.path("label").asText()))
+                            .collect(Collectors.joining(", ")));
+        }
+        return found.get(0).path("id").asText();
+    }
+
+    private static String join(List<JsonNode> members) {
+        return members.stream()
+                .map(member -> SafeText.line(ItemLine.name(member)) + " ("
+                        + SafeText.line(member.path("chat").asText()) + ")")
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,116 @@
+package dev.weft.chat.core.rooms;
+
+import dev.weft.chat.conversation.ChatLimits;
+import dev.weft.chat.conversation.Room;
+import dev.weft.chat.core.frame.RoomChange;
+import dev.weft.chat.core.step.CoreContext;
+import dev.weft.chat.store.StoreWrite;
+import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.identity.NodeId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The signed changes to all rooms that this chat is or was in. */
+final class RoomRegistry {
+    private final CoreContext context;
+    /** By room, then by hash. */
+    private final Map<NodeId, Map<NodeId, RoomChange>> changes = new TreeMap<>();
+
+    private final Map<NodeId, Room> rooms = new TreeMap<>();
+
+    RoomRegistry(CoreContext context) {
+        this.context = context;
+        for (byte[] wire : context.store.rooms().changes()) {
+            try {
+                RoomChange change = RoomChange.decode(wire);
+                changes.computeIfAbsent(change.room(), id -> new HashMap<>()).put(change.hash(), change);
+            } catch (MalformedException e) {
+                throw new IllegalStateException("a stored change of a room was checked before", e);
+            }
+        }
+        changes.forEach((id, all) -> RoomReplay.of(id, all.values()).ifPresent(room -> rooms.put(id, room)));
+    }
+
+    Optional<Room> get(NodeId id) {
+        return Optional.ofNullable(rooms.get(id));
+    }
+
+    Collection<Room> all() {
+        return List.copyOf(rooms.values());
+    }
+
+    int size(NodeId room) {
+        return changes.getOrDefault(room, Map.of()).size();
+    }
+
+    /**
+     * The room changes that a chat may see: all for a member, those up to its departure for a former member, otherwise
+     * none.
+     */
+    Map<NodeId, RoomChange> toldTo(NodeId chatId, NodeId id) {
+        Room room = rooms.get(id);
+        long until = room == null ? 0 : room.lastStay(chatId).to();
+        Map<NodeId, RoomChange> told = new HashMap<>(changes.getOrDefault(id, Map.of()));
+        told.values().removeIf(change -> change.time() > until);
+        return told;
+    }
+
+    /** Accepts changes to any rooms; returns the rooms that gained a new change. */
+    Set<NodeId> take(List<RoomChange> came) {
+        Map<NodeId, Map<NodeId, RoomChange>> fresh = new TreeMap<>();
+        for (RoomChange change : came) {
+            NodeId hash = change.hash();
+            boolean isKnown = changes.getOrDefault(change.room(), Map.of()).containsKey(hash);
+            if (!isKnown && change.isGenuine(context.crypto, context.config.network())) {
+                fresh.computeIfAbsent(change.room(), id -> new HashMap<>()).put(hash, change);
+            } else {
+                context.counters.count(isKnown ? "rooms.changes-repeated" : "rooms.changes-forged");
+            }
+        }
+        Set<NodeId> changed = new TreeSet<>();
+        fresh.forEach((id, some) -> {
+            if (take(id, some)) {
+                changed.add(id);
+            }
+        });
+        return changed;
+    }
+
+    /** Whether the limits allow another room created by {@code maker}. */
+    boolean hasRoomFor(NodeId maker) {
+        long madeByIt = rooms.values().stream()
+                .filter(room -> room.maker().equals(maker))
+                .count();
+        return rooms.size() < ChatLimits.MAX_ROOMS && madeByIt < ChatLimits.MAX_ROOMS_OF_ONE_MAKER;
+    }
+
+    private boolean take(NodeId id, Map<NodeId, RoomChange> fresh) {
+        Map<NodeId, RoomChange> all = new HashMap<>(changes.getOrDefault(id, Map.of()));
+        all.putAll(fresh);
+        Room room = RoomReplay.of(id, all.values()).orElse(null);
+        if (room == null || !room.stays().containsKey(context.self)) {
+            context.counters.count("rooms.of-others");
+            return false;
+        }
+        if (all.size() > ChatLimits.MAX_ROOM_CHANGES || (!rooms.containsKey(id) && !hasRoomFor(room.maker()))) {
+            context.counters.count("rooms.too-many");
+            context.outbox.log(true, "room-refused", "room", id, "name", room.name(), "changes", all.size());
+            return false;
+        }
+        changes.put(id, all);
+        rooms.put(id, room);
+        new ArrayList<>(fresh.values()).forEach(change -> {
+            context.witness(change.time());
+            context.outbox.write(new StoreWrite.RoomChanged(id, change.encode()));
+        });
+        context.outbox.viewChanged();
+        return true;
+    }
+}

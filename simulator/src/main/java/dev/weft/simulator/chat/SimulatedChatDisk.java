@@ -1,0 +1,35 @@
+package dev.weft.simulator.chat;
+
+import dev.weft.chat.core.step.ChatStep;
+import dev.weft.chat.store.MemoryChatStore;
+import dev.weft.chat.store.StoreWrite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** What of a disk outlasts a loss of power: all but the last steps that could wait. */
+final class SimulatedChatDisk {
+    private final MemoryChatStore synced;
+    private final List<List<StoreWrite>> waiting = new ArrayList<>();
+
+    SimulatedChatDisk(MemoryChatStore disk) {
+        this.synced = disk.copy();
+    }
+
+    void carriedOut(ChatStep step) {
+        waiting.add(step.writes());
+        if (!step.canWait()) {
+            waiting.forEach(synced::write);
+            waiting.clear();
+        }
+        if (!step.sends().isEmpty() && !waiting.isEmpty()) {
+            throw new AssertionError("something is sent while the power may take away what it rests on");
+        }
+    }
+
+    /** Some of what waited may have been written all the same. */
+    MemoryChatStore left(RandomGenerator random) {
+        waiting.subList(0, random.nextInt(waiting.size() + 1)).forEach(synced::write);
+        return synced;
+    }
+}
