@@ -111,7 +111,7 @@ final class TunnelWarnings {
         }
         String tried = member.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
         return "its WireGuard does not answer" + (tried.isEmpty() ? "" : " (tried: " + tried + ")")
-                + ": a firewall may block that UDP port, or both machines are behind NATs that let no direct way through"
+                + ": a firewall may block that UDP port, or both machines are behind NATs that allow no direct path"
                 + relayAdvice();
     }
 

@@ -60,7 +60,7 @@ final class ChatLoop {
     private @Nullable AgentView agentView;
     private String agentProblem = "the agent has not been asked yet";
     private String announceProblem = "";
-    private String sessionProblem = "waiting for the agent to tell which network this machine is in";
+    private String sessionProblem = "waiting for the agent to report which network this machine is in";
     private final Counts counts = new Counts();
     private long retryAtMillis;
     private final Backoff backoff = new Backoff(FIRST_RETRY_MILLIS, LONGEST_RETRY_MILLIS);

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = "Check a settings file as the agent would read it, and report everything that is wrong.",
         footer = {
             "",
-            "Ends with 0 when nothing is wrong, else with 2. It changes nothing and asks nobody.",
+            "Exits with 0 if the file is valid, otherwise with 2. Changes nothing and makes no connections.",
             "",
             "Examples:",
             "  weft config check",

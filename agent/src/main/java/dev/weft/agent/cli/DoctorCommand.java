@@ -153,13 +153,13 @@ final class DoctorCommand extends WeftCommand {
         }
         View view = known.view();
         findings.add(
-                new Finding("network", Finding.State.FINE, "keys and ledger of " + view.networkName() + " are whole"));
+                new Finding("network", Finding.State.FINE, "keys and ledger of " + view.networkName() + " are intact"));
         findings.add(new Finding(
                 "agent",
                 Finding.State.TROUBLE,
                 Departure.read(paths.stateFolder())
                         .map(left -> left.text(command()))
-                        .orElseGet(() -> "it does not run; start it: " + NextStep.start(paths, command()))));
+                        .orElseGet(() -> "not running; start it: " + NextStep.start(paths, command()))));
         findings.addAll(doctor.ofStopped(
                 view.network(),
                 List.of(view.ipv4Range().toString(), view.ipv6Range().toString()),

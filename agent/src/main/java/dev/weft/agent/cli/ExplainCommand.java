@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
 /** Explains a member's state. */
 @Command(
         name = "explain",
-        description =
-                "Show the signed entries that make a member what it is, or whether it may reach another, and why.",
+        description = "Show the signed entries behind a member's state, or whether it may reach another, and why.",
         footer = {
             "",
             "From the invite to the present state: what the member wrote, the first ping that it did not answer, who",

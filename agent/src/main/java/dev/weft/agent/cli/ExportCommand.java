@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         description = "Write all members to a file, signed by this machine, for machines on a static control plane.",
         footer = {
             "",
-            "It holds no secret, and it works only whole and unchanged. Any way of copying does.",
+            "It holds no secret, and it works only whole and unchanged. Copy it any way you like.",
             "",
             "Examples:",
             "  weft export --output /etc/weft/members",

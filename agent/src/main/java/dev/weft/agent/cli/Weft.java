@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
             "  weft init --network office      found a network on this machine, and start its service",
             "  weft invite                     print a token for one more machine",
             "  weft join                       join with such a token",
-            "  weft members                    who is there, and how",
+            "  weft members                    list the members and their status",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class Weft extends ProgramContext implements Runnable, RootCommand {

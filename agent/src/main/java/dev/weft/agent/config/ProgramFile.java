@@ -27,7 +27,7 @@ public final class ProgramFile {
             for (Path place : folder == null ? new Path[] {program} : new Path[] {program, folder}) {
                 if (Files.getPosixFilePermissions(place).contains(PosixFilePermission.OTHERS_WRITE)) {
                     return Optional.of("every user of this machine may write " + place
-                            + ", and so say what is run: chmod o-w " + place);
+                            + ", and so control what is run: chmod o-w " + place);
                 }
             }
             return Optional.empty();

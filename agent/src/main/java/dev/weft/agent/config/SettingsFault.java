@@ -39,7 +39,7 @@ public record SettingsFault(
     public String text() {
         String where = line < 1 ? "" : "line " + line + ": ";
         String what = key == null ? "" : value == null ? key + ": " : key + " cannot be " + value + ": ";
-        return where + what + cause + (example == null ? "" : "; right would be: " + example);
+        return where + what + cause + (example == null ? "" : "; for example: " + example);
     }
 
     /** Makes arbitrary file content safe and short enough for a message. */

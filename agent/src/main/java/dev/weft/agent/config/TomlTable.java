@@ -160,7 +160,7 @@ final class TomlTable {
                 return wrong(
                         key,
                         "there is '" + SettingsFault.shortened(name, SettingsFault.MAX_SHOWN)
-                                + "' in it, and it has allow and deny alone; other settings stand above [rules]",
+                                + "' in it, but only allow and deny are valid there; other settings go above [rules]",
                         OwnRules.NONE);
             }
         }
@@ -176,8 +176,9 @@ final class TomlTable {
         }
         List<String> lines = new ArrayList<>();
         for (JsonNode line : list) {
-            Optional<String> fault =
-                    line.isTextual() ? OwnRules.fault(line.textValue()) : Optional.of("its lines are texts in quotes");
+            Optional<String> fault = line.isTextual()
+                    ? OwnRules.fault(line.textValue())
+                    : Optional.of("each rule must be a quoted string");
             if (fault.isPresent()) {
                 return wrong(key, fault.get(), List.of());
             }
@@ -207,7 +208,7 @@ final class TomlTable {
         String meant = meant(key.key());
         JsonNode value = value(key);
         boolean quoted = meant != null && value != null && value.isTextual() && !meant.contains("\"");
-        String because = quoted ? "the quotes make it a text, so leave them out; " + cause : cause;
+        String because = quoted ? "the quotes make it a string, so remove them; " + cause : cause;
         faults.add(new SettingsFault(toml.lineOf(key.key()), key.key(), toml.written(key.key()), because, meant));
         return otherwise;
     }

@@ -81,7 +81,7 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
                                 statement.line(),
                                 name,
                                 null,
-                                "set a second time, after line " + first + ": leave one of them",
+                                "set a second time, after line " + first + ": keep only one",
                                 null));
                     }
                 }

@@ -99,7 +99,7 @@ public final class Doctor {
 
     private static Finding interfaceOf(StatusJson status) {
         return status.interfaceProblem().isEmpty()
-                ? Finding.fine("interface", status.interfaceName() + " is as the membership says")
+                ? Finding.fine("interface", status.interfaceName() + " matches the membership")
                 : Finding.trouble("interface", status.interfaceName() + ": " + status.interfaceProblem());
     }
 

@@ -38,7 +38,7 @@ final class Firewall {
             return named(rules, "the packet filter", "accept UDP " + ports("", " and ") + " in its input chain");
         }
         return rules.isEmpty()
-                ? Finding.note(TOPIC, "not known: nft and iptables tell only root, where they are installed")
+                ? Finding.note(TOPIC, "unknown: checking needs root, and nft or iptables")
                 : Finding.fine(TOPIC, "does not drop incoming packets by default");
     }
 

@@ -141,7 +141,7 @@ public final class HostsKeeper {
             trouble(
                     file,
                     "this user may not write it, and nobody took the names from " + wanted,
-                    WAY_OUT + "; where the file is immutable or read-only to root, too, that says so");
+                    WAY_OUT + "; --apply reports if the file is immutable or read-only even for root");
         }
     }
 

@@ -69,7 +69,8 @@ public final class WantedNames {
             return switch (outcome) {
                 case UNCHANGED -> hosts + " has these names already";
                 case WRITTEN -> hosts + " has " + (lines.size() - 1) + " lines of network " + network.shortText();
-                case BUSY -> throw new HostsException("somebody else changes " + hosts + " at this moment: try again");
+                case BUSY ->
+                    throw new HostsException("another process is changing " + hosts + " at this moment: try again");
                 case DENIED -> throw new HostsException("this user may not write " + hosts + ": run this as root");
                 case READ_ONLY -> throw new HostsException(hosts + " is on a read-only file system: " + NO_NAMES);
                 case IMMUTABLE ->

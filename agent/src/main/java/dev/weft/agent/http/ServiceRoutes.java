@@ -78,7 +78,7 @@ final class ServiceRoutes {
         Map<String, @Nullable String> attributes = Objects.requireNonNullElse(body.attributes(), Map.of());
         attributes.forEach((key, value) -> {
             if (value == null) {
-                throw Problem.ofField("attributes." + key, "an attribute is a text, not null");
+                throw Problem.ofField("attributes." + key, "an attribute must be a string, not null");
             }
         });
         return Routes.checked("attributes", () -> new Service(name, port, checkedTexts(attributes)));

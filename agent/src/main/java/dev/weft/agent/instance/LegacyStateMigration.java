@@ -69,8 +69,8 @@ public record LegacyStateMigration(Path base) {
                 FileLock lock = tryLock(channel)) {
             if (lock == null) {
                 throw new InstanceException(
-                        "an agent still works on " + base
-                                + ": end it (it was started as 'weft agent'), then start it again. Its interface stays meanwhile");
+                        "an agent is still using " + base
+                                + ": stop it (it was started as 'weft agent'), then start it again. Its interface stays up in the meantime");
             }
             gather(folder);
             owner.ifPresent(weft -> weft.take(folder));
@@ -81,7 +81,7 @@ public record LegacyStateMigration(Path base) {
         } catch (IOException e) {
             throw new InstanceException(
                     "cannot move the network in " + base + " to " + folder + ": " + e
-                            + ". Nothing is lost: the next command of root goes on with it",
+                            + ". Nothing is lost: the next command run as root resumes the move",
                     e);
         }
     }

@@ -97,7 +97,7 @@ public final class Agents {
     void end(LabState.Node node, boolean forcibly) {
         ProcessMark agent = node.agent();
         if (agent == null || !ProcessTable.runs(agent)) {
-            throw new LabException("the agent of %s does not run".formatted(node.name()));
+            throw new LabException("the agent of %s is not running".formatted(node.name()));
         }
         ProcessTable.end(agent, forcibly);
         awaitEnd(node, agent);

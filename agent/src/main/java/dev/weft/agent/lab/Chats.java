@@ -137,7 +137,7 @@ final class Chats {
     void end(LabState.Node node, boolean forcibly) {
         ProcessMark chat = node.chat();
         if (chat == null || !ProcessTable.runs(chat)) {
-            throw new LabException("the chat of %s does not run".formatted(node.name()));
+            throw new LabException("the chat of %s is not running".formatted(node.name()));
         }
         ProcessTable.end(chat, forcibly);
         if (!Deadline.of(END_LIMIT).until(() -> !ProcessTable.runs(chat))) {

@@ -71,9 +71,10 @@ public final class Lab {
                         "there is no lab '%s' (or you may not see it: it needs root); 'weft lab up' makes one"
                                 .formatted(folder.name())));
         if (state.phase() != LabState.Phase.UP) {
-            throw new LabException("lab '%s' is not up: its 'weft lab up' still runs or was cut short; 'weft lab down'"
-                            .formatted(folder.name())
-                    + " clears it away");
+            throw new LabException(
+                    "lab '%s' is not up: its 'weft lab up' is still running or was interrupted; 'weft lab down'"
+                                    .formatted(folder.name())
+                            + " clears it away");
         }
         return state;
     }
@@ -104,7 +105,7 @@ public final class Lab {
         for (int number : numbers) {
             LabState.Node node = node(number);
             if (agents.runs(node)) {
-                throw new LabException("the agent of %s already runs".formatted(node.name()));
+                throw new LabException("the agent of %s is already running".formatted(node.name()));
             }
             if (node.left()) {
                 throw new LabException("%s left the network for good; a new invite would make a new member of it"

@@ -56,7 +56,7 @@ public final class LabCoordinator {
     private String key() {
         Matcher matcher = KEY.matcher(log());
         if (!matcher.find()) {
-            throw new LabException("the coordinator's log does not tell its key");
+            throw new LabException("the coordinator's log does not contain its key");
         }
         return matcher.group();
     }

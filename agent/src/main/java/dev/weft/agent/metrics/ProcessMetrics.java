@@ -35,7 +35,7 @@ public final class ProcessMetrics {
             text.gauge("process_open_fds", "Open file descriptors.", (double) openDescriptors());
         } catch (IOException e) {
             // A sandbox without /proc: the rest is still worth having.
-            text.gauge("weft_proc_unreadable", "1 when /proc tells nothing of this process.", 1);
+            text.gauge("weft_proc_unreadable", "1 when this process's /proc entries cannot be read.", 1);
         }
         java(text);
     }

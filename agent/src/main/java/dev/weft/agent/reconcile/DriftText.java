@@ -24,7 +24,7 @@ final class DriftText {
         return switch (step.kind()) {
             case CREATE_INTERFACE -> "the interface is gone";
             case SET_ACCESS -> found.access().isEmpty() ? "the access rules are gone" : "the access rules were changed";
-            case SET_KEY_AND_PORT -> "the key or the port is another (port " + found.listenPort() + ")";
+            case SET_KEY_AND_PORT -> "the key or the port was changed (port " + found.listenPort() + ")";
             case SET_MTU -> "the mtu is " + found.mtu();
             case ADD_ADDRESS -> "address " + ((Step.AddAddress) step).address() + " is gone";
             case REMOVE_ADDRESS -> "address " + ((Step.RemoveAddress) step).address() + " was added";

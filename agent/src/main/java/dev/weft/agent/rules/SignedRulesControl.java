@@ -74,7 +74,7 @@ public final class SignedRulesControl implements RulesControl {
             warnings.add(access.trouble());
         }
         if (!others.isEmpty()) {
-            warnings.add("access rules bind these members, and they are open all the same: " + String.join(", ", others)
+            warnings.add("these members do not enforce the access rules that bind them: " + String.join(", ", others)
                     + ". Their agent is older, or nftables is missing there");
         }
         return warnings;

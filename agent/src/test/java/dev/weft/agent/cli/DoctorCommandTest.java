@@ -78,7 +78,7 @@ class DoctorCommandTest {
         CommandRun run = CommandRun.in(folder, "doctor");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(run.out()).contains("keys and ledger of office are whole", "trouble: it does not run; start it");
+        assertThat(run.out()).contains("keys and ledger of office are intact", "trouble: not running; start it");
     }
 
     @Test

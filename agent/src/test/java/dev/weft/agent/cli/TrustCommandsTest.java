@@ -96,7 +96,7 @@ class TrustCommandsTest {
     void withdrawingNamesWhoStays() {
         assertThat(print("invite", "withdraw", FakeControlPlane.INVITE_NAME.substring(0, 5)))
                 .contains("Withdrew the invite " + FakeControlPlane.INVITE_NAME)
-                .contains("Joined with it, and stay: node2.");
+                .contains("Already joined with it and not affected: node2.");
         CommandRun unknown = CommandRun.in(folder, "invite", "withdraw", "zz");
         assertThat(unknown.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(unknown.err()).contains("weft invite list");

@@ -77,8 +77,8 @@ class SettingsFaultsTest {
     @Test
     void quotesAroundANumberAreNamedAsTheTrouble() throws IOException {
         assertThat(refused("listenPort = \"51900\""))
-                .hasMessageStartingWith(file + " line 1: listenPort cannot be \"51900\": the quotes make it a text")
-                .hasMessageEndingWith("; right would be: listenPort = 51900");
+                .hasMessageStartingWith(file + " line 1: listenPort cannot be \"51900\": the quotes make it a string")
+                .hasMessageEndingWith("; for example: listenPort = 51900");
     }
 
     @Test

@@ -63,7 +63,7 @@ class ServiceRoutesTest {
 
     @Test
     void whatTheControlPlaneRefusesIsSaid() throws IOException {
-        agent.refusal = new ControlPlaneException("what this node announces takes too many bytes");
+        agent.refusal = new ControlPlaneException("this node's announcement takes too many bytes");
 
         TestHttp.problem(put("chat", "{\"port\":1}"), 409, "too many bytes");
     }

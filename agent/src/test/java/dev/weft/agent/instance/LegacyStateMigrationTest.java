@@ -79,7 +79,7 @@ class LegacyStateMigrationTest {
             assertThat(running).isNotNull();
             assertThatThrownBy(() -> state.moveTo(weft, Optional.empty()))
                     .isInstanceOf(InstanceException.class)
-                    .hasMessageContaining("an agent still works on " + base);
+                    .hasMessageContaining("an agent is still using " + base);
         }
         assertThat(weft).doesNotExist();
         state.moveTo(weft, Optional.empty());

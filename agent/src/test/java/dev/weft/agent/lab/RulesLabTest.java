@@ -214,7 +214,7 @@ class RulesLabTest {
                     .isTrue();
             assertThat(weft(4, "explain", "node3", "--to", "node4:7002"))
                     .contains("node3 may not reach node4 on port 7002", "refused by weft.toml of node4");
-            assertThat(weft(4, "rules")).contains("# In weft.toml of this machine", "allow node3 to node4 port 7001");
+            assertThat(weft(4, "rules")).contains("# From this machine's weft.toml", "allow node3 to node4 port 7001");
         } finally {
             Files.writeString(settings, "");
             lab.end(List.of(4), false);

@@ -92,7 +92,7 @@ class DriftNamespaceTest extends NamespaceMesh {
                 "wg0",
                 "peer",
                 Worlds.key(99).toString());
-        repaired("the key or the port is another", this::isComplete, "wg", "set", "wg0", "listen-port", "51999");
+        repaired("the key or the port was changed", this::isComplete, "wg", "set", "wg0", "listen-port", "51999");
 
         assertThat(node(1).peer(node(3)).orElseThrow().sentBytes()).isGreaterThanOrEqualTo(third.sentBytes());
         assertThat(node(1).peer(node(3)).orElseThrow().latestHandshakeSeconds())

@@ -59,7 +59,7 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
                 parts.add(Bucket.ALL.child(Objects.checkIndex(index, Bucket.CHILDREN)));
             }
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new MalformedException("a comparison that makes no sense: " + e.getMessage(), e);
+            throw new MalformedException("an invalid comparison: " + e.getMessage(), e);
         }
         return local.read(feeds -> of(feeds, heads, parts));
     }

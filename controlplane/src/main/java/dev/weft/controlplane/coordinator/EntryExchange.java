@@ -111,16 +111,17 @@ final class EntryExchange {
         SortedSet<NodeId> withheld = given.stubborn(found.lacking());
         SortedSet<NodeId> unfit = offered.stubborn(wanted);
         if (!withheld.isEmpty()) {
-            doubt = "the coordinator leaves out what it was given and has confirmed, of " + names(withheld)
+            doubt = "the coordinator omits entries that it received and confirmed, written by " + names(withheld)
                     + ": it shows an old or incomplete list";
         } else if (!unfit.isEmpty()) {
-            doubt = "the coordinator offers entries that do not hold, of " + names(unfit) + ": they are not taken";
+            doubt = "the coordinator offers invalid entries for " + names(unfit) + ": they are rejected";
         } else {
             doubt = "";
         }
         progress = found.wanted().isEmpty()
-                ? "gives the coordinator what it lacks of " + found.lacking().size() + " members"
-                : "fetches what is new of " + found.wanted().size() + " members";
+                ? "sending the coordinator missing entries for "
+                        + found.lacking().size() + " members"
+                : "fetching new entries for " + found.wanted().size() + " members";
         return found.wanted().isEmpty() ? bring(token) : fetch(found, token);
     }
 

@@ -104,7 +104,7 @@ final class HttpsLink {
             if (cause instanceof PinnedKey.OtherKeyException other) {
                 return Answer.none(
                         Failure.OTHER_KEY,
-                        "whoever answers at " + coordinator + " is not the coordinator: it shows the key "
+                        "the server at " + coordinator + " is not the coordinator: it shows the key "
                                 + other.getMessage() + ", not " + coordinator.key()
                                 + ". If the coordinator was set up again, put its new key into the settings");
             }

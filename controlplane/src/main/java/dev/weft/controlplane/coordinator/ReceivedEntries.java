@@ -25,12 +25,12 @@ record ReceivedEntries(List<Entry> entries, String fault) {
                 Entry entry = Entry.decode(wire, LedgerLimits.MAX_ENTRY_BYTES);
                 if (isForeign(entry, network)) {
                     fault = "the coordinator offers members of another network ("
-                            + entry.author().shortText() + "): they are not taken";
+                            + entry.author().shortText() + "): they are rejected";
                 } else {
                     entries.add(entry);
                 }
             } catch (MalformedException | IllegalArgumentException e) {
-                fault = "the coordinator offers entries that nobody can have written: they are not taken";
+                fault = "the coordinator offers malformed entries: they are rejected";
             }
         }
         return new ReceivedEntries(entries, fault);

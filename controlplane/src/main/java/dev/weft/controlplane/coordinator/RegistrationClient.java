@@ -115,13 +115,13 @@ final class RegistrationClient {
                         ? new Outcome(Optional.of(registered), CoordinatorState.Phase.CATCHING_UP, "", false)
                         : Outcome.failed(
                                 CoordinatorState.Phase.DISTRUSTED,
-                                coordinator + " answers a registration with something that makes no sense");
+                                coordinator + " sent an invalid registration response");
             }
             return refused(JsonText.read(answer.body(), Problem.class));
         } catch (MalformedException e) {
             return Outcome.failed(
                     CoordinatorState.Phase.AWAY,
-                    "what answers at " + coordinator + " is not a coordinator (HTTP " + answer.status() + ")");
+                    "the server at " + coordinator + " is not a coordinator (HTTP " + answer.status() + ")");
         }
     }
 

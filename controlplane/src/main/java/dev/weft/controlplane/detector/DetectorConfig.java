@@ -138,7 +138,8 @@ public record DetectorConfig(
 
     private static void within(String name, long value, long minimum, long maximum) {
         if (value < minimum || value > maximum) {
-            throw new IllegalArgumentException(name + " is " + value + ", allowed are " + minimum + " to " + maximum);
+            throw new IllegalArgumentException(
+                    name + " is " + value + ", but the allowed range is " + minimum + " to " + maximum);
         }
     }
 

@@ -26,7 +26,7 @@ public final class JsonTree {
         }
         JsonNode root = value(parser);
         if (parser.nextToken() != null) {
-            throw new JsonParseException(parser, "something follows after the end");
+            throw new JsonParseException(parser, "unexpected content after the value");
         }
         return root;
     }

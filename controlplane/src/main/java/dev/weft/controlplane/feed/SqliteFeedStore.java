@@ -172,7 +172,7 @@ public final class SqliteFeedStore implements FeedStore {
                 if (!java.util.Arrays.equals(entry.author().toBytes(), rows.getBytes(1))
                         || entry.sequence() != rows.getLong(2)
                         || entry.shortHash() != rows.getLong(3)) {
-                    throw damaged(file, entry + " stands in the wrong place", null);
+                    throw damaged(file, entry + " is stored under the wrong key", null);
                 }
                 refuse(check.next(entry));
                 entries.add(entry);
@@ -283,7 +283,7 @@ public final class SqliteFeedStore implements FeedStore {
         }
         return reserve.isHeld()
                 ? ""
-                : "%,d KiB are left on the disk of %s: make room. Without any, this node cannot go on."
+                : "%,d KiB are left on the disk of %s: free some space. This node cannot continue once the disk is full."
                         .formatted(reserve.usableBytes() / 1_024, file);
     }
 

@@ -32,7 +32,7 @@ public record Ipv4Range(int network, int prefixLength) {
         }
         if ((network & ~mask(prefixLength)) != 0) {
             throw new IllegalArgumentException(
-                    format(network) + "/" + prefixLength + " has bits behind its prefix: did you mean "
+                    format(network) + "/" + prefixLength + " has host bits set: did you mean "
                             + format(network & mask(prefixLength)) + "/" + prefixLength + "?");
         }
     }

@@ -13,7 +13,7 @@ public record NamedCoordinator(String place, String key) {
 
     public NamedCoordinator {
         if (place.isEmpty() || place.length() > MAX_PLACE_LENGTH || key.isEmpty() || key.length() > MAX_KEY_LENGTH) {
-            throw new IllegalArgumentException("no place and key of a coordinator: " + place + " " + key);
+            throw new IllegalArgumentException("an invalid coordinator address or key: " + place + " " + key);
         }
     }
 }

@@ -290,7 +290,7 @@ final class EventLoop {
         } catch (StoreException e) {
             throw e;
         } catch (RuntimeException e) {
-            throw new StoreException("cannot store what this node has heard or said: " + e, e);
+            throw new StoreException("cannot store ledger entries: " + e, e);
         }
     }
 

@@ -81,7 +81,7 @@ record NetworkFile(int version, String network, List<ContactFile> contacts) {
 
     private static String text(JsonNode value, String name) {
         if (!value.isTextual()) {
-            throw new IllegalArgumentException("'" + name + "' is not a text");
+            throw new IllegalArgumentException("'" + name + "' is not a string");
         }
         return value.textValue();
     }

@@ -77,8 +77,8 @@ public final class NodePlane implements ControlPlane {
      */
     public static NodePlane open(Path stateFolder, NodePlaneConfig config) {
         if (!StateFolder.isEnrolled(stateFolder)) {
-            throw new ControlPlaneException("this machine is in no network yet (" + stateFolder
-                    + " holds none). Found one with 'weft init', or join one with 'weft join'.");
+            throw new ControlPlaneException("this machine is not in a network yet (" + stateFolder
+                    + " holds none). Create one with 'weft init', or join one with 'weft join'.");
         }
         StateFolder folder = StateFolder.lock(stateFolder);
         FeedStore store = null;
@@ -99,8 +99,8 @@ public final class NodePlane implements ControlPlane {
             // Entries beyond a cut count as held, so an expelled node starts and reports it.
             if (ledger.feeds().heldSequence(self) == 0) {
                 throw new StoreException(
-                        folder.ledgerFile() + " holds no feed of the key in " + stateFolder.resolve("keys")
-                                + ": keys and ledger are not of one node. Restore both from one backup.");
+                        folder.ledgerFile() + " has no feed for the key in " + stateFolder.resolve("keys")
+                                + ": the keys and the ledger belong to different nodes. Restore both from the same backup.");
             }
             RandomGenerator random = Entropy.secure();
             NodeCore core = new NodeCore(config.core(), crypto, keys, ledger, membership.contacts(), random);
@@ -195,7 +195,7 @@ public final class NodePlane implements ControlPlane {
                         .length
                 + Entry.MAX_OVERHEAD_BYTES;
         if (bytes > LedgerLimits.MAX_ENTRY_BYTES) {
-            throw new ControlPlaneException("what this node announces takes " + bytes + " bytes, and at most "
+            throw new ControlPlaneException("this node's announcement takes " + bytes + " bytes, and at most "
                     + LedgerLimits.MAX_ENTRY_BYTES
                     + " are allowed: announce fewer endpoints or services, or shorter attributes");
         }

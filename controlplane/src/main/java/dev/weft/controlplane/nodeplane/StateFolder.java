@@ -79,7 +79,7 @@ final class StateFolder implements AutoCloseable {
 
     private static ControlPlaneException busy(Path folder) {
         return new ControlPlaneException(
-                "another weft process works on " + folder
+                "another weft process is using " + folder
                         + ": only one agent may run on a state folder. Stop the other one, or name another folder with --state.");
     }
 
@@ -104,7 +104,7 @@ final class StateFolder implements AutoCloseable {
                 boolean unused = Files.deleteIfExists(file);
             }
         } catch (IOException e) {
-            throw new StoreException("cannot tidy " + folder + ": " + e.getMessage(), e);
+            throw new StoreException("cannot clean up " + folder + ": " + e.getMessage(), e);
         }
     }
 
@@ -137,8 +137,8 @@ final class StateFolder implements AutoCloseable {
     static Membership readMembership(Path folder) {
         Path path = folder.resolve(NETWORK_FILE);
         if (!isEnrolled(folder)) {
-            throw new ControlPlaneException("this machine is in no network yet (" + folder
-                    + " is empty). Found one with 'weft init', or join one with 'weft join TOKEN'.");
+            throw new ControlPlaneException("this machine is not in a network yet (" + folder
+                    + " is empty). Create one with 'weft init', or join one with 'weft join TOKEN'.");
         }
         try {
             NetworkFile file = NetworkFile.read(SecretFiles.read(path, MAX_NETWORK_FILE_BYTES));

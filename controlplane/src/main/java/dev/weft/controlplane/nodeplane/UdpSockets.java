@@ -59,7 +59,7 @@ final class UdpSockets implements AutoCloseable {
             return new UdpSockets(channel, selector, (InetSocketAddress) channel.getLocalAddress());
         } catch (IOException e) {
             String way = e instanceof BindException
-                    ? ": another program uses it (see: ss -lunp), or the address is not this machine's"
+                    ? ": another program is using it (see: ss -lunp), or the address is not this machine's"
                     : "";
             throw new ControlPlaneException("cannot listen on UDP " + listen + way + " (" + e.getMessage() + ")", e);
         }

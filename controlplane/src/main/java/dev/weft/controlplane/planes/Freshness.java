@@ -12,5 +12,5 @@ import org.jspecify.annotations.Nullable;
 public record Freshness(@Nullable Instant asOf, String trouble) {
     static final Freshness LIVE = new Freshness(null, "");
     /** Nothing has been received from the source yet. */
-    static final Freshness NONE = new Freshness(null, "nothing was heard yet; what this machine knew before counts");
+    static final Freshness NONE = new Freshness(null, "nothing received yet; using this machine's last known state");
 }

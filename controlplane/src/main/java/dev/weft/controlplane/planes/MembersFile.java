@@ -78,7 +78,7 @@ public record MembersFile(NetworkId network, NodeId exporter, Instant exportedAt
     public static MembersFile parse(String text, Crypto crypto) {
         int last = text.lastIndexOf('\n' + SIGNATURE) + 1;
         if (!text.startsWith(TITLE + '\n') || last == 0 || !text.endsWith("\n")) {
-            throw damaged("it does not begin or end as one");
+            throw damaged("its header or signature line is missing");
         }
         List<Entry> entries = new ArrayList<>();
         NetworkId network = null;
@@ -100,7 +100,7 @@ public record MembersFile(NetworkId network, NodeId exporter, Instant exportedAt
                 }
             }
             if (network == null || exporter == null || at == null) {
-                throw damaged("it does not say of which network, by whom and when");
+                throw damaged("its network, exporter or date is missing");
             }
             byte[] signature = Base64.getDecoder().decode(text.substring(last + SIGNATURE.length(), text.length() - 1));
             requireSignature(text.substring(0, last), signature, exporter, entries, crypto);
@@ -115,7 +115,7 @@ public record MembersFile(NetworkId network, NodeId exporter, Instant exportedAt
         Entry own = entries.stream()
                 .filter(entry -> entry.author().equals(exporter))
                 .findFirst()
-                .orElseThrow(() -> damaged("it holds nothing of the member that wrote it"));
+                .orElseThrow(() -> damaged("it has no entry by the member that wrote it"));
         if (!crypto.verify(own.authorKey(), signed.getBytes(StandardCharsets.UTF_8), signature)) {
             throw damaged("it was changed after " + exporter.shortText() + " signed it");
         }

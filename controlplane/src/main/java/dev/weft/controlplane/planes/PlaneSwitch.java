@@ -149,7 +149,7 @@ public final class PlaneSwitch implements ControlPlane {
      */
     public PlaneComparison use(PlaneChoice choice) {
         if (!changing.tryLock()) {
-            throw new ControlPlaneException("the control plane is being changed already: try again in some seconds");
+            throw new ControlPlaneException("the control plane is already being changed: try again in a few seconds");
         }
         try {
             return change(choice);
@@ -198,7 +198,7 @@ public final class PlaneSwitch implements ControlPlane {
         } catch (TimeoutException e) {
             String trouble = plane.freshness().trouble();
             throw new ControlPlaneException(
-                    choice + " did not hold all that this machine holds within " + readyLimit.toSeconds() + " s"
+                    choice + " did not catch up with this machine within " + readyLimit.toSeconds() + " s"
                             + (trouble.isEmpty() ? "" : ": " + trouble),
                     e);
         } catch (ExecutionException e) {

@@ -47,7 +47,7 @@ public final class StaticPlane extends LedPlane {
         MembersFile members =
                 MembersFile.parse(MembersFileReader.read(file, MembersFile.MAX_BYTES), SodiumCrypto.orPortable());
         if (!members.network().equals(network)) {
-            throw new ControlPlaneException(file + " is of another network, " + members.network()
+            throw new ControlPlaneException(file + " belongs to another network, " + members.network()
                     + "; this machine is in " + network + ". Export it on a member of this one");
         }
         return members;

@@ -15,7 +15,7 @@ final class FileCheck {
             throw new RuleException(
                     0,
                     "it has " + rules.size() + " rules, and at most " + RuleFile.MAX_RULES
-                            + " are allowed; use tags to say more in less");
+                            + " are allowed; use tags to shorten it");
         }
         Set<String> tags = file.tags().keySet();
         for (Rule rule : rules) {

@@ -84,7 +84,7 @@ public record RuleFile(List<Line> lines) {
 
     private static RuleFile read(String text, MemberFinder finder) {
         if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
-            throw new RuleException(0, "it has more than " + MAX_BYTES + " bytes; use tags to say more in less");
+            throw new RuleException(0, "it has more than " + MAX_BYTES + " bytes; use tags to shorten it");
         }
         LineParser parser = new LineParser(finder);
         List<Line> lines = new ArrayList<>();

@@ -95,8 +95,8 @@ public final class Rulebook {
             if (rule.to() instanceof Party.One one && !above(one.member()).contains(author)) {
                 throw new RuleException(
                         rule.line(),
-                        "rules bind who has signed them and whoever came in by that one, and "
-                                + names.apply(one.member()) + " did not come in by " + names.apply(author)
+                        "rules bind only their signer and members who joined through it, and "
+                                + names.apply(one.member()) + " did not join through " + names.apply(author)
                                 + "; sign this on "
                                 + above(one.member()).stream().map(names).collect(Collectors.joining(" or ")));
             }

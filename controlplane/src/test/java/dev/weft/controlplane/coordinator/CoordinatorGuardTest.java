@@ -175,11 +175,11 @@ class CoordinatorGuardTest {
         for (int i = 0; i < 1_000 && reply.getKey() == 200; i++) {
             reply = post("/v1/compare", question);
         }
-        refused(reply, Reason.TOO_MANY, "asks too often");
+        refused(reply, Reason.TOO_MANY, "too many requests");
         for (int i = 0; i < 5_000 && !coordinatorIsBusy(reply); i++) {
             reply = register(world.machine(2).author, new NetworkId(1, 2), i, List.of());
         }
-        refused(reply, Reason.TOO_MANY, "too many machines register");
+        refused(reply, Reason.TOO_MANY, "too many machines are registering");
     }
 
     private static boolean coordinatorIsBusy(Map.Entry<Integer, byte[]> reply) {

@@ -225,14 +225,14 @@ class CoordinatorServiceTest {
         Path folder = temporary.resolve("coordinator");
         assertThatThrownBy(() -> serve(folder, 0))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("another coordinator works on");
+                .hasMessageContaining("another coordinator is using");
         service.close();
         assertThatThrownBy(() -> CoordinatorService.start(new CoordinatorSettings(
                         folder,
                         Optional.of(new NetworkId(1, 2)),
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         HeartbeatTimes.DEFAULT)))
-                .hasMessageContaining("is of network " + network);
+                .hasMessageContaining("belongs to network " + network);
         assertThat(Files.exists(folder.resolve("ledger.db"))).isTrue();
     }
 }

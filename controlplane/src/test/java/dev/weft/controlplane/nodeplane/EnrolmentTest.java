@@ -131,7 +131,7 @@ class EnrolmentTest {
     void whereNobodyIsEnrolledNothingRuns() {
         assertThatThrownBy(() -> NodePlane.open(state, CONFIG))
                 .isInstanceOf(ControlPlaneException.class)
-                .hasMessageContaining("in no network yet")
+                .hasMessageContaining("not in a network yet")
                 .hasMessageContaining("weft init");
         assertThat(state).doesNotExist();
     }
@@ -142,7 +142,7 @@ class EnrolmentTest {
         try (NodePlane running = NodePlane.open(state, CONFIG)) {
             assertThatThrownBy(() -> NodePlane.open(state, CONFIG))
                     .isInstanceOf(ControlPlaneException.class)
-                    .hasMessageContaining("another weft process works on " + state);
+                    .hasMessageContaining("another weft process is using " + state);
             assertThatThrownBy(() -> Enrolment.found(state, "home", Ipv4Range.DEFAULT))
                     .isInstanceOf(ControlPlaneException.class)
                     .hasMessageContaining("another weft process");
@@ -226,7 +226,7 @@ class EnrolmentTest {
         IdentityKeys.random(random).save(state);
         assertThatThrownBy(() -> NodePlane.open(state, CONFIG))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("not of one node");
+                .hasMessageContaining("belong to different nodes");
     }
 
     @Test

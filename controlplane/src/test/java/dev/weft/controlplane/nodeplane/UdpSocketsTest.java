@@ -230,11 +230,11 @@ class UdpSocketsTest {
                 .isInstanceOf(ControlPlaneException.class)
                 .hasMessageContaining("cannot listen on UDP")
                 .hasMessageContaining(":" + peers.get(0).getLocalPort())
-                .hasMessageContaining("another program uses it");
+                .hasMessageContaining("another program is using it");
         assertThatThrownBy(() -> UdpSockets.bind(address))
                 .as("by another node")
                 .isInstanceOf(ControlPlaneException.class)
-                .hasMessageContaining("another program uses it");
+                .hasMessageContaining("another program is using it");
     }
 
     /** A new child has copies of all sockets until it runs its own program; so no bind may rest on one just closed. */

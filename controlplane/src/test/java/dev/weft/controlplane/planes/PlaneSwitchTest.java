@@ -131,7 +131,7 @@ class PlaneSwitchTest {
             PlaneChoice choice = PlaneChoice.ofCoordinator(dying.address());
             assertThatThrownBy(() -> third.planes().use(choice))
                     .isInstanceOf(ControlPlaneException.class)
-                    .hasMessageContainingAll("did not hold all that this machine holds", choice.toString());
+                    .hasMessageContainingAll("did not catch up with this machine", choice.toString());
             assertThat(dying.isDead()).isTrue();
         }
         assertThat(third.planes().state().choice()).isEqualTo(PlaneChoice.GOSSIP);
@@ -194,7 +194,7 @@ class PlaneSwitchTest {
         refuses(folder.resolve("nowhere"), "there is no members file");
         try (LoopbackMesh other = new LoopbackMesh(Files.createDirectory(folder.resolve("other")))) {
             Machine stranger = other.add("stranger", PlaneChoice.GOSSIP);
-            refuses(LoopbackMesh.export(stranger, folder.resolve("foreign")), "is of another network");
+            refuses(LoopbackMesh.export(stranger, folder.resolve("foreign")), "belongs to another network");
         }
         assertThat(first.planes().state().choice()).isEqualTo(PlaneChoice.GOSSIP);
         assertThat(first.planes().snapshot().view().count(MemberStatus.ALIVE)).isEqualTo(3);

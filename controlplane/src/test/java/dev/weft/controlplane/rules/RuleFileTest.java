@@ -103,8 +103,8 @@ class RuleFileTest {
                 .mapToObj(port -> "allow laptop to server port " + (port + 1))
                 .collect(Collectors.joining("\n"));
         assertThat(refusal(many))
-                .isEqualTo("office.rules: it has 2001 rules, and at most 2000 are allowed; use tags to"
-                        + " say more in less");
+                .isEqualTo(
+                        "office.rules: it has 2001 rules, and at most 2000 are allowed; use tags to" + " shorten it");
         assertThat(refusal("#".repeat(RuleFile.MAX_BYTES + 1))).contains("more than 262144 bytes");
     }
 }

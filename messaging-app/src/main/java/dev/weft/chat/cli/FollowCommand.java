@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "A message is printed again when something about it changes, such as its delivery. When the daemon restarts,",
-            "what came meanwhile is printed, too.",
+            "messages that arrived in the meantime are printed too.",
             "",
             "Examples:",
             "  weft-chat follow",

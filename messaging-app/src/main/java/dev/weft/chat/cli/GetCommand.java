@@ -29,7 +29,7 @@ final class GetCommand extends ChatCommand {
     @Option(names = "--into", paramLabel = "FOLDER", defaultValue = ".", description = "Where to (default: here).")
     private Path folder;
 
-    @Option(names = "--json", description = "Print the places as a list in JSON.")
+    @Option(names = "--json", description = "Print the paths as a JSON array.")
     private boolean json;
 
     @Override

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         description = "Show the newest messages, oldest first, with what is missing between them.",
         footer = {
             "",
-            "Machines to which the same happened in a row share a line, except with --events. With --json each item is one",
+            "Consecutive membership changes share a line, except with --events. With --json each item is one",
             "line; give the 'id' of the first one to --before to see what came earlier.",
             "",
             "Examples:",
@@ -43,7 +43,7 @@ final class LogCommand extends ChatCommand {
     @Option(
             names = "--with",
             paramLabel = "NAME",
-            description = "Only direct messages with this member, or a '#room'; 'group': only what is for all.")
+            description = "Only direct messages with this member, or a '#room'; 'group': only messages to everyone.")
     private @Nullable String with;
 
     @Option(

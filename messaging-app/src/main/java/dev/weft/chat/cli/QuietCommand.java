@@ -17,10 +17,10 @@ import picocli.CommandLine.Parameters;
 /** Pauses and resumes notifications. */
 @Command(
         name = "quiet",
-        description = "Get no notifications for a while, in no page, terminal or program.",
+        description = "Pause notifications in all pages, terminals and programs.",
         footer = {
             "",
-            "Without an argument it shows whether there are any.",
+            "Without an argument it shows whether notifications are on.",
             "",
             "Examples:",
             "  weft-chat quiet 2h",

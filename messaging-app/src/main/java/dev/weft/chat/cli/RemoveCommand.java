@@ -13,11 +13,11 @@ import picocli.CommandLine.Parameters;
 /** Removes the files of a message. */
 @Command(
         name = "remove",
-        description = "Remove the files of a message from this machine; those of an own message from all.",
+        description = "Remove the files of a message from this machine, or from all machines if you wrote it.",
         footer = {
             "",
-            "An own message is taken back with its files: the chats of the others remove them as soon as they hear of it,",
-            "and 'explain' shows who still has them. What somebody saved elsewhere stays.",
+            "Your own message is taken back with its files: other chats remove them as soon as they hear of it,",
+            "and 'explain' shows who still has them. Copies saved elsewhere are not affected.",
             "",
             "Examples:",
             "  weft-chat remove 0123456789abcdef0123456789abcdef",
@@ -27,7 +27,7 @@ final class RemoveCommand extends ChatCommand {
     @Parameters(index = "0", paramLabel = "MESSAGE", description = "The id of a message.")
     private String id;
 
-    @Option(names = "--here", description = "Only from this machine, also when the message is an own one.")
+    @Option(names = "--here", description = "Only from this machine, even if you wrote the message.")
     private boolean isHereAlone;
 
     @Override

@@ -37,7 +37,7 @@ final class RoomCommand extends ChatCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ROOM", description = "What it is called.")
     private @Nullable String name;
 
-    @Parameters(index = "1..*", arity = "0..*", paramLabel = "MEMBER", description = "Who is to be in it.")
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "MEMBER", description = "The members to add.")
     private List<String> members = List.of();
 
     @Option(names = "--leave", description = "Leave the room. Its messages stay here; new ones do not come any more.")
@@ -46,7 +46,7 @@ final class RoomCommand extends ChatCommand {
     @Option(names = "--remove", paramLabel = "MEMBER", description = "Take a member out of the room.")
     private @Nullable String removed;
 
-    @Option(names = "--rename", paramLabel = "NAME", description = "What the room is to be called.")
+    @Option(names = "--rename", paramLabel = "NAME", description = "The room's new name.")
     private @Nullable String newName;
 
     @Option(names = "--json", description = "Print the daemon's answer as JSON.")

@@ -81,21 +81,21 @@ final class RunCommand extends ChatCommand {
             names = "--fetch",
             paramLabel = "MB",
             defaultValue = "20",
-            description = "Files up to this size come by themselves (default: ${DEFAULT-VALUE}).")
+            description = "Download files up to this size automatically (default: ${DEFAULT-VALUE}).")
     private int fetchedMegabytes;
 
     @Option(
             names = "--files-total",
             paramLabel = "MB",
             defaultValue = "5000",
-            description = "What all files together may take (default: ${DEFAULT-VALUE}).")
+            description = "Total disk space for files (default: ${DEFAULT-VALUE}).")
     private int filesMegabytes;
 
     @Option(
             names = "--disk-free",
             paramLabel = "MB",
             defaultValue = "1000",
-            description = "What files leave free on the disk (default: ${DEFAULT-VALUE}).")
+            description = "Disk space that files must leave free (default: ${DEFAULT-VALUE}).")
     private int freeMegabytes;
 
     @Option(

@@ -33,10 +33,13 @@ final class SendCommand extends WritingCommand {
     @Option(names = "--room", paramLabel = "NAME", description = "Only to the members of this room.")
     private @Nullable String room;
 
-    @Option(names = "--edit", paramLabel = "MESSAGE", description = "Say this in the place of an own message.")
+    @Option(names = "--edit", paramLabel = "MESSAGE", description = "Replace the text of one of your messages.")
     private @Nullable String edited;
 
-    @Option(names = "--take-back", paramLabel = "MESSAGE", description = "Take an own message back; who looks sees it.")
+    @Option(
+            names = "--take-back",
+            paramLabel = "MESSAGE",
+            description = "Take back one of your messages; it can still be looked up.")
     private @Nullable String takenBack;
 
     @Override

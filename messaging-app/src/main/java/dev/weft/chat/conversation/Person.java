@@ -26,7 +26,7 @@ public record Person(String name, Set<NodeId> machines) {
         if (!isName(name)) {
             throw new ChatRefusedException(
                     Reason.EMPTY,
-                    "a person is called by 1 to " + ChatLimits.MAX_PERSON_NAME_CHARACTERS
+                    "a person's name must be 1 to " + ChatLimits.MAX_PERSON_NAME_CHARACTERS
                             + " letters, digits and '-', and not 'all' or 'everyone'");
         }
         return name;

@@ -252,7 +252,7 @@ public final class ChatCore {
 
     private static void requireFit(String text) throws ChatRefusedException {
         if (text.isEmpty()) {
-            throw new ChatRefusedException(Reason.EMPTY, "a message without text is not sent");
+            throw new ChatRefusedException(Reason.EMPTY, "cannot send an empty message");
         }
         if (Texts.isRefused(text)) {
             throw new ChatRefusedException(

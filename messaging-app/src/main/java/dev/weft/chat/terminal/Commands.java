@@ -162,7 +162,7 @@ final class Commands {
             refused(
                     "which " + name + "? "
                             + called.stream().map(Member::name).collect(Collectors.joining(" or "))
-                            + " (/members tells more)",
+                            + " (see /members)",
                     line);
             return Optional.empty();
         }
@@ -235,8 +235,8 @@ final class Commands {
                     "/v1/mute",
                     DaemonClient.object().put("with", with).put("muted", mute.isMuted()),
                     json -> screenState.notice = mute.isMuted()
-                            ? name + " is muted: only mentions are told. /unmute " + name + " ends it"
-                            : "everything from " + name + " is told again",
+                            ? name + " is muted: only mentions notify you. /unmute " + name + " ends it"
+                            : "everything from " + name + " notifies you again",
                     why -> refused(why, line));
         }
     }
@@ -255,7 +255,7 @@ final class Commands {
                 "/v1/quiet",
                 body,
                 json -> screenState.notice = json.path("quiet").asBoolean()
-                        ? "no notifications, in no page and terminal; /quiet off ends it"
+                        ? "notifications are off in all pages and terminals; /quiet off restores them"
                         : "notifications are on",
                 why -> refused(why, line));
     }
@@ -336,6 +336,6 @@ final class Commands {
         lines.add(new Overlay.Line("PgUp, PgDn, End", "back through the conversation, and to its end"));
         lines.add(new Overlay.Line("Alt-Enter", "a line break in the message"));
         lines.add(new Overlay.Line("Ctrl-C", "clears the line; on an empty line it quits"));
-        return new Overlay("What is not a command goes to everyone, or to whom /to named", lines);
+        return new Overlay("Anything but a command goes to everyone, or to the recipient set with /to", lines);
     }
 }

@@ -247,9 +247,9 @@ final class Session {
                     typed,
                     link -> {
                         boolean unused = screenState.editor.insert(link);
-                        screenState.notice = "too long for a message: it goes as a file";
+                        screenState.notice = "too long for a message: it will be sent as a file";
                     },
-                    why -> screenState.notice = "too long, and not taken as a file: " + why);
+                    why -> screenState.notice = "too long, and could not be attached as a file: " + why);
         }
     }
 

@@ -68,7 +68,7 @@ final class ExplainJson {
                             "stored-by",
                             held.peer(),
                             held.connection(),
-                            "it says that it is on its disk",
+                            "the peer reports that it has stored the message",
                             ""));
                 }
             }

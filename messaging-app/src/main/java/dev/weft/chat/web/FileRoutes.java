@@ -76,7 +76,7 @@ final class FileRoutes {
         try {
             taken = daemon.files().take(context.req().getInputStream());
         } catch (IOException e) {
-            throw new Problem(DISK_FULL, "the file was not taken: " + e.getMessage());
+            throw new Problem(DISK_FULL, "the file could not be stored: " + e.getMessage());
         }
         ObjectNode answer = Answers.await(daemon.ask(chat -> {
             chat.core().files().added(taken.file(), taken.bytes(), chat.now());
@@ -108,7 +108,7 @@ final class FileRoutes {
     private void give(Context context, FileId file) throws IOException {
         Path path = daemon.files().path(file);
         if (Files.notExists(path)) {
-            throw new Problem(404, "this file is not here, or not whole yet");
+            throw new Problem(404, "this file is not here, or is still incomplete");
         }
         try (InputStream in = Files.newInputStream(path)) {
             String picture = PictureType.of(path);

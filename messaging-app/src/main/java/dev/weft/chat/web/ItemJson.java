@@ -186,7 +186,7 @@ final class ItemJson {
             return "its chat is too old for rooms";
         }
         if (other.isConnected()) {
-            return "connected, and has not said yet that it has it";
+            return "connected, but has not confirmed it yet";
         }
         if (other.status().isPresent()) {
             return "not connected";

@@ -28,7 +28,7 @@ final class Replies {
         ConversationItem item =
                 chat.store().item(id).orElseThrow(() -> new Problem(404, "there is no message " + typed + " here"));
         if (item instanceof ConversationItem.Direct && !Scope.of(item).equals(with)) {
-            throw new Problem(400, "this message is answered only where it was written: others must not read it");
+            throw new Problem(400, "reply to this message in its own conversation: others must not read it");
         }
         return to(chat, item, id, text);
     }

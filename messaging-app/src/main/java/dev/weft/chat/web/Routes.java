@@ -161,7 +161,7 @@ final class Routes {
 
     private static String said(String text) {
         if (text.codePoints().allMatch(Routes::isInvisible)) {
-            throw new Problem(400, "a message without text is not sent");
+            throw new Problem(400, "cannot send an empty message");
         }
         return text;
     }
@@ -173,7 +173,7 @@ final class Routes {
             throw new Problem(
                     413,
                     "the text is too long: at most " + TextParts.MAX_PARTS + " messages of " + ChatLimits.MAX_TEXT_BYTES
-                            + " bytes go at once; nothing of it was sent. Send it as a file");
+                            + " bytes can be sent at once; nothing was sent. Send it as a file");
         }
         return parts;
     }
@@ -257,7 +257,7 @@ final class Routes {
         Position upTo = parsed(text(body, "upTo"), "upTo", Position::parse);
         Scope scope = scope(body.path("with").isTextual() ? body.path("with").asText() : null);
         if (upTo == null) {
-            throw new Problem(400, "say up to where: upTo");
+            throw new Problem(400, "give the position to mark as read: upTo");
         }
         boolean unused = Answers.await(daemon.ask(chat -> {
             chat.core().markRead(scope, upTo, chat.now());
@@ -311,7 +311,7 @@ final class Routes {
     static String text(JsonNode body, String field) {
         JsonNode value = body.path(field);
         if (!value.isTextual()) {
-            throw new Problem(400, "the body needs the text '" + field + "'");
+            throw new Problem(400, "the body needs the string field '" + field + "'");
         }
         return value.asText();
     }

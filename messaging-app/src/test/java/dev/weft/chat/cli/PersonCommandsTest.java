@@ -22,9 +22,9 @@ class PersonCommandsTest extends CommandRunning {
 
     @Test
     void aMachineIsLinkedAndTakenBack() throws Exception {
-        assertThat(done("person").output()).startsWith("no machine says who uses it; ");
+        assertThat(done("person").output()).startsWith("no machine is linked to a person; ");
         assertThat(run("person", "link", "beta").errors())
-                .isEqualTo("weft-chat: say what the person at both machines is called\n");
+                .isEqualTo("weft-chat: give the name of the person who uses both machines\n");
         assertThat(done("person", "link", "beta", "--name", "ann").output()).isEqualTo("""
                         others see this machine by its own name
                         beta has not said yet that it is yours: use 'weft-chat person link' there

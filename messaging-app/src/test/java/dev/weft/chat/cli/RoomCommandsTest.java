@@ -63,7 +63,7 @@ class RoomCommandsTest extends CommandRunning {
     void whatIsWrongIsSaidWithTheWayOut() throws Exception {
         assertThat(done("room", "ops", "beta").exitCode()).isZero();
         assertThat(run("room", "ops", "beta").errors())
-                .isEqualTo("weft-chat: nobody is added: all of them are in this room already\n");
+                .isEqualTo("weft-chat: nobody was added: they are all in this room already\n");
         assertThat(run("room", "x".repeat(61), "beta").errors())
                 .contains("the name of a room has at most 60 characters; this one has 61");
         assertThat(run("room", "dev", "zeta").errors()).contains("nobody is called 'zeta'; there are: beta");

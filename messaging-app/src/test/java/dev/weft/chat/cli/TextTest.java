@@ -99,7 +99,7 @@ class TextTest {
     @Test
     void blanksAreNoMessage() {
         for (String blank : List.of("", " ", "\n\t ", "\u00a0", "\u200b\u3000")) {
-            assertThat(alpha.run("send", blank).errors()).contains("a message without text is not sent");
+            assertThat(alpha.run("send", blank).errors()).contains("cannot send an empty message");
         }
         assertThat(alpha.daemon.texts()).isEmpty();
     }
@@ -111,7 +111,7 @@ class TextTest {
                 .output();
         assertThat(ids.lines()).hasSize(3);
         assertThat(String.join("", alpha.daemon.texts())).isEqualTo(text);
-        assertThat(alpha.run("send", "x".repeat(70_000)).errors()).contains("too long", "nothing of it was sent");
+        assertThat(alpha.run("send", "x".repeat(70_000)).errors()).contains("too long", "nothing was sent");
         assertThat(alpha.daemon.texts()).hasSize(3);
     }
 }

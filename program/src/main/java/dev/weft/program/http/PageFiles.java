@@ -95,8 +95,7 @@ public record PageFiles(
     private static byte[] read(Class<?> home, String name) throws IOException {
         try (InputStream in = home.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException(
-                        "this program lacks its file " + name + ": it was not built completely");
+                throw new IllegalStateException("this program lacks its file " + name + ": the build is incomplete");
             }
             return in.readAllBytes();
         }

@@ -154,7 +154,7 @@ class PeopleTest {
     @Test
     void whatIsWrongIsSaid() throws ChatRefusedException {
         assertThatThrownBy(() -> link(laptop, laptop, "ann")).hasMessageContaining("this is the machine itself");
-        assertThatThrownBy(() -> link(laptop, desktop, "")).hasMessageContaining("say what the person");
+        assertThatThrownBy(() -> link(laptop, desktop, "")).hasMessageContaining("give the name of the person");
         for (String name : Set.of("all", "Ann Smith", "-", "ann.smith", "x".repeat(33), "a@b")) {
             assertThatThrownBy(() -> link(laptop, desktop, name)).hasMessageContaining("letters, digits and '-'");
         }

@@ -34,8 +34,9 @@ public final class Locations {
             names = "--instance",
             paramLabel = "NAME",
             converter = InstanceConverter.class,
-            description = "Which network of this machine, run by the unit weft@NAME: the three in places of its own"
-                    + " (default: $WEFT_INSTANCE, else weft).")
+            description =
+                    "Which network of this machine, run by the unit weft@NAME, with its own state, socket and settings"
+                            + " (default: $WEFT_INSTANCE, else weft).")
     private @Nullable String instance;
 
     /** The locations of an instance. */

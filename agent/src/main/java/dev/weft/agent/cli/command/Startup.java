@@ -75,7 +75,7 @@ final class Startup {
                 pause();
             }
         } catch (HostsException e) {
-            progress.accept("names       " + e.getMessage() + "; names come when that is mended");
+            progress.accept("names       " + e.getMessage() + "; names will appear once that is fixed");
         }
     }
 
@@ -111,7 +111,7 @@ final class Startup {
                         ? failed()
                         : new CliException(service.unit() + " runs, but its interface is not up: "
                                 + status.get().interfaceProblem()
-                                + ". The agent tries again; weft status shows how it is");
+                                + ". The agent keeps trying; check with weft status");
             }
             pause();
         }
@@ -129,7 +129,7 @@ final class Startup {
             if (isOver(start, JOIN_LIMIT)) {
                 String note = status.map(known -> known.controlPlane().note()).orElse("");
                 throw new CliException((note.isEmpty() ? "no member answers" : note) + ". " + service.unit()
-                        + " goes on trying; weft status shows how it is");
+                        + " keeps trying; check with weft status");
             }
             pause();
         }

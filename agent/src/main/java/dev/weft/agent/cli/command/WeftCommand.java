@@ -105,7 +105,7 @@ public abstract class WeftCommand implements Callable<Integer> {
             throw new CliException("no agent answers, and this user may not see whether this machine is in a network ("
                     + state + "): run this as root");
         } else if (!Setup.exists(state)) {
-            throw new CliException("this machine is in no network yet (nothing in " + state + "): '" + command()
+            throw new CliException("this machine is not in a network yet (nothing in " + state + "): '" + command()
                     + " init' founds one, '" + command() + " join' joins one");
         }
     }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 /** Withdraws an invite. */
 @Command(
         name = "withdraw",
-        description = "Withdraw an invite: nobody else can join with it; who has joined stays.",
+        description = "Withdraw an invite: nobody else can join with it; existing members stay.",
         footer = {
             "",
             "Only its issuer may do that, or whoever invited the issuer, and so on up to the founder.",
@@ -35,7 +35,7 @@ final class InviteWithdrawCommand extends WeftCommand {
         }
         out().println("Withdrew the invite " + done.name() + ": nobody else can join with it.");
         if (!done.joined().isEmpty()) {
-            out().println("Joined with it, and stay: " + NodeNamesText.of(done.joined())
+            out().println("Already joined with it and not affected: " + NodeNamesText.of(done.joined())
                     + ". 'weft revoke' removes a machine.");
         }
     }

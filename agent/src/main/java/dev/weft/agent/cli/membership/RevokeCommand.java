@@ -93,7 +93,7 @@ public final class RevokeCommand extends WeftCommand {
         out().println(
                         done.alsoOut().isEmpty()
                                 ? "Nobody else is out because of it."
-                                : "Also out, as their invites go back to it after that entry: "
+                                : "Also revoked, because they joined through its invites after that entry: "
                                         + done.alsoOut().stream()
                                                 .map(other -> other.name() + " (" + other.id() + ")")
                                                 .collect(Collectors.joining(", ")));
@@ -139,10 +139,11 @@ public final class RevokeCommand extends WeftCommand {
                 + " for good.\n"
                 + (since == null || since.shown().isEmpty()
                         ? ""
-                        : "Nothing counts that it signed after " + since.shown() + ".\n")
+                        : "This voids everything that it signed after " + since.shown() + ".\n")
                 + EndingRules.of(this, () -> with(member, others))
                 + (others.isEmpty()
                         ? "Nobody else goes with it."
-                        : "With it go those who came in by its invites since: " + String.join(", ", others) + ".");
+                        : "Also revoked, because they joined through its later invites: " + String.join(", ", others)
+                                + ".");
     }
 }

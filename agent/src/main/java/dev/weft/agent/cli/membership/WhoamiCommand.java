@@ -103,7 +103,7 @@ public final class WhoamiCommand extends WeftCommand {
         String network = "network " + (page.networkName() == null ? "" : page.networkName() + " ") + "("
                 + page.networkId() + ")";
         if (page.standing() == null) {
-            return "in " + network + "; no agent answers, which would know more";
+            return "in " + network + "; further details need a running agent";
         }
         String node = page.nodeId() == null
                 ? ""

@@ -98,7 +98,7 @@ final class CoordinatorCommand implements Runnable {
 
     @Option(
             names = "--show",
-            description = "Print what machines need to use it, and end. Makes its key where there is none.")
+            description = "Print the settings that machines need, and exit. Creates the key if it is missing.")
     private boolean show;
 
     @Option(names = "--json", description = "Print that as JSON.")

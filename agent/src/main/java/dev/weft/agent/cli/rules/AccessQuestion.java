@@ -36,7 +36,7 @@ public final class AccessQuestion {
         String what = access.to() + (access.port() > 0 ? " on port " + access.port() : "");
         out.println(access.from() + (access.allowed() ? " may reach " : " may not reach ") + what + ".");
         if (access.reasons().isEmpty()) {
-            out.println("No access rules speak about " + access.to() + ", so everything is open.");
+            out.println("No access rules apply to " + access.to() + ", so everything is open.");
             return;
         }
         for (AccessJson.ReasonJson reason : access.reasons()) {

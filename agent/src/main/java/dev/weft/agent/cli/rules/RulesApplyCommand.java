@@ -32,7 +32,7 @@ final class RulesApplyCommand extends WeftCommand {
             names = "--trial",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "They lapse after this time, such as 5m, unless 'weft rules keep' is said.")
+            description = "They lapse after this time, such as 5m, unless you run 'weft rules keep'.")
     private @Nullable Duration trial;
 
     @Option(names = "--json", description = "Print JSON.")
@@ -50,6 +50,6 @@ final class RulesApplyCommand extends WeftCommand {
                         trial == null
                                 ? "Signed. 'weft rules' shows who enforces them."
                                 : "Signed for " + DurationConverter.text(trial)
-                                        + ". They lapse by themselves unless you say: " + command() + " rules keep");
+                                        + ". They lapse automatically unless you run: " + command() + " rules keep");
     }
 }

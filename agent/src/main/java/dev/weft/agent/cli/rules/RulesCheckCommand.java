@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         description = "Show who could reach what under these rules, and what that changes; sign nothing.",
         footer = {
             "",
-            "Members that are not named as receivers are open to all. With the last lines come the connections with this",
+            "Members that are not named as receivers are open to all. The last lines list the connections with this",
             "machine that would end.",
             "",
             "Examples:",

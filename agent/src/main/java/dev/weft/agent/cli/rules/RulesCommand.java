@@ -50,7 +50,7 @@ public final class RulesCommand extends WeftCommand {
         for (RulesJson.SignedJson signed : rules.rules()) {
             out.println(
                     signed.entry().isEmpty()
-                            ? "# In weft.toml of this machine, which they bind alone."
+                            ? "# From this machine's weft.toml; they bind only this machine."
                             : "# Signed by " + signed.author() + " at " + signed.since() + "; they bind "
                                     + (signed.binds().isEmpty() ? "nobody" : String.join(", ", signed.binds())) + ".");
             if (signed.trialSecondsLeft() > 0) {

@@ -28,7 +28,7 @@ final class RulesInput {
                 file.equals(STANDARD_INPUT) ? command.weft().input() : Files.newInputStream(Path.of(file))) {
             byte[] bytes = input.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new CliException(file + " has more than " + MAX_BYTES + " bytes; use tags to say more in less");
+                throw new CliException(file + " has more than " + MAX_BYTES + " bytes; use tags to shorten it");
             }
             return new RulesRequestJson(
                     new String(bytes, StandardCharsets.UTF_8),

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 /** Makes the trial rules permanent. */
 @Command(
         name = "keep",
-        description = "Sign the rules for good that this machine has on trial.",
+        description = "Make this machine's trial rules permanent.",
         footer = {"", "Examples:", "  weft rules keep"})
 final class RulesKeepCommand extends WeftCommand {
     @Option(names = "--json", description = "Print JSON.")

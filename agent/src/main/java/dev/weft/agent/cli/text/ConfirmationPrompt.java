@@ -19,7 +19,7 @@ public final class ConfirmationPrompt {
     /** @throws CliException unless the answer is yes */
     public static void ask(InputStream input, PrintWriter terminal, String text) {
         terminal.println(text);
-        terminal.print("Go on? [y/N] ");
+        terminal.print("Continue? [y/N] ");
         terminal.flush();
         try {
             String answer = new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8)).readLine();

@@ -156,7 +156,7 @@ public record ExplanationJson(
         boolean hasPeer = !tunnel.state().equals(TunnelJson.NONE.state());
         return switch (shown) {
             case ALIVE, UNKNOWN -> null;
-            case SUSPECT -> hasPeer ? "A suspicion changes nothing at its WireGuard peer here." : null;
+            case SUSPECT -> hasPeer ? "A suspicion does not affect its WireGuard peer here." : null;
             case DEAD -> {
                 boolean answers = tunnel.state().equals(TunnelJson.UP);
                 yield !hasPeer

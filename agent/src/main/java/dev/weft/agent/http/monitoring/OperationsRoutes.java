@@ -63,7 +63,7 @@ public final class OperationsRoutes {
         String service = context.queryParam("service");
         String port = context.queryParam("port");
         if (service != null && port != null) {
-            throw Problem.ofField("port", "a service says its own port: give service or port, not both");
+            throw Problem.ofField("port", "a service has its own port: give service or port, not both");
         }
         String offered = service == null && port == null ? AgentNode.METRICS_SERVICE : service;
         Answers.json(context, PrometheusTargets.of(agent.controlPlane().snapshot(), offered, port(port)));

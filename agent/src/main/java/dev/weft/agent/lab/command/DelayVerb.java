@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 /** Adds latency to one node's link. */
 @Command(
         name = "delay",
-        description = "Let packets to a node take longer, until 'heal'. Needs netem in the kernel.",
+        description = "Delay packets to a node until 'heal'. Needs netem in the kernel.",
         footer = {"", "Examples:", "  weft lab delay node2 200", "  weft lab delay node2 0"})
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class DelayVerb extends NamedLabVerb {

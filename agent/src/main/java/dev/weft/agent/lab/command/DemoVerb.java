@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
                 "A three-node mesh and its chat, from the first join to the last leave; every step is checked and timed.",
         footer = {
             "",
-            "Uses a lab of its own named 'demo'; an earlier one is taken away first.",
+            "Uses a lab of its own named 'demo'; an earlier one is removed first.",
             "",
             "Examples:",
             "  weft lab demo",

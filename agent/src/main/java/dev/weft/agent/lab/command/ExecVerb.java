@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Inside, 'weft' talks to that node's agent. The node has its own /etc/weft, /var/lib/weft and /run; what",
-            "it changes in the rest of /etc and /var/lib only it sees; all other files are this machine's.",
+            "it changes in the rest of /etc and /var/lib is private; all other files are this machine's.",
             "The exit code is the command's.",
             "",
             "Examples:",

@@ -26,7 +26,7 @@ final class KillVerb extends NamedLabVerb {
     @Option(names = "--host", description = "A power cut: everything in the node ends, its interface too.")
     private boolean host;
 
-    @Option(names = "--chat", description = "Only the chat crashes; the agent goes on.")
+    @Option(names = "--chat", description = "Only the chat crashes; the agent keeps running.")
     private boolean chat;
 
     @Override

@@ -67,7 +67,7 @@ public final class NodeNames {
                 int number = number(name);
                 if (!seen.add(number)) {
                     throw LabException.wrongUsage(
-                            "%s stands in the partition twice".formatted(LabState.nameOf(number)));
+                            "%s appears twice in the partition".formatted(LabState.nameOf(number)));
                 }
                 numbers.add(number);
             }

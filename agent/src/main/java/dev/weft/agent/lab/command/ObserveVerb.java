@@ -28,8 +28,8 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "",
-            "Uses a lab of its own named 'observe'; an earlier one is taken away first. Without --output, the page is",
-            "printed. Two runs tell the same story: only times and the order in which logs tell it differ.",
+            "Uses a lab of its own named 'observe'; an earlier one is removed first. Without --output, the page is",
+            "printed. Runs differ only in their timings and the order of log lines.",
             "",
             "Examples:",
             "  weft lab observe",
@@ -41,9 +41,7 @@ final class ObserveVerb extends LabVerb {
     @Option(names = "--output", paramLabel = "FILE", description = "Write the page into this file.")
     private @Nullable Path output;
 
-    @Option(
-            names = "--check",
-            description = "Leave the file as it is, and fail when it tells another story than this run.")
+    @Option(names = "--check", description = "Leave the file unchanged, and fail if this run's results differ from it.")
     private boolean check;
 
     @Option(names = "--json", description = "Print all that was seen as JSON.")
@@ -105,7 +103,7 @@ final class ObserveVerb extends LabVerb {
             }
             boolean isSame = ObservedPage.story(page).equals(ObservedPage.story(Files.readString(file)));
             err().println(file
-                    + (isSame ? " tells the same story" : " tells another story: write it again without --check"));
+                    + (isSame ? " tells the same story" : " differs from this run: regenerate it without --check"));
             return isSame;
         } catch (IOException e) {
             throw new LabException("cannot use %s: %s".formatted(file, e), e);

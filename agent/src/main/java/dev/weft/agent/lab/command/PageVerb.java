@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** Prints the URL of the lab's page. */
 @Command(
         name = "page",
-        description = "Print the address of the lab's page; start the page first when it does not run.",
+        description = "Print the address of the lab's page; start the page first if it is not running.",
         footer = {
             "",
             "The page shows what each node sees, has buttons that cut, heal, kill, start and slow down nodes, and tells",

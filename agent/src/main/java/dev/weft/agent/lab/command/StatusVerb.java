@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** Shows a lab. */
 @Command(
         name = "status",
-        description = "Show the lab's nodes, what each believes of the network, and what is broken on purpose.",
+        description = "Show the lab's nodes, their views of the network, and the injected faults.",
         footer = {"", "Examples:", "  weft lab status", "  weft lab status --json"})
 final class StatusVerb extends NamedLabVerb {
     @Option(names = "--json", description = "Print JSON.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         description = "Build a lab: node1 founds a network, the others join it by invite.",
         footer = {
             "",
-            "Returns when every node sees all others alive. When something fails, all is taken away again.",
+            "Returns when every node sees all others alive. If a step fails, the lab is removed.",
             "",
             "Examples:",
             "  weft lab up",
@@ -47,7 +47,7 @@ final class UpVerb extends NamedLabVerb {
             paramLabel = "PLANE",
             defaultValue = "gossip",
             description =
-                    "Who tells the nodes of each other: gossip, or coordinator: one more node of that name runs it, and"
+                    "The control plane: gossip or coordinator. A coordinator runs on an extra node of that name, and"
                             + " kill, stop, start, partition and exec know it (default: ${DEFAULT-VALUE}).")
     private PlaneKind plane;
 

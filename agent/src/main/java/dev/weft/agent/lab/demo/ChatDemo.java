@@ -107,7 +107,7 @@ final class ChatDemo {
             story.fact("killed chat back, with all that it missed", clock.elapsedMillis());
             missed.forEach(id -> check(
                     node3.find(id).path("origin").asText().equals("recovered"),
-                    id + " was written while node3 was down, and is not told as recovered"));
+                    id + " was written while node3 was down, and is not marked as recovered"));
             story.note("explain, the last one to node3: "
                     + String.join(", ", chatLines.whatHappened(1, toNode3.get(toNode3.size() - 1))));
             return "%d missed ones recovered, %d to it alone delivered, each once"
@@ -117,7 +117,7 @@ final class ChatDemo {
 
     private void splitAndHeal() {
         int before = chatLines.shown(1).messages().size();
-        story.step("The network splits again: node1, node2 / node3; all write on", () -> {
+        story.step("The network splits again: node1, node2 / node3; all keep writing", () -> {
             Deadline clock = Deadline.unlimited();
             lab.breakUp(faults -> faults.withGroups(List.of(PAIR, List.of(3))));
             toNode3.add(chatLines.direct(1, 3, "across the cut"));
@@ -146,7 +146,7 @@ final class ChatDemo {
             lab.breakUp(faults -> Faults.NONE);
             ChatTranscript node3 = awaitOneHistory(before + 3);
             long millis = clock.elapsedMillis();
-            story.fact("both histories one after healing", millis);
+            story.fact("histories merged after healing", millis);
             within(SOON, "everybody can be reached", () -> ALL.stream().allMatch(node -> lacks(node, List.of())));
             return "one history on all after %s: %d messages, none twice, no gap"
                     .formatted(seconds(millis), node3.messages().size());

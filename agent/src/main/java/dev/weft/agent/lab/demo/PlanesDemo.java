@@ -39,7 +39,7 @@ public final class PlanesDemo {
             Deadline clock = Deadline.unlimited();
             Lab unused = LabUp.run(folder, ALL.size(), true, true, story::note);
             story.fact("three nodes, chats and a coordinator up", clock.elapsedMillis());
-            return "the coordinator tells the nodes of each other; their tunnels do not pass it";
+            return "the coordinator tells the nodes about each other; their tunnels do not go through it";
         });
         Lab lab = Lab.open(folder);
         Mesh mesh = new Mesh(lab);
@@ -47,7 +47,7 @@ public final class PlanesDemo {
         Set<PublicKey32> peers = peers(mesh);
         List<RunningPing> pings = startPings(lab, mesh);
         BackgroundChat backgroundChat = BackgroundChat.start(new ChatLines(lab), 1, 2);
-        story.note("from here on every pair pings each %d ms, and node1 writes to all and to node2"
+        story.note("from here on each pair pings every %d ms, and node1 writes to all and to node2"
                 .formatted(PING_MILLIS));
         change(lab, mesh, backgroundChat);
         story.step("What came of the pings and the chat", () -> {

@@ -90,7 +90,7 @@ record LabAction(
                 .filter(number -> lab.agents().runs(lab.node(number)) == wanted)
                 .toList();
         if (found.isEmpty()) {
-            throw new Problem(409, wanted ? "their agents do not run" : "their agents run already");
+            throw new Problem(409, wanted ? "their agents are not running" : "their agents are already running");
         }
         return found;
     }

@@ -39,8 +39,7 @@ record LogSentence(String kind, String text, @Nullable String entry) {
                     case "verdict.written" ->
                         words.said("bad", "declares " + words.name("target") + " dead", words.of("entry"));
                     case "refuted" ->
-                        words.said(
-                                "good", "hears what is said of it, and contradicts: it is alive", fields.get("entry"));
+                        words.said("good", "hears the accusation and refutes it: it is alive", fields.get("entry"));
                     case "member-suspected" -> words.sees("doubt", "as suspect");
                     case "member-dead" -> words.sees("bad", "as dead");
                     case "member-recovered" -> words.sees("good", "alive again");

@@ -102,7 +102,7 @@ public final class LabTool {
         Map<String, String> whole = new HashMap<>(System.getenv());
         addTo(whole, environment);
         int error = ProcessRunner.become(command, whole);
-        return new LabException("cannot start '%s': error %d of exec".formatted(command.get(0), error));
+        return new LabException("cannot start '%s': exec failed with error %d".formatted(command.get(0), error));
     }
 
     /** Settings that a user made for the machine's own agent must not reach the nodes. */

@@ -31,7 +31,7 @@ public record Launcher(Path program) {
                             new LabException("there is no executable 'weft' that belongs to %s; build with ./run build"
                                     .formatted(code)));
         } catch (URISyntaxException e) {
-            throw new LabException("cannot tell where this program lies", e);
+            throw new LabException("cannot determine this program's location", e);
         }
     }
 

@@ -104,7 +104,7 @@ class OfflineCommandsTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(run.out()).isEmpty();
         assertThat(run.err())
-                .contains("in no network yet", " init' founds one", " join' joins one")
+                .contains("not in a network yet", " init' founds one", " join' joins one")
                 .hasLineCount(1);
     }
 
@@ -171,7 +171,7 @@ class OfflineCommandsTest {
         CommandRun both = CommandRun.in(folder, "--socket", "/nowhere/before", "status", "--socket", "/nowhere/after");
         assertThat(CommandRun.in(folder, "init").exitCode()).isZero();
 
-        assertThat(run.err()).contains("in no network yet");
+        assertThat(run.err()).contains("not in a network yet");
         assertThat(CommandRun.in(folder, "--socket", "/nowhere/before", "members")
                         .err())
                 .contains("/nowhere/before");

@@ -149,7 +149,7 @@ class TypedTextTest {
 
         ConfirmationPrompt.ask(typed("Yes\n"), terminal, "Revoke node3?");
 
-        assertThat(shown.toString()).isEqualTo("Revoke node3?\nGo on? [y/N] ");
+        assertThat(shown.toString()).isEqualTo("Revoke node3?\nContinue? [y/N] ");
         for (String answer : List.of("", "\n", "no\n", "yesterday\n")) {
             Assertions.assertThatExceptionOfType(CliException.class)
                     .isThrownBy(() -> ConfirmationPrompt.ask(typed(answer), terminal, "Revoke node3?"))

@@ -43,7 +43,7 @@ public final class JsonText {
             }
             return value;
         } catch (JsonProcessingException e) {
-            throw new MalformedException("not the JSON that belongs here: " + e.getOriginalMessage(), e);
+            throw new MalformedException("unexpected JSON: " + e.getOriginalMessage(), e);
         } catch (IOException e) {
             throw new MalformedException("not JSON: " + e.getMessage(), e);
         }

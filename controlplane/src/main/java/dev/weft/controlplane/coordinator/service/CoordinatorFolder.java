@@ -39,7 +39,7 @@ final class CoordinatorFolder implements AutoCloseable {
             if (tryLock(channel) == null) {
                 channel.close();
                 throw new StoreException(
-                        "another coordinator works on " + folder + ": stop it, or name another folder");
+                        "another coordinator is using " + folder + ": stop it, or name another folder");
             }
             return new CoordinatorFolder(folder, channel);
         } catch (IOException e) {
@@ -72,7 +72,7 @@ final class CoordinatorFolder implements AutoCloseable {
         }
         NetworkId known = read(file);
         if (told.isPresent() && !told.get().equals(known)) {
-            throw new StoreException(folder + " is of network " + known + ", not of " + told.get()
+            throw new StoreException(folder + " belongs to network " + known + ", not to " + told.get()
                     + ": name another folder with --state-dir");
         }
         return known;

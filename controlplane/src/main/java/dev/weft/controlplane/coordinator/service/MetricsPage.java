@@ -18,9 +18,11 @@ final class MetricsPage {
                             "weft_coordinator_entries_total", "verdict", "Entries received, by what became of them."),
             "datagrams", new Family("weft_coordinator_datagrams_total", "direction", "Datagrams."),
             "bytes", new Family("weft_coordinator_datagram_bytes_total", "direction", "Bytes in datagrams."),
-            "statuses", new Family("weft_coordinator_judgements_total", "status", "How often a machine was found so."));
+            "statuses",
+                    new Family(
+                            "weft_coordinator_judgements_total", "status", "Machine status changes, by new status."));
     private static final Family OTHER =
-            new Family("weft_coordinator_events_total", "event", "What else the coordinator counts.");
+            new Family("weft_coordinator_events_total", "event", "Other coordinator events.");
 
     private record Family(String name, String label, String help) {}
 

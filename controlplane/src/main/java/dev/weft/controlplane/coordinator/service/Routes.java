@@ -98,7 +98,8 @@ final class Routes {
         String author = parameters.get("author");
         String after = parameters.getOrDefault("after", "0");
         if (author == null || !after.matches("[0-9]{1,18}")) {
-            throw new RefusedException(Reason.MALFORMED, "say whose: ?author=ID, and perhaps &after=NUMBER");
+            throw new RefusedException(
+                    Reason.MALFORMED, "specify the author: ?author=ID, optionally with &after=NUMBER");
         }
         return new Wanted(List.of(new After(author, Long.parseLong(after))));
     }

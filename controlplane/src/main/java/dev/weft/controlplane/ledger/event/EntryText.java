@@ -57,7 +57,7 @@ public final class EntryText {
                         + duration(Duration.ofMillis(((ClockWasAhead) event).aheadMillis()))
                         + ", which is taken off the times of its entries";
             case ACCESS_RULES -> rules((AccessRules) event);
-            case UNKNOWN -> "wrote what this version cannot read";
+            case UNKNOWN -> "wrote an entry that this version cannot read";
         };
     }
 

@@ -40,7 +40,7 @@ public final class RulesText {
         if (plain.length > MAX_BYTES || parts > AccessRules.MAX_PARTS) {
             throw new IllegalArgumentException("the rules take " + parts + " entries and " + plain.length
                     + " bytes, and at most " + AccessRules.MAX_PARTS + " and " + MAX_BYTES
-                    + " are allowed: use tags to say more in less");
+                    + " are allowed: use tags to shorten them");
         }
         List<AccessRules> entries = new ArrayList<>();
         for (int part = 1; part <= parts; part++) {

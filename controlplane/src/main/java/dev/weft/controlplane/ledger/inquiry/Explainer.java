@@ -139,7 +139,7 @@ final class Explainer {
         }
         if (!last.endpoints().equals(announced.endpoints())
                 || !last.controlEndpoints().equals(announced.controlEndpoints())) {
-            changed.add("under other addresses");
+            changed.add("with different addresses");
         }
         if (!last.services().equals(announced.services())) {
             changed.add("with other services");

@@ -73,7 +73,7 @@ public record Explanation(
                                     + cause.ref().shortText()
                             : isOutByItself(ledger, cause)
                                     ? "has contradicted itself too often"
-                                    : "had joined before with the last use, entry "
+                                    : "joined earlier and took its last use, entry "
                                             + cause.ref().shortText();
                     return outcast.getKey().shortText()
                             + " is not a member: the invite that it joined with has been void" + " since "

@@ -41,18 +41,18 @@ public final class Authority {
         NodeRecord record = ledger.record(target)
                 .orElseThrow(() -> new ControlPlaneException("there is no node " + target + " in this network"));
         if (target.equals(self)) {
-            throw new ControlPlaneException("a node does not revoke itself: 'weft leave' makes it leave for good");
+            throw new ControlPlaneException("a node cannot revoke itself: use 'weft leave' to leave permanently");
         }
         List<NodeId> allowed = ledger.mayRevoke(target);
         if (!allowed.contains(self)) {
             throw new ControlPlaneException(
-                    record.name() + " can only be revoked by whoever invited it, directly or not: "
+                    record.name() + " can only be revoked by whoever invited it, directly or indirectly: "
                             + (allowed.isEmpty() ? "nobody, it founded the network" : names(allowed)));
         }
         long head = ledger.feeds().headSequence(target);
         long last = cut.orElse(head);
         if (last < 1) {
-            throw new ControlPlaneException("the last entry that counts has a number of at least 1, not " + last);
+            throw new ControlPlaneException("the number of the last entry that counts must be at least 1, not " + last);
         }
         if (last > ledger.feeds().heldSequence(target)) {
             // Anyone holding its keys could still write the entries in between.
@@ -113,7 +113,7 @@ public final class Authority {
         }
         if (found.stream().map(Invite::inviteKey).distinct().count() > 1) {
             throw new ControlPlaneException(
-                    found.size() + " invites begin with '" + name + "': give more of it. See: weft invite list");
+                    found.size() + " invites begin with '" + name + "': use a longer prefix. See: weft invite list");
         }
         // Another admin may have signed one with the same key.
         return found.stream().filter(this::mayWithdraw).findFirst().orElse(found.get(0));

@@ -50,7 +50,7 @@ public final class Expulsion {
         return cause().map(entry -> (ledger.guestsUpTo(entry).isEmpty()
                                 ? "this node was revoked by "
                                 : "this node is no longer a member: its invite, or that of whoever invited it, was used up by others"
-                                        + " who had joined before, the last one ")
+                                        + " who joined earlier, the last being ")
                         + ledger.record(entry.author())
                                 .map(record ->
                                         record.name() + " (" + entry.ref().shortText() + ")")

@@ -31,15 +31,15 @@ public final class RulesWriter {
     public void sign(String text, long trialMillis) {
         if (trialMillis < 0 || trialMillis > AccessRules.MAX_TRIAL_MILLIS) {
             throw new ControlPlaneException(
-                    "a trial takes at most " + AccessRules.MAX_TRIAL_MILLIS / 86_400_000 + " days");
+                    "a trial can last at most " + AccessRules.MAX_TRIAL_MILLIS / 86_400_000 + " days");
         }
         RuleFile unused = RuleFile.parseSigned(text);
         List<AccessRules> parts = RulesText.split(text, trialMillis);
         boolean isAdmin = ledger.record(self).filter(NodeRecord::isAdmin).isPresent();
         if (!isAdmin && parts.size() > RulesText.MAX_OWN_PARTS) {
-            throw new ControlPlaneException(
-                    "the rules take " + parts.size() + " entries, and a member that is not an admin has "
-                            + RulesText.MAX_OWN_PARTS + ": its rules bind this machine alone, so a few lines do");
+            throw new ControlPlaneException("the rules take " + parts.size()
+                    + " entries, but a member that is not an admin is limited to " + RulesText.MAX_OWN_PARTS
+                    + ": its rules apply only to this machine, so a few lines are enough");
         }
         parts.forEach(intake::publish);
     }

@@ -64,7 +64,7 @@ class InviteUsesTest extends LedgerStory {
         LedgerCopy copy =
                 new LedgerCopy(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
         assertThat(Explanation.ofOutcast(copy, late.id.toString()).orElse(""))
-                .contains("had joined before with the last use");
+                .contains("joined earlier and took its last use");
     }
 
     @Test

@@ -13,7 +13,7 @@ final class PeopleText {
         List<String> lines = new ArrayList<>();
         people.path("people").forEach(person -> lines.add(line(person)));
         if (lines.isEmpty()) {
-            lines.add("no machine says who uses it; 'weft-chat person link MACHINE --name NAME' does");
+            lines.add("no machine is linked to a person; use 'weft-chat person link MACHINE --name NAME'");
         }
         lines.addAll(open(people));
         return lines;

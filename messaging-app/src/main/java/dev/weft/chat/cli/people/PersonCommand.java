@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
         subcommands = {PersonLinkCommand.class, PersonUnlinkCommand.class, PersonNameCommand.class},
         footer = {
             "",
-            "It counts while each of two machines says it of the other one. A mention then reaches all machines of a",
+            "A link holds as long as both machines confirm it. A mention then reaches all machines of a",
             "person, and what you write at one is your own at the others. Link only machines at which you write yourself.",
             "",
             "Examples, at laptop and then at desktop:",

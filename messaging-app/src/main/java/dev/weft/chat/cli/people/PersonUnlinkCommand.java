@@ -8,10 +8,10 @@ import picocli.CommandLine.Parameters;
 /** Withdraws the claim that machines belong to the same person. */
 @Command(
         name = "unlink",
-        description = "Take back that another machine is yours; it need not agree.",
+        description = "Unlink another machine from you; it need not agree.",
         footer = {
             "",
-            "Without a machine this one takes back all that it said, its user's name too.",
+            "Without an argument, removes all of this machine's links and its user's name.",
             "",
             "Examples:",
             "  weft-chat person unlink desktop",

@@ -63,7 +63,7 @@ public final class TextInput {
         try {
             String text = strict(bytes, 0, StandardCharsets.UTF_8);
             if (text.indexOf('\0') >= 0) {
-                throw new CliException("standard input has zero bytes, as UTF-16 does: if it is UTF-16, add"
+                throw new CliException("standard input contains NUL bytes, as UTF-16 does: if it is UTF-16, add"
                         + " --encoding UTF-16LE or UTF-16BE");
             }
             return text;

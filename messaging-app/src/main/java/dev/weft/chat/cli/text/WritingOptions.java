@@ -12,7 +12,7 @@ public final class WritingOptions {
             names = "--encoding",
             paramLabel = "NAME",
             description =
-                    "What standard input is written in, such as ISO-8859-1 (default: UTF-8, or what it begins with).")
+                    "Encoding of standard input, such as ISO-8859-1 (default: from its byte order mark, or UTF-8).")
     private @Nullable String encoding;
 
     @Option(names = "--reply-to", paramLabel = "MESSAGE", description = "The id of the message that this one answers.")

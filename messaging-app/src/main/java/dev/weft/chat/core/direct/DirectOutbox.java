@@ -135,7 +135,7 @@ public final class DirectOutbox {
         if (open.size() + messages > ChatLimits.MAX_OPEN_DIRECTS
                 || openTo(to) + messages > ChatLimits.MAX_OPEN_DIRECTS_PER_PEER) {
             throw new ChatRefusedException(
-                    Reason.QUEUE_FULL, "too many direct messages wait for a receipt of " + peers.nameOf(to));
+                    Reason.QUEUE_FULL, "too many direct messages are waiting for a receipt from " + peers.nameOf(to));
         }
     }
 

@@ -85,7 +85,7 @@ final class Download {
         }
         boolean isComing = source != null || isComplete();
         return !isComing && !doubted.isEmpty()
-                ? new FileState(Kind.FAILED, written, "what came was not the file: its hash differs")
+                ? new FileState(Kind.FAILED, written, "the download is corrupt: its hash does not match")
                 : new FileState(isComing ? Kind.COMING : Kind.WAITING, written, "");
     }
 

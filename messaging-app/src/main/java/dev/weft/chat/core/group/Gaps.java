@@ -129,7 +129,7 @@ public final class Gaps {
 
     private Prospect prospect(AuthorFeed feed, long number, Moment now) {
         if (feed.misfits.contains(number)) {
-            return new Prospect(Gap.State.UNAVAILABLE, "what was found contradicts what is here");
+            return new Prospect(Gap.State.UNAVAILABLE, "the copies found conflict with messages stored here");
         }
         List<String> holders = connections.all().stream()
                 .filter(connection -> connection.heldOf(feed.author).contains(number))

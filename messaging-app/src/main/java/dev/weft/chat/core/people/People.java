@@ -139,7 +139,7 @@ public final class People {
         String gone = peers.goneBecause(machine);
         if (!gone.isEmpty()) {
             throw new ChatRefusedException(
-                    Reason.RECEIVER_GONE, peers.nameOf(machine) + " cannot say the same any more: " + gone);
+                    Reason.RECEIVER_GONE, peers.nameOf(machine) + " can no longer confirm the link: " + gone);
         }
         Set<NodeId> machines = Claims.named(context.self, claims);
         Set<NodeId> more = new TreeSet<>(machines);
@@ -160,7 +160,7 @@ public final class People {
         String here = own().map(Person::name).orElse(nameAt(context.self));
         String name = here.isEmpty() ? nameAt(machine) : here;
         if (!Person.isName(name)) {
-            throw new ChatRefusedException(Reason.EMPTY, "say what the person at both machines is called");
+            throw new ChatRefusedException(Reason.EMPTY, "give the name of the person who uses both machines");
         }
         return name;
     }
@@ -172,8 +172,9 @@ public final class People {
             throw new ChatRefusedException(
                     Reason.CONFLICT,
                     context.isOwn(machine)
-                            ? "another machine of yours names " + peers.nameOf(machine) + ": take it back there"
-                            : "this machine does not say that " + peers.nameOf(machine) + " is of the same person");
+                            ? "another machine of yours names " + peers.nameOf(machine) + ": unlink it there"
+                            : "this machine does not say that " + peers.nameOf(machine)
+                                    + " belongs to the same person");
         }
         claim(rest.isEmpty() ? "" : nameAt(context.self), rest, now);
     }

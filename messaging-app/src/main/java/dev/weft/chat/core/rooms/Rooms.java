@@ -131,7 +131,7 @@ public final class Rooms {
         Set<NodeId> added = new TreeSet<>(members);
         added.removeAll(room.members());
         if (added.isEmpty()) {
-            throw new ChatRefusedException(Reason.CONFLICT, "nobody is added: all of them are in this room already");
+            throw new ChatRefusedException(Reason.CONFLICT, "nobody was added: they are all in this room already");
         }
         requireFit(added, room.members().size());
         boolean hasRemoved = room.events().stream().anyMatch(event -> event.kind() == Room.Kind.REMOVED);

@@ -126,7 +126,7 @@ final class Schema {
         }
         if (!meta(sql, "self").equals(self)) {
             throw new StoreException(file + " belongs to the chat id " + meta(sql, "self")
-                    + ", and the keys beside it are of " + self + ". Restore the keys, or move the store away.");
+                    + ", but the keys next to it belong to " + self + ". Restore the keys, or move the store away.");
         }
         if (version < VERSION) {
             bringUp(sql, version == 1 ? List.of(FROM_VERSION_1, FROM_VERSION_2) : List.<String[]>of(FROM_VERSION_2));

@@ -24,7 +24,7 @@ final class StoreErrors {
     /** For errors in later queries. A query that SQLite does not understand is no sign of damage. */
     static RuntimeException toAnswer(Path file, Exception e) {
         if (isWrongQuestion(e)) {
-            return new IllegalStateException("the store does not understand a question: " + e.getMessage(), e);
+            return new IllegalStateException("the store rejected a query: " + e.getMessage(), e);
         }
         return isDamage(e) ? damaged(file, String.valueOf(e.getMessage()), e) : unable(file, e);
     }
@@ -50,7 +50,7 @@ final class StoreErrors {
 
     private static StoreException unable(Path file, Exception e) {
         return new StoreException(
-                "cannot read " + file + ": " + e.getMessage() + ". That says nothing against what it holds: see whether"
+                "cannot read " + file + ": " + e.getMessage() + ". This does not mean that it is damaged: check whether"
                         + " the disk is full or read-only, and whether another program uses the file.",
                 e);
     }

@@ -40,7 +40,7 @@ public record Member(
         GONE
     }
 
-    private static final String TWO_HISTORIES = "; has signed two histories: set back, copied, or lying";
+    private static final String TWO_HISTORIES = "; has signed two histories: rolled back, copied, or lying";
     private static final Comparator<Member> BEST_FIRST =
             Comparator.comparing(Member::standing).thenComparing(Member::name);
 
@@ -185,7 +185,7 @@ public record Member(
             case GONE -> gone(json);
             case DOUBTFUL -> {
                 if (json.path("status").asText().equals("suspect")) {
-                    yield reason.isEmpty() ? "does not answer just now" : reason;
+                    yield reason.isEmpty() ? "is not responding right now" : reason;
                 }
                 yield json.path("chat").asText().equals("connecting") ? "connecting" : "its chat does not answer";
             }

@@ -41,6 +41,6 @@ public record Status(
             return "";
         }
         String problem = SafeText.line(agent.path("problem").asText());
-        return problem.isEmpty() ? "it says nothing" : problem;
+        return problem.isEmpty() ? "no response" : problem;
     }
 }

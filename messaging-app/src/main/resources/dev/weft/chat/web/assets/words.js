@@ -168,7 +168,7 @@ function standing(member) {
   if (member.status === 'left') return ['gone', `left${when}`];
   if (member.status === 'revoked') return ['gone', `removed${when}`];
   if (member.status === 'dead') return ['dead', member.reason || `no answer${since}`];
-  if (member.status === 'suspect') return ['suspect', member.reason || 'does not answer just now'];
+  if (member.status === 'suspect') return ['suspect', member.reason || 'is not responding right now'];
   if (member.self) return ['alive', 'this machine'];
   const chat = {
     connected: ['alive', 'connected'],

@@ -250,7 +250,7 @@ public final class CoordinatorCore {
     public Registered register(Register request, Moment now) throws RefusedException {
         if (!registrations.take(now.millis())) {
             throw new RefusedException(
-                    Reason.TOO_MANY, "too many machines register at a time: try again in some seconds");
+                    Reason.TOO_MANY, "too many machines are registering: try again in a few seconds");
         }
         if (!request.visit()) {
             requireStore();
@@ -307,7 +307,8 @@ public final class CoordinatorCore {
         }
         if (!machine.allowance.take(now.millis())) {
             throw new RefusedException(
-                    Reason.TOO_MANY, "machine " + node.shortText() + " asks too often: try again in some seconds");
+                    Reason.TOO_MANY,
+                    "machine " + node.shortText() + " is sending too many requests: try again in a few seconds");
         }
     }
 
@@ -316,7 +317,8 @@ public final class CoordinatorCore {
         if (!access.isVisitor(token, (now.wallMillis() - VISIT_MILLIS) << RANDOM_BITS)) {
             requireMachine(token, now);
         } else if (!registrations.take(now.millis())) {
-            throw new RefusedException(Reason.TOO_MANY, "too many machines ask at a time: try again in some seconds");
+            throw new RefusedException(
+                    Reason.TOO_MANY, "too many machines are sending requests: try again in a few seconds");
         }
     }
 
@@ -327,7 +329,7 @@ public final class CoordinatorCore {
     public Supplier<Compared> compare(Compare theirs, Moment now) throws RefusedException {
         if (!comparisons.take(now.millis())) {
             throw new RefusedException(
-                    Reason.TOO_MANY, "too many machines compare at a time: try again in some seconds");
+                    Reason.TOO_MANY, "too many machines are comparing entries: try again in a few seconds");
         }
         int reporting = (int) machines.values().stream()
                 .filter(machine -> machine.heard == Heard.ALIVE)

@@ -17,7 +17,7 @@ public record HeartbeatTimes(long heartbeatMillis, long suspectMillis, long dead
     public HeartbeatTimes {
         if (heartbeatMillis < MIN_HEARTBEAT_MILLIS || deadMillis > MAX_MILLIS || graceMillis > MAX_MILLIS) {
             throw new IllegalArgumentException(
-                    "heartbeats come every 100 ms at most, and nobody is silent for over an hour");
+                    "the heartbeat interval must be at least 100 ms, and timeouts at most one hour");
         }
         if (suspectMillis * 2 < heartbeatMillis * 3
                 || deadMillis * 2 < heartbeatMillis * 5

@@ -42,7 +42,7 @@ final class RegistrationCheck {
         if (!Registration.isSigned(crypto, key, ledger.network(), tlsKey, request.number(), request.signature())) {
             throw new RefusedException(
                     Reason.FORGED,
-                    "the signature does not fit the machine's key, this coordinator's key and the number");
+                    "the signature does not match the machine's key, this coordinator's key and the number");
         }
         NodeId node = NodeId.of(key);
         if (request.entries().size() > MAX_SHOWN_ENTRIES) {
