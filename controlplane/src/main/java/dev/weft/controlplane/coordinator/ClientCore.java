@@ -20,12 +20,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client without clock, thread or socket: it is told what arrived and what time it is, and says what to send, to
- * ask and to tell. One thread drives it.
+ * The coordinator client's sans-IO core: it takes input and the time, and returns datagrams, requests and
+ * notifications. One thread drives it.
  *
  * <pre>
- *   has no session      registers over HTTPS, and tries again more and more slowly
- *   has one             reports each second; registers anew when nothing comes back for some seconds
+ *   has no session      registers over HTTPS, retrying with backoff
+ *   has one             reports each second; registers again when nothing comes back for some seconds
  *   digests differ      one {@link EntryExchange} round after another, until they are equal
  * </pre>
  */
@@ -266,7 +266,7 @@ final class ClientCore {
                 }
             });
         } catch (MalformedException e) {
-            standing.failed(Phase.AWAY, coordinator + " sends " + e.getMessage(), now);
+            standing.failed(Phase.AWAY, coordinator + " sends " + e.getMessage());
         }
     }
 
@@ -285,7 +285,7 @@ final class ClientCore {
                             registerAt = now.millis() + SILENT_MILLIS + spread(registering.next());
                         },
                         () -> {
-                            standing.failed(outcome.phase(), outcome.text(), now);
+                            standing.failed(outcome.phase(), outcome.text());
                             if (outcome.again()) {
                                 registerAt = now.millis() + RETRY_AT_ONCE_MILLIS;
                             }

@@ -74,7 +74,7 @@ final class CoordinatorStateTracker {
         failureText = "";
     }
 
-    void failed(Phase phase, String text, Moment now) {
+    void failed(Phase phase, String text) {
         isOnlyRegistered = false;
         failure = phase;
         failureText = text;

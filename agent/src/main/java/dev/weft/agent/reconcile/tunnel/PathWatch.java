@@ -25,8 +25,8 @@ final class PathWatch {
 
     private SortedSet<PublicKey32> unreached = new TreeSet<>();
 
-    /** Checks the current peers; returns whether the set of unreached peers changed. */
-    boolean look(
+    /** Updates the set of unreached peers. */
+    void look(
             SortedMap<PublicKey32, DesiredPeer> wanted,
             SortedMap<PublicKey32, PeerState> peers,
             long nowSeconds,
@@ -44,9 +44,7 @@ final class PathWatch {
                 now.add(peer.key());
             }
         }
-        boolean changed = !now.equals(unreached);
         unreached = now;
-        return changed;
     }
 
     /** Marks a peer with a dead tunnel as unreached, with no grace period, until it has a session again. */

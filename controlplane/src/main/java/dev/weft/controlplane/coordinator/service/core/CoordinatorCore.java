@@ -118,7 +118,7 @@ public final class CoordinatorCore {
     }
 
     private Machine machine(Session session, long registration, Moment now) {
-        return new Machine(session, registration, heartbeats.counted(now.millis()), now.millis());
+        return new Machine(session, registration, heartbeats.counted(now.millis()));
     }
 
     /** Handles an incoming datagram. */

@@ -49,7 +49,7 @@ public final class Machine {
 
     private static final int AT_ONCE = 100;
 
-    Machine(Session session, long registration, long now, long millis) {
+    Machine(Session session, long registration, long now) {
         this.allowance = new TokenBucket(PER_SECOND, AT_ONCE);
         this.id = session.node();
         this.session = session;
