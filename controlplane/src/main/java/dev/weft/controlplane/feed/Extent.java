@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of one author's entries count. A function of those that are held and of a cut, and the same whether those that
- * do not count are held or not: so who has dropped them and who has not agree.
+ * Decides which of an author's entries count, given the held entries and a cut. Entries that do not count have no
+ * effect on the result, so nodes agree whether or not they have pruned them.
  *
  * <pre>
  *   not named by an exact cut, all of which is held       no
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   {@link FeedRules.Weight#FINAL}                        yes
  *   the newest {@link FeedRules.Weight#LATEST}            yes
  *   contradicts another one that is held                  yes
- *   else                                                  no: the author has let it go
+ *   else                                                  no: the author has released it
  * </pre>
  */
 final class Extent {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the ledger says of one node. Everything here is a join: the newest entry of the node about itself, and all
+ * The ledger's state for one node. Everything here is a join: the newest entry of the node about itself, and all
  * suspicions and verdicts against it. So the order in which the entries of different authors arrive does not matter.
  *
  * <p>The state follows from the newest self entry S:

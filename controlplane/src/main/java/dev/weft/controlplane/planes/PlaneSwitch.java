@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The control plane of a machine that can be exchanged while everything runs. Whoever has subscribed stays subscribed,
- * and gets one consistent series of snapshots.
+ * A control plane whose implementation can be swapped at run time. Subscribers stay subscribed, and get one consistent
+ * series of snapshots.
  *
  * <pre>
  *   of one change

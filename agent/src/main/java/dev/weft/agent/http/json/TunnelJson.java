@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param relay the member that relays its traffic; null when it is not relayed
  * @param roundTripMillis of the last probe inside the tunnel that was answered; null when none was
  * @param lastHandshake RFC 3339; null when there was none
- * @param receivedBytes since the interface was made
- * @param sentBytes since the interface was made
+ * @param receivedBytes since the WireGuard peer was added
+ * @param sentBytes since the WireGuard peer was added
  */
 public record TunnelJson(
         String state,

@@ -20,21 +20,19 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Which tunnels to dead members still answer. {@code dead} speaks of a member's agent; its kernel, or its wireguard-go,
- * carries the tunnel on without one. So a tunnel counts as silent only when nothing came out of it although something
- * was sent, and no new handshake came about either:
+ * Tracks which tunnels to dead members still respond. {@code dead} describes a member's agent, and WireGuard runs
+ * without one. A tunnel is therefore silent only if sent traffic got no reply and a new handshake failed too:
  *
  * <pre>
  * state      | until                                              | then
- * answering  | something sent has had no answer for 3 s           | renewing: its peer is made anew, addresses and all
- * renewing   | a handshake, or anything else that comes           | answering, from now on with more patience
+ * answering  | something sent has had no answer for 3 s           | renewing: its peer is recreated with its addresses
+ * renewing   | a handshake, or anything else that comes           | answering, with a longer timeout
  * renewing   | 3 s without one                                    | silent: its peer has no addresses, so programs fail at once
  * silent     | a handshake, or anything else that comes           | answering
  * </pre>
  *
- * <p>What is sent is a datagram to a port where nobody listens: the machine refuses it by ICMP, and where a firewall
- * drops both, its WireGuard sends a keepalive within 10 s. A handshake needs nobody's consent, and a peer that is made
- * anew for it loses nothing: what programs send meanwhile waits for the new session.
+ * <p>The probe is a datagram to a closed port. The machine refuses it by ICMP; if a firewall drops both, its WireGuard
+ * sends a keepalive within 10 s. Recreating a peer loses no traffic: packets wait for the new session.
  */
 public final class AgentlessTunnels {
     public static final long ANSWER_MILLIS = 3_000;

@@ -24,9 +24,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who counts, and how far. Admissions form a tree with the founder at its root, and authority flows down it: what an
- * ancestor says of a node counts, whatever the node says of its ancestors does not. So fates are settled from the root
- * downwards, and the order in which entries arrive does not matter.
+ * Decides which nodes count, and up to which entry. Admissions form a tree with the founder at its root, and authority
+ * flows down it: an ancestor can revoke a node, but not the reverse. So fates are settled from the root downwards, and
+ * the order in which entries arrive does not matter.
  *
  * <pre>
  *   fate of a node, from the fates of its ancestors           its entries count     it is

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What this node knows that it lacks, and of whom it asks for it. Each author is asked of one helper, so that nothing
- * comes twice; each helper has one question at a time and is asked the next one when the answer is complete, or late.
+ * Tracks missing entries and the peers that are asked for them. Each author is requested from one helper, so nothing
+ * arrives twice. A helper has one open request, and gets the next when its response is complete or late.
  *
  * <pre>
  *   a helper's question   becomes            when
@@ -28,7 +28,7 @@ import java.util.Optional;
  *                                            peer whose digest differs takes over
  * </pre>
  *
- * <p>What is asked for follows from the ledger each time anew, so a pull goes on where it was, whoever helps.
+ * <p>Each request is derived from the ledger, so any helper can resume a pull.
  */
 public final class Pull {
     /** Maximum incomplete feeds that are tracked; a later comparison finds any others. */

@@ -17,18 +17,17 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Pings and their answers, which are most of what members at rest send, without what the receiver knows from earlier
- * datagrams.
+ * Compact pings and acks, which make up most idle traffic. They omit what the receiver knows from earlier datagrams.
  *
  * <pre>
  *   ping   type 2 | sender 4 | counter 4 | ciphertext of: probe 4 | digest 8       , tag 16
  *   ack    type 3 | sender 4 | counter 4 | ciphertext of: probe 4 | digest 8 or none, tag 16
  * </pre>
  *
- * <p>Of the sender's id the first bytes, of the counter the last; key, nonce and session are those of
- * {@link SealedDatagrams}. An answer without a digest says that it is the ping's. A run whose counters begin at
- * {@link #FIRST_COUNTER} says by that that it reads these, and gets them when it has answered a datagram of this run:
- * so it knows the session. Whoever has forgotten it since does not answer, and the next ping of a probe is a long one.
+ * <p>The header has the first bytes of the sender's id and the last of the counter; key, nonce and session are those of
+ * {@link SealedDatagrams}. An ack without a digest confirms the ping's. A run signals support by starting its counters
+ * at {@link #FIRST_COUNTER}, and gets short datagrams once it has answered one of this session. A peer that has since
+ * forgotten the session does not answer, so the probe's next ping is a long one.
  */
 public final class ShortDatagrams {
     /** The type byte, in the position where a long datagram has its version. */

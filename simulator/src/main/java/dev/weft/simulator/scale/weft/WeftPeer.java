@@ -22,10 +22,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/**
- * A node with Weft's rules: the real detector, and around it the dissemination of the real node, with entries that are
- * neither signed nor sealed but as long as the real ones.
- */
+/** The real detector with a model of Weft's gossip; entries are unsigned, but as long as real ones. */
 public final class WeftPeer implements Peer, DetectorActions {
     private static final int MESSAGE_BYTES = 48;
     private static final int MAX_ACCUSATIONS = 3;

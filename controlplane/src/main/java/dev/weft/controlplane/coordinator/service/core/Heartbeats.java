@@ -14,8 +14,7 @@ import java.util.Collection;
  *   nothing   dead      not heard since the coordinator was started, and the grace is over, while others report
  * </pre>
  *
- * <p>When nobody is heard it is the coordinator that is cut off; when it was not woken in time, it stood still. Nobody
- * is blamed for either: that time does not count.
+ * <p>Time does not count while the coordinator hears nobody (it is cut off itself) or wakes late (it stalled).
  */
 final class Heartbeats {
     /** The coordinator normally wakes more often than this, so a longer gap means that it stalled. */
