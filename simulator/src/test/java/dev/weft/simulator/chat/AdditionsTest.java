@@ -56,6 +56,20 @@ class AdditionsTest {
     }
 
     @Test
+    void othersCannotCrowdOutTheAuthorsDeletion() {
+        long unused = circle.join(alpha, beta);
+        circle.say(alpha, "lunch?");
+        for (int i = 0; i < 500; i++) {
+            circle.say(beta, answer(lunch(beta), "👍"));
+            circle.say(beta, answer(lunch(beta), Addition.EDITED + "never"));
+        }
+        circle.say(alpha, answer(lunch(alpha), Addition.TAKEN_BACK));
+        assertThat(alpha.core.additions().changesOf(lunch(alpha)))
+                .extracting(Additions.Change::text)
+                .containsExactly("");
+    }
+
+    @Test
     void aFewEmojiAloneAreReactions() {
         assertThat(Addition.in("👍")).isEmpty();
         assertThat(Addition.in("> alpha (aaaaaaaa/1): lunch?\n🍲")).isEmpty();

@@ -25,6 +25,7 @@ public final class Additions {
     /** The most messages whose additions are tracked; the oldest are evicted first. */
     static final int MAX_TARGETS = 10_000;
 
+    /** A message's author has as many again, so that others cannot crowd out an edit or a deletion. */
     private static final int MAX_PER_TARGET = 500;
 
     private final CoreContext context;
@@ -77,18 +78,26 @@ public final class Additions {
         Optional<MessageId> target = targetOf(item);
         target.ifPresent(id -> {
             List<Given> given = byTarget.computeIfAbsent(id, missing -> new ArrayList<>());
-            if (given.size() < MAX_PER_TARGET) {
-                given.add(new Given(
-                        idOf(item),
-                        Scope.of(item),
-                        item.position(),
-                        Addition.in(textOf(item)).orElseThrow()));
+            Given next = new Given(
+                    idOf(item),
+                    Scope.of(item),
+                    item.position(),
+                    Addition.in(textOf(item)).orElseThrow());
+            if (given.size() < MAX_PER_TARGET || (given.size() < 2 * MAX_PER_TARGET && isByAuthorOf(id, next))) {
+                given.add(next);
             }
             if (byTarget.size() > MAX_TARGETS) {
                 byTarget.remove(byTarget.keySet().iterator().next());
             }
         });
         return target;
+    }
+
+    private boolean isByAuthorOf(MessageId target, Given given) {
+        return context.store
+                .item(target)
+                .filter(message -> given.isBy(message.position().author()))
+                .isPresent();
     }
 
     private Optional<MessageId> targetOf(ConversationItem item) {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks which messages offer which files, and so which peers may download them. */
 final class Offers {
@@ -29,8 +30,10 @@ final class Offers {
     private final NodeId self;
     private final RoomReaders roomReaders;
     private final Map<FileId, Offered> byFile = new LinkedHashMap<>();
-    /** Maps references to deleted messages to the deleting chat. Only a deletion by the message's author counts. */
-    private final Map<String, NodeId> takenBack = new LinkedHashMap<>();
+    /** Deletions by anybody, because the message may arrive later. Only one by the message's author counts. */
+    private final Set<Deletion> deletions = new LinkedHashSet<>();
+
+    private record Deletion(String reference, NodeId by) {}
 
     Offers(NodeId self, RoomReaders roomReaders) {
         this.self = self;
@@ -111,7 +114,7 @@ final class Offers {
     }
 
     private boolean isTakenBack(MessageId id, Place place) {
-        return place.at.author().equals(takenBack.get(id.shortText()));
+        return deletions.contains(new Deletion(id.shortText(), place.at.author()));
     }
 
     /** Applies the item if it deletes a message; returns the files that are no longer offered. */
@@ -121,9 +124,9 @@ final class Offers {
         if (deletion.isEmpty()) {
             return List.of();
         }
-        takenBack.put(deletion.get().reference(), item.position().author());
-        if (takenBack.size() > MAX_OFFERED) {
-            takenBack.remove(takenBack.keySet().iterator().next());
+        deletions.add(new Deletion(deletion.get().reference(), item.position().author()));
+        if (deletions.size() > MAX_OFFERED) {
+            deletions.remove(deletions.iterator().next());
         }
         List<FileId> gone = new ArrayList<>();
         for (Offered offered : byFile.values()) {
@@ -177,7 +180,7 @@ final class Offers {
         return List.copyOf(byFile.values());
     }
 
-    @org.jspecify.annotations.Nullable
+    @Nullable
     Offered get(FileId file) {
         return byFile.get(file);
     }
