@@ -50,12 +50,16 @@ final class Sql implements AutoCloseable {
         try {
             return bind(sql, arguments).executeUpdate();
         } catch (SQLException e) {
-            // The driver closes a statement that has failed.
-            PreparedStatement failed = prepared.remove(sql);
-            if (failed != null) {
-                afterFailure(failed::close, e);
-            }
+            evict(sql, e);
             throw e;
+        }
+    }
+
+    /** The driver closes a statement that has failed, so it must be prepared again. */
+    private void evict(String sql, SQLException reason) {
+        PreparedStatement failed = prepared.remove(sql);
+        if (failed != null) {
+            afterFailure(failed::close, reason);
         }
     }
 
@@ -65,6 +69,9 @@ final class Sql implements AutoCloseable {
             while (rows.next()) {
                 found.add(row.read(rows));
             }
+        } catch (SQLException e) {
+            evict(sql, e);
+            throw e;
         }
         return found;
     }
