@@ -71,6 +71,7 @@ class ServiceRoutesTest {
     @Test
     void whatFollowsTheSettingsIsLeftToThem() throws IOException {
         TestHttp.problem(put("weft-metrics", "{\"port\":1}"), 409, "metricsPort");
+        TestHttp.problem(put("weft-mesh", "{\"port\":1}"), 409, "announced by the agent itself");
     }
 
     @ParameterizedTest

@@ -19,7 +19,9 @@ final class Names {
     static String of(FeedSet feeds, Collection<NodeId> nodes) {
         String named =
                 nodes.stream().limit(MAX_NAMED).map(node -> of(feeds, node)).collect(Collectors.joining(", "));
-        return nodes.size() <= MAX_NAMED ? named : named + " and " + (nodes.size() - MAX_NAMED) + " others";
+        return nodes.size() <= MAX_NAMED
+                ? named
+                : named + " and " + (nodes.size() - MAX_NAMED) + (nodes.size() == MAX_NAMED + 1 ? " other" : " others");
     }
 
     private static String of(FeedSet feeds, NodeId node) {

@@ -50,7 +50,9 @@ public record FileLink(String name, String hash, long size) {
     public static String nameOf(String typed) {
         String last = typed.substring(Math.max(typed.lastIndexOf('/'), typed.lastIndexOf('\\')) + 1);
         String name = SafeText.line(last).replaceAll("[\\[\\]/\\\\]", "_").strip();
-        String fitting = name.substring(0, Math.min(name.length(), MAX_NAME_CHARACTERS));
+        int end = Math.min(name.length(), MAX_NAME_CHARACTERS);
+        boolean splitsCharacter = end < name.length() && Character.isLowSurrogate(name.charAt(end));
+        String fitting = name.substring(0, splitsCharacter ? end - 1 : end);
         return fitting.isEmpty() || fitting.matches("\\.+") ? "file" : fitting;
     }
 

@@ -26,5 +26,7 @@ class FileLinkTest {
         assertThat(FileLink.nameOf("..")).isEqualTo("file");
         assertThat(FileLink.nameOf("a\u001b[2Jb")).doesNotContain("\u001b");
         assertThat(FileLink.nameOf("x".repeat(500))).hasSize(FileLink.MAX_NAME_CHARACTERS);
+        String almostFull = "x".repeat(FileLink.MAX_NAME_CHARACTERS - 1);
+        assertThat(FileLink.nameOf(almostFull + "🎉")).isEqualTo(almostFull);
     }
 }

@@ -15,7 +15,9 @@ public final class Words {
         }
         boolean all = names.size() <= most;
         List<String> first = names.subList(0, all ? names.size() - 1 : most);
-        String last = all ? names.get(names.size() - 1) : (names.size() - most) + " others";
+        String last = all
+                ? names.get(names.size() - 1)
+                : (names.size() - most) + (names.size() == most + 1 ? " other" : " others");
         return String.join(", ", first) + " and " + last;
     }
 

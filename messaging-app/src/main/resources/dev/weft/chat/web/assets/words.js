@@ -76,7 +76,7 @@ export function names(list, most = 3) {
   if (list.length === 0) return '';
   if (list.length === 1) return list[0];
   const shown = list.length <= most ? list.slice(0, -1) : list.slice(0, most);
-  const last = list.length <= most ? list.at(-1) : `${list.length - most} others`;
+  const last = list.length <= most ? list.at(-1) : `${list.length - most} ${list.length === most + 1 ? 'other' : 'others'}`;
   return `${shown.join(', ')} and ${last}`;
 }
 

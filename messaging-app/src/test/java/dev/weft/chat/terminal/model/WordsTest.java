@@ -49,5 +49,6 @@ class WordsTest {
         assertThat(Words.names(List.of("a"), 2)).isEqualTo("a");
         assertThat(Words.names(List.of("a", "b"), 2)).isEqualTo("a and b");
         assertThat(Words.names(List.of("a", "b", "c", "d"), 2)).isEqualTo("a, b and 2 others");
+        assertThat(Words.names(List.of("a", "b", "c"), 2)).isEqualTo("a, b and 1 other");
     }
 }
