@@ -53,7 +53,7 @@ class WhoamiTest {
         assertThat(answer.get("agentRunning").asBoolean()).isFalse();
         assertThat(answer.get("standing").isNull()).isTrue();
         assertThat(answer.get("networkId").asText()).isEqualTo(network);
-        assertThat(CommandRun.in(folder, "whoami").out()).contains(network, "no agent answers");
+        assertThat(CommandRun.in(folder, "whoami").out()).contains(network, "need a running agent");
     }
 
     @Test

@@ -73,6 +73,6 @@ class OlderAgentsTest {
         plane.snapshot = Worlds.saying(plane.snapshot, 1, "deny " + Worlds.node(4) + " to all");
         access.set(access.wanted(plane.snapshot));
 
-        assertThat(rules.warnings()).singleElement().asString().contains("all the same: node2. ");
+        assertThat(rules.warnings()).singleElement().asString().contains("that bind them: node2. ");
     }
 }

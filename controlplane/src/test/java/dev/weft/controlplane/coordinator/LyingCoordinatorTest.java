@@ -37,7 +37,7 @@ class LyingCoordinatorTest {
             world.coordinator.start(world.now());
             world.run(900);
         }
-        caught("leaves out", "renamed", "old or incomplete list");
+        caught("omits entries", "renamed", "old or incomplete list");
         world.run(60_000);
         assertThat(world.allInStep()).as("it has stopped lying").isTrue();
     }
@@ -58,7 +58,7 @@ class LyingCoordinatorTest {
             world.coordinator.start(world.now());
             world.run(900);
         }
-        caught("leaves out", "node3");
+        caught("omits entries", "node3");
     }
 
     /** The machine has heard of it from another member: see PassiveTest. */
@@ -78,7 +78,7 @@ class LyingCoordinatorTest {
             world.coordinator.restore(without);
             world.coordinator.start(world.now());
         }
-        caught("leaves out", "node4");
+        caught("omits entries", "node4");
     }
 
     @Test

@@ -49,7 +49,7 @@ class DetectorConfigTest {
         assertThatThrownBy(() -> with(name, minimum - 1))
                 .cause()
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(name + " is " + (minimum - 1) + ", allowed are " + minimum + " to ");
+                .hasMessageContaining(name + " is " + (minimum - 1) + ", but the allowed range is " + minimum + " to ");
         assertThatThrownBy(() -> with(name, maximum + 1)).cause().isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -79,7 +79,7 @@ class DrawingTest {
         test.screenState.show(MemberLines.leaf(test.screenState.members, Glyphs.UNICODE));
         assertThat(test.screen(130, 24))
                 .containsOnlyOnce("two histories")
-                .containsPattern("delta .*; has signed two histories: set back, copied,");
+                .containsPattern("delta .*; has signed two histories: rolled back, copied,");
     }
 
     @Test
