@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers in which order it was moved. */
+/** A data plane that records the calls it receives, in order. */
 class FakeDataplane implements Dataplane {
     final List<String> calls = new CopyOnWriteArrayList<>();
     volatile @Nullable RuntimeException startFailure;

@@ -4,7 +4,7 @@ import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.testing.FakePlanes;
 import dev.weft.controlplane.Snapshot;
 
-/** Control planes that nobody changes. */
+/** Stub control planes that never change. */
 final class FakePlaneParts implements Planes {
     @Override
     public PlaneControl control() {

@@ -4,8 +4,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
 
 /**
- * One class, or one package when it ends with a dot, that may have an effect, and why. Names are relative to the root
- * package. Whoever adds a line should be an adapter at the edge, never a core.
+ * Allows a class, or a package if the name ends with a dot, to have an effect, and gives the reason. Names are relative
+ * to the root package. Add only adapters at the edge, never a core.
  */
 record AllowedEffect(Effect effect, String type, String reason) {
 

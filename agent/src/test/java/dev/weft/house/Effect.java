@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What only named classes may do. An effect is known by what it calls: {@code owner.method}, where a star stands for
- * any ending and an argument list tells overloads apart. Holding or passing on somebody else's channel, clock or random
- * source is no effect: that is how a core is given what it needs.
+ * A side effect that only listed classes may have. It is recognized by its calls, written {@code owner.method}; a star
+ * matches any suffix and an argument list selects an overload. Holding or passing on a channel, clock or random source
+ * created elsewhere is not an effect: that is how a core gets its dependencies.
  */
 enum Effect {
     PROCESS(
@@ -116,7 +116,7 @@ enum Effect {
         return saying;
     }
 
-    /** The package, below the root, in which the rule holds; empty for everywhere. */
+    /** The package that the rule applies to, relative to the root; empty for all packages. */
     String scope() {
         return scope;
     }

@@ -10,7 +10,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
 
-/** Only classes that the table names may have an effect. */
+/** Only classes listed in the table may have an effect. */
 final class EffectRule {
 
     private EffectRule() {}

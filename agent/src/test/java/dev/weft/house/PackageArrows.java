@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Which package may know which: only those above it in {@link PackageOrder}, and some of them even fewer. */
+/**
+ * Package dependency rules: a package may depend only on those above it in {@link PackageOrder}, and some are
+ * restricted further.
+ */
 final class PackageArrows {
 
     private final String root;
@@ -24,7 +27,10 @@ final class PackageArrows {
         this.root = root;
     }
 
-    /** The rules below a root package, by name. The root is a parameter so that planted offenders can be judged. */
+    /**
+     * Returns the rules for a root package, by name. The root is a parameter so that the rules can be tested on planted
+     * violations.
+     */
     static Map<String, ArchRule> below(String root) {
         PackageArrows arrows = new PackageArrows(root);
         arrows.rules.put("order", PackageOrder.below(root));
@@ -110,7 +116,7 @@ final class PackageArrows {
                         .allowEmptyShould(true));
     }
 
-    /** What none of its classes may need, still to be named. */
+    /** Starts a rule that forbids dependencies of the package; the caller specifies which. */
     private ClassesThat<ClassesShouldConjunction> dependenciesOf(String own) {
         return noClasses().that().resideInAPackage(full(own)).should().dependOnClassesThat();
     }
@@ -120,7 +126,7 @@ final class PackageArrows {
                 "are not of this project", type -> !type.getPackageName().startsWith(root));
     }
 
-    /** In one of the packages, or one of the types, by their full names. */
+    /** Matches classes by fully qualified package or type name. */
     private static DescribedPredicate<JavaClass> amongst(String... packagesOrTypes) {
         return JavaClass.Predicates.resideInAnyPackage(packagesOrTypes)
                 .or(DescribedPredicate.describe(

@@ -10,7 +10,10 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
 
-/** All packages, each above those that may know it. So no two packages know each other, not even by way of others. */
+/**
+ * Lists all packages, each above those that may depend on it. This rules out dependency cycles, including indirect
+ * ones.
+ */
 public final class PackageOrder {
     static final List<String> PACKAGES = List.of(
             "controlplane.encoding",
@@ -123,7 +126,10 @@ public final class PackageOrder {
 
     private PackageOrder() {}
 
-    /** Below a root package, which is a parameter so that planted offenders can be judged. */
+    /**
+     * Returns the rule for a root package. The root is a parameter so that the rule can be tested on planted
+     * violations.
+     */
     public static ArchRule below(String root) {
         return classes()
                 .that()
@@ -145,7 +151,7 @@ public final class PackageOrder {
                 });
     }
 
-    /** -1 when the class is not of this project. */
+    /** The index of the class's package, or -1 if it is unlisted or outside this project. */
     private static int place(String root, JavaClass javaClass) {
         String name = javaClass.getPackageName();
         return name.startsWith(root + ".") ? PACKAGES.indexOf(name.substring(root.length() + 1)) : -1;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Rules that byte code does not show: they read the sources. */
+/** Rules that are checked on the source text because bytecode cannot show them. */
 final class SourceText {
 
     static final int MAXIMUM_LINES = 400;
@@ -23,7 +23,7 @@ final class SourceText {
 
     private SourceText() {}
 
-    /** What is wrong with the sources below a folder, a line each. */
+    /** Returns the violations in the sources under a folder, one per line. */
     static List<String> offences(Path folder) throws IOException {
         List<String> offences = new ArrayList<>();
         try (Stream<Path> files = Files.walk(folder)) {

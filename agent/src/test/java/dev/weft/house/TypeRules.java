@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
-/** Rules about every package: null-checked, and with a small public face. */
+/** Rules for every package: it must be null-checked and have few public types. */
 final class TypeRules {
 
     static final int MAXIMUM_PUBLIC_TYPES_PER_PACKAGE = 24;
@@ -35,7 +35,7 @@ final class TypeRules {
                 });
     }
 
-    /** Packages that show more types than allowed, a line each. */
+    /** Returns the packages with too many public types, one per line. */
     static List<String> crowdedPackages(JavaClasses classes, int maximum) {
         Map<String, Integer> counts = new TreeMap<>();
         for (JavaClass javaClass : classes) {

@@ -1,4 +1,7 @@
-/** The rules of the house as tests: which package may know which, and which class may do what a core must not. */
+/**
+ * The project's architecture rules as tests: allowed package dependencies, and which classes may have the side effects
+ * that cores must avoid.
+ */
 @NullMarked
 package dev.weft.house;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
-/** Waits until a control plane says what is expected. */
+/** Waits until a control plane's snapshot meets a condition. */
 public final class Awaited {
     private static final long DEADLINE_SECONDS = 30;
 

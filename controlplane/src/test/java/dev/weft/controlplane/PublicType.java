@@ -12,12 +12,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a public type is to code that was compiled against it, a line each. */
+/** Lists the signatures of a public type that compiled code depends on, one per line. */
 final class PublicType {
-    /** Before a method that whoever implements the type has to write. */
+    /** The prefix for methods that implementers must provide. */
     static final String TO_IMPLEMENT = "to implement: ";
 
-    /** Of no matter to a caller. */
+    /** Modifiers that are irrelevant to callers. */
     private static final Pattern MODIFIERS = Pattern.compile("\\b(abstract|default|final|synchronized|native) ");
 
     private PublicType() {}
@@ -57,7 +57,7 @@ final class PublicType {
         return type.getSuperclass() == null ? interfaces : Stream.concat(Stream.of(type.getSuperclass()), interfaces);
     }
 
-    /** As Java writes it, but under the name of the type that has it, wherever it comes from. */
+    /** Formats a member as Java does, but lists inherited methods under the name of {@code type}. */
     private static String line(Class<?> type, Member member, String text) {
         String own = MODIFIERS.matcher(text).replaceAll("");
         return own.replace(

@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A file in {@code docs/vectors}: bytes that every later version must write and read the same.
- * {@code -Dvectors.write=true} writes the files anew.
+ * A file in {@code docs/vectors}: bytes that every later version must write and read identically.
+ * {@code -Dvectors.write=true} regenerates the files.
  *
- * @param <T> what it holds
+ * @param <T> the type of its content
  */
 public record VectorFile<T>(String name, Class<T> type) {
     private static final ObjectMapper JSON =
@@ -25,7 +25,7 @@ public record VectorFile<T>(String name, Class<T> type) {
         return JSON.readValue(Files.readString(path()), type);
     }
 
-    /** What the file holds, to be compared with what this version writes. */
+    /** Returns the file's content, for comparison with this version's output. */
     public T keptBeside(T written) throws IOException {
         if (Boolean.getBoolean("vectors.write")) {
             Path unused = Files.writeString(path(), JSON.writeValueAsString(written) + "\n");

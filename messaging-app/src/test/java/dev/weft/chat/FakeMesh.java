@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A mesh of loopback addresses: each machine has an agent, and all agents tell the same members and services. */
+/** A mesh of loopback addresses. Each machine has a fake agent, and all agents report the same members and services. */
 public final class FakeMesh implements AutoCloseable {
     public static final NetworkId NETWORK = new NetworkId(1, 2);
     private static final int FIRST_ADDRESS = 31;
@@ -41,7 +41,7 @@ public final class FakeMesh implements AutoCloseable {
         }
     }
 
-    /** One machine, and what its agent tells of it. */
+    /** One machine, as its agent reports it. */
     public final class Machine {
         final int number;
         final String name;
@@ -75,7 +75,7 @@ public final class FakeMesh implements AutoCloseable {
             return folder.resolve(number + ".sock");
         }
 
-        /** All members hear that it has another status, and why. */
+        /** Changes the machine's status and reports it, with the reason, to all members. */
         public void becomes(String newStatus, String why) {
             synchronized (FakeMesh.this) {
                 status = newStatus;
@@ -163,7 +163,7 @@ public final class FakeMesh implements AutoCloseable {
         }
     }
 
-    /** A machine joins, with an agent that runs. */
+    /** Adds a machine with a running agent. */
     public synchronized Machine join(String name) {
         Machine machine = new Machine(machines.size() + 1, name);
         machines.add(machine);

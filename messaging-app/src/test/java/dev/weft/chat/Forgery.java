@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Frames as somebody makes them who has a member's keys and a program of its own. */
+/** Builds frames as an attacker would who has a member's keys and a custom client. */
 public final class Forgery {
     private static final Crypto CRYPTO = new BouncyCastleCrypto();
     private static final Random RANDOM = new Random(4711);
@@ -42,17 +42,17 @@ public final class Forgery {
         return ChatIdentity.of(CRYPTO, PrivateKey32.random(random), PrivateKey32.random(random));
     }
 
-    /** The same one after so many starts. */
+    /** Returns a copy with a different start number. */
     public Forgery started(long number) {
         return new Forgery(identity, network, number);
     }
 
-    /** The same one in another network. */
+    /** Returns a copy for another network. */
     public Forgery in(NetworkId other) {
         return new Forgery(identity, other, start);
     }
 
-    /** The first message of its feed, written at that time. */
+    /** The first message of its feed, with the given timestamp. */
     public byte[] first(String text, long wallMillis) {
         return live(wire(identity, text, wallMillis));
     }
@@ -64,12 +64,12 @@ public final class Forgery {
         return live(wire);
     }
 
-    /** A message that somebody else has signed, as if it was written here. */
+    /** A message signed by another author, sent as if it were this member's own. */
     public byte[] passedOn(ChatIdentity author, String text, long wallMillis) {
         return live(wire(author, text, wallMillis));
     }
 
-    /** Says to have the first message of somebody. */
+    /** Claims to hold the author's first message. */
     public byte[] claim(NodeId author) {
         Ranges held = new Ranges();
         held.add(1, 1);
@@ -77,8 +77,8 @@ public final class Forgery {
     }
 
     /**
-     * Answers who asks for it with what this one wrote in the name of the author; empty when nobody asks with this
-     * frame.
+     * Responds to a pull with a message forged in the author's name; empty if the frame does not pull that author's
+     * feed.
      */
     public Optional<byte[]> lie(byte[] question, ChatIdentity author, String text, long wallMillis) {
         try {
@@ -127,7 +127,7 @@ public final class Forgery {
                         .encode()));
     }
 
-    /** A receipt for a message, whoever it is for, under the own signature and for the own network. */
+    /** A receipt signed by this member for its own network, regardless of the message's recipient. */
     public byte[] receipt(StoredDirect message) {
         try {
             DirectMessage direct = DirectMessage.decode(message.wire());
@@ -140,7 +140,7 @@ public final class Forgery {
         }
     }
 
-    /** Begins like a frame of a known type. */
+    /** A malformed frame that starts with a known type. */
     public static byte[] malformed() {
         return new byte[] {(byte) Frame.Kind.PULL.type, 0, 0};
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A whole chat daemon on one machine of a fake mesh, with a store and sockets of its own. */
+/** A complete chat daemon on one machine of a fake mesh, with its own store and sockets. */
 public final class TestDaemon implements AutoCloseable {
     private static final long ANSWER_SECONDS = 20;
 
@@ -81,12 +81,12 @@ public final class TestDaemon implements AutoCloseable {
         return machine.id();
     }
 
-    /** All agents tell that its machine has another status, and why. */
+    /** Makes all agents report a new status for this machine, with the reason. */
     public void becomes(String status, String why) {
         machine.becomes(status, why);
     }
 
-    /** Also of one that does not run now. */
+    /** Also available while the daemon is stopped. */
     public NodeId chatId() {
         return Objects.requireNonNull(chatId);
     }
@@ -117,7 +117,7 @@ public final class TestDaemon implements AutoCloseable {
         return ask(chat -> chat.store().conversation(Scope.ALL, null, null, 500).items());
     }
 
-    /** What was said to all and to this one, in the order in which it is shown. */
+    /** The texts of the group and direct messages, in display order. */
     public List<String> texts() {
         return items().stream().map(TestDaemon::text).flatMap(Optional::stream).toList();
     }
@@ -142,7 +142,7 @@ public final class TestDaemon implements AutoCloseable {
                 .toList());
     }
 
-    /** A counter as {@code weft-chat status} has it. */
+    /** A counter as reported by {@code weft-chat status}. */
     public long counted(String name) {
         return ask(chat -> chat.surroundings().counters().getOrDefault(name, 0L));
     }

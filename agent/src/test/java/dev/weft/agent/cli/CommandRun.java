@@ -11,19 +11,19 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /**
- * One run of the command inside the test.
+ * One in-process run of the command.
  *
  * @param exitCode what the shell would see
  * @param out standard output
  * @param err standard error
  */
 public record CommandRun(int exitCode, String out, String err) {
-    /** With everything that the agent keeps in one folder. */
+    /** Runs the command with all of the agent's files in one folder. */
     public static CommandRun in(Path folder, String... arguments) {
         return withInput("", folder, arguments);
     }
 
-    /** What a command prints that works. */
+    /** Runs a command that must succeed and returns its output. */
     public static String print(Path folder, String... arguments) {
         CommandRun run = in(folder, arguments);
         assertThat(run.exitCode()).as(run.err()).isZero();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What the interface's description offers, a line each: {@code GET /v1/members 200 has members[].name: string}. */
+/** Lists the features in the API description, one per line: {@code GET /v1/members 200 has members[].name: string}. */
 final class DescribedRoutes {
     private final JsonNode document;
     private final SortedSet<String> lines = new TreeSet<>();

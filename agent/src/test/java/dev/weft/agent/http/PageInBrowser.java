@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The agent's page in a real browser, and an agent that says what the test wants. */
+/** The agent's page in a real browser, backed by a fake agent that the test controls. */
 abstract class PageInBrowser {
     static final int WIDE = 1_360;
 
@@ -76,9 +76,7 @@ abstract class PageInBrowser {
         server.close();
     }
 
-    /**
-     * Ten machines, of which one was killed, one has a tunnel that is down, one is reached through another, one left.
-     */
+    /** Nine machines: one is dead, one died and came back, and one left. */
     static MadeUpMesh office() {
         Instant start = Instant.now().minus(Duration.ofDays(3)).truncatedTo(ChronoUnit.SECONDS);
         MadeUpMesh mesh = new MadeUpMesh("office", "gate", start);
@@ -93,7 +91,8 @@ abstract class PageInBrowser {
     }
 
     /**
-     * The agent shows what follows from the ledger; tunnels to whoever is there are up, but for those given by name.
+     * Makes the agent show the mesh's ledger. Tunnels to live members are up, unless {@code tunnels} overrides them by
+     * name.
      */
     void show(MadeUpMesh mesh, Map<String, String> tunnels) {
         show(mesh.copy(), mesh.now(), tunnels);

@@ -10,14 +10,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * As much of JSON Schema as the interface's description uses; a keyword beyond that is an error, so that nothing there
- * goes unchecked. Stricter in one point: what the description does not name must not occur.
+ * Validates the subset of JSON Schema that the API description uses. Any other keyword is an error, so nothing goes
+ * unchecked. It is stricter in one respect: undescribed properties are rejected.
  */
 final class Schema {
     private static final Set<String> SAYS_NOTHING = Set.of("description", "default", "required");
 
     private final JsonNode document;
-    /** Which property of which object occurred, as {@code Member.name}. */
+    /** The properties encountered so far, in the form {@code Member.name}. */
     final Set<String> seen = new TreeSet<>();
 
     private final List<String> errors = new ArrayList<>();
@@ -26,14 +26,14 @@ final class Schema {
         this.document = document;
     }
 
-    /** What is wrong with a value, a line each. */
+    /** Returns the validation errors of a value, one per line. */
     List<String> errors(JsonNode schema, JsonNode value) {
         errors.clear();
         check(schema, value, "");
         return List.copyOf(errors);
     }
 
-    /** Every property of every object that a schema describes, as {@link #seen} has them. */
+    /** Returns every property that a schema describes, in the format of {@link #seen}. */
     Set<String> described(JsonNode schema) {
         Set<String> all = new TreeSet<>();
         describe(schema, "", all);

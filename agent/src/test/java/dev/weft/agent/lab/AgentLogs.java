@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Whom agents showed as what since a moment, by their logs: a look at their views would miss what was short. */
+/** Reads member status changes from the agents' logs, because polling their views would miss short-lived states. */
 final class AgentLogs {
     private final LabFolder folder;
     private final List<Integer> nodes;
@@ -24,12 +24,14 @@ final class AgentLogs {
         this.lengths = nodes.stream().map(this::length).toList();
     }
 
-    /** Begins now. */
+    /** Starts at the current end of each log. */
     static AgentLogs from(LabFolder folder, List<Integer> nodes) {
         return new AgentLogs(folder, nodes);
     }
 
-    /** Of whom that node told this change ({@code dead}, {@code suspected}, …), by their numbers. */
+    /**
+     * Returns the numbers of the nodes for which {@code node} logged this change ({@code dead}, {@code suspected}, …).
+     */
     Set<Integer> shown(int node, String change) {
         Set<Integer> found = new TreeSet<>();
         Matcher matcher = Pattern.compile("event=member-" + change + " .*name=node([0-9]+)")
@@ -40,7 +42,7 @@ final class AgentLogs {
         return found;
     }
 
-    /** What it has logged since. */
+    /** Returns the text that the node has logged since {@link #from}. */
     String news(int node) {
         try {
             byte[] log = Files.readAllBytes(path(node));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A program that reads the stream of events and answers whoever calls it, all by the commands that scripts have. */
+/** A bot that follows the event stream and replies to mentions, using only the commands available to scripts. */
 final class ChatBot implements AutoCloseable {
     static final String ANSWER = "all is well with ";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -65,7 +65,7 @@ final class ChatBot implements AutoCloseable {
         }
     }
 
-    /** The texts to all that it was told of. */
+    /** The texts of the group messages it has received. */
     Set<String> heard() {
         return heard;
     }

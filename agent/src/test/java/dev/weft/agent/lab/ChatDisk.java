@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 
 /**
- * The store of a chat's daemon, looked at from outside, whether the daemon runs or was killed: with a connection that
- * only reads, and that is there for the moment of the look alone.
+ * Inspects the store of a running or killed chat daemon from outside. Each query opens its own short-lived, read-only
+ * connection.
  */
 final class ChatDisk {
     private static final int BUSY_MILLIS = 5_000;
@@ -39,8 +39,8 @@ final class ChatDisk {
     }
 
     /**
-     * With a place for copies, where a store lies on a file system that is mounted in a node alone: SQLite goes by a
-     * file's real path, which means nothing here.
+     * Reads from a copy at {@code mirror}, for a store whose file system is mounted only inside a node. SQLite resolves
+     * a file's real path, which is not valid outside the node.
      */
     ChatDisk(Path file, @Nullable Path mirror) {
         this.file = file;
@@ -48,8 +48,8 @@ final class ChatDisk {
     }
 
     /**
-     * Waits, without a pause, for the next moment at which the store begins to write: its write-ahead log changes
-     * before the transaction is synced, and so before whoever wrote it goes on.
+     * Busy-waits until the store starts its next write. The write-ahead log changes before the transaction is synced,
+     * and therefore before the writer continues.
      */
     boolean awaitWriting(Duration limit) {
         Path log = file.resolveSibling(file.getFileName() + "-wal");
@@ -67,7 +67,7 @@ final class ChatDisk {
         }
     }
 
-    /** What is held of an author's feed. */
+    /** The stored part of an author's feed. */
     record Held(long count, long first, long last) {
         boolean isWhole() {
             return first == 1 && count == last;
@@ -98,12 +98,12 @@ final class ChatDisk {
         return feeds().values().stream().mapToLong(Held::count).sum();
     }
 
-    /** States of the direct messages that were written here, by id. */
+    /** The states of the outgoing direct messages, by id. */
     Map<String, String> written() {
         return ask("SELECT lower(hex(id)), state FROM direct WHERE outgoing = 1", row -> row.getString(2));
     }
 
-    /** Likewise, of those to one receiver. */
+    /** The states of the outgoing direct messages to one receiver, by id. */
     Map<String, String> written(NodeId to) {
         return ask(
                 "SELECT lower(hex(id)), state FROM direct WHERE outgoing = 1 AND hex(to_chat) = '"
@@ -111,7 +111,7 @@ final class ChatDisk {
                 row -> row.getString(2));
     }
 
-    /** Ids of the direct messages that came in. */
+    /** The ids of the incoming direct messages. */
     Set<String> received() {
         return ask("SELECT lower(hex(id)), 1 FROM direct WHERE outgoing = 0", row -> 1)
                 .keySet();
@@ -142,7 +142,10 @@ final class ChatDisk {
         return config.createConnection("jdbc:sqlite:" + readable());
     }
 
-    /** The log is copied after what it is for: whatever is moved from one to the other meanwhile is in both then. */
+    /**
+     * Returns the file to read: the store itself, or a fresh copy. The write-ahead log is copied after the database, so
+     * data that moves between them in the meantime is not missed.
+     */
     private Path readable() {
         if (mirror == null) {
             return file;
@@ -161,9 +164,7 @@ final class ChatDisk {
         }
     }
 
-    /**
-     * The store as it is at this moment, as a file of its own, opened by the chat's own code, which finds any damage.
-     */
+    /** Snapshots the store into a separate file and opens that with the chat's own code, which detects corruption. */
     SqliteChatStore copy(Path target) {
         try (Connection connection = connect();
                 PreparedStatement statement = connection.prepareStatement("VACUUM INTO ?")) {

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Knows what daemons have said to have taken, and judges by their stores whether that was true. */
+/** Records the messages that daemons reported as accepted, and verifies them against their stores. */
 final class ChatJudge {
     private static final Duration SETTLED_WITHIN = Duration.ofSeconds(60);
 
@@ -35,7 +35,7 @@ final class ChatJudge {
     private final List<ChatPosts.Taken> taken = Collections.synchronizedList(new ArrayList<>());
     private final Path scratch;
 
-    /** The stores must be there already. */
+    /** The stores must already exist. */
     ChatJudge(List<Integer> nodes, ChatPosts posts, Path scratch) {
         this.posts = posts;
         this.scratch = scratch;
@@ -62,7 +62,8 @@ final class ChatJudge {
     }
 
     /**
-     * What a sender says is delivered is on the receiver's disk, at any moment: one of them may have just been killed.
+     * Asserts that every message the sender marks as delivered is on the receiver's disk. This must hold at all times,
+     * even right after either one was killed.
      */
     void delivered(int sender, int receiver) {
         List<String> delivered = disk(sender).written(chatId(receiver)).entrySet().stream()
@@ -85,7 +86,8 @@ final class ChatJudge {
     }
 
     /**
-     * Waits until all are connected, have the same, without gaps, and nothing waits for a receipt; how long it took.
+     * Waits until all daemons are connected, hold the same messages without gaps, and await no receipts. Returns the
+     * elapsed milliseconds.
      */
     long awaitSettled() {
         return awaitSettled(SETTLED_WITHIN);
@@ -121,7 +123,9 @@ final class ChatJudge {
                 && status.path("unknown").asInt(-1) == 0;
     }
 
-    /** After {@link #awaitSettled}. The signatures of all messages are looked at only when that is asked for. */
+    /**
+     * Verifies the stores; call it after {@link #awaitSettled}. Checking the signatures of all messages is optional.
+     */
     void judge(boolean withSignatures) throws IOException {
         SortedMap<Integer, SqliteChatStore> stores = new TreeMap<>();
         try {
@@ -170,7 +174,7 @@ final class ChatJudge {
         });
     }
 
-    /** Each text of these tests is written once. */
+    /** Asserts that there are no duplicates: these tests send each text only once. */
     private static void once(int node, SqliteChatStore store) {
         List<String> texts = new ArrayList<>(
                 StoreOracles.directs(store).stream().map(StoredDirect::text).toList());
@@ -178,7 +182,7 @@ final class ChatJudge {
         assertThat(texts).as("shown by node%d", node).doesNotHaveDuplicates();
     }
 
-    /** Whatever was taken is there, whatever happened to whoever took it. */
+    /** Asserts that every accepted message is stored, whatever happened to the daemon that accepted it. */
     private void lostNothing(int node, SqliteChatStore store) {
         Set<String> kept = new HashSet<>();
         StoreOracles.groups(store).forEach(group -> kept.add(group.key() + " " + group.text()));

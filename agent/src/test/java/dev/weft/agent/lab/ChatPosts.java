@@ -16,12 +16,12 @@ import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
- * Asks a chat's daemon in a node over its HTTP interface, many things over one connection: a Java for each would take
- * longer than what is to be hit.
+ * An HTTP client for a node's chat daemon that sends many requests over one connection. Starting a JVM per request
+ * would take longer than the time window the test needs to hit.
  */
 final class ChatPosts {
     private static final String CREATED = "201";
-    /** The daemon was killed, or has not answered in time; it is starting, or its store has failed. */
+    /** Status codes for a daemon that was killed, timed out, is still starting, or has a failed store. */
     private static final Set<String> NOT_TAKEN = Set.of("000", "503", "504");
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -31,14 +31,14 @@ final class ChatPosts {
     private final IntFunction<ChatDisk> disks;
     private volatile String lastRefusal = "";
 
-    /** The lab's own chats. */
+    /** Targets the lab's own chat daemons. */
     ChatPosts(Lab lab) {
         this.lab = lab;
         this.stateFolders = node -> lab.folder().node(lab.node(node).name()).chatState();
         this.disks = node -> new ChatDisk(stateFolders.apply(node).resolve("chat.db"));
     }
 
-    /** The daemons whose state folders, as this process sees them, are these. */
+    /** Targets the daemons with the given state folders, as seen from this process. */
     ChatPosts(Lab lab, IntFunction<Path> stateFolders, IntFunction<ChatDisk> disks) {
         this.lab = lab;
         this.stateFolders = stateFolders;
@@ -49,12 +49,12 @@ final class ChatPosts {
         return disks.apply(node);
     }
 
-    /** What the last daemon that took nothing has said. */
+    /** The response body of the most recent refusal. */
     String lastRefusal() {
         return lastRefusal;
     }
 
-    /** Where a daemon listens, and what lets its user in; empty while it is down. */
+    /** The daemon's URL and access token; empty while it is down. */
     private Optional<JsonNode> address(int node) {
         try {
             return Optional.of(read(Files.readString(stateFolders.apply(node).resolve("daemon.json"))));
@@ -63,28 +63,28 @@ final class ChatPosts {
         }
     }
 
-    /** What a person opens in a browser, while the daemon runs. */
+    /** The URL that a user opens in a browser. The daemon must be running. */
     String pageAddress(int node) {
         JsonNode address = address(node).orElseThrow();
         return address.path("url").asText() + "/#" + address.path("token").asText();
     }
 
     /**
-     * A message to be written.
+     * A message to send.
      *
-     * @param to number of a node; 0: to all
+     * @param to the receiver's node number, or 0 for a group message
      */
     record Text(int to, String text) {}
 
     /**
-     * A message of which a daemon has said that it is stored.
+     * A message that a daemon reported as stored.
      *
-     * @param from number of the node that wrote it
-     * @param to number of a node; 0: to all
+     * @param from the sender's node number
+     * @param to the receiver's node number, or 0 for a group message
      */
     record Taken(int from, int to, String id, String text) {}
 
-    /** Writes one after the other; says which were taken. */
+    /** Posts the texts in order and returns those that were accepted. */
     List<Taken> post(int node, List<Text> texts) {
         Optional<JsonNode> address = address(node);
         if (address.isEmpty()) {
@@ -124,12 +124,12 @@ final class ChatPosts {
         return taken;
     }
 
-    /** How the chat of a node is; nothing while it does not answer so. */
+    /** Returns the status of a node's chat, or a missing JSON node if the request fails. */
     JsonNode status(int node) {
         return get(node, "/v1/status");
     }
 
-    /** What a route answers; nothing while it does not say that all is well. */
+    /** Returns the response of a route, or a missing JSON node unless the status is 200. */
     JsonNode get(int node, String route) {
         Optional<JsonNode> address = address(node);
         if (address.isEmpty()) {
@@ -157,7 +157,7 @@ final class ChatPosts {
 
     private record Answer(String body, String status) {}
 
-    /** Each answer is a line with the body, and one with the status. */
+    /** Each response takes two lines: the body, then the status. */
     private static List<Answer> answers(LabTool.Outcome outcome) {
         List<String> lines = outcome.output().lines().toList();
         List<Answer> answers = new ArrayList<>();

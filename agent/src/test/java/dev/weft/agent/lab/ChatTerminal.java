@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Somebody who chats in the terminal of a node; {@code script} makes it. */
+/** A user of a node's terminal chat; {@code script} provides the terminal. */
 final class ChatTerminal implements AutoCloseable {
     private final Process process;
     private final Path typescript;
@@ -43,7 +43,7 @@ final class ChatTerminal implements AutoCloseable {
         keys.flush();
     }
 
-    /** Whether this was ever drawn. */
+    /** Whether the text was ever drawn. */
     boolean hasShown(String text) {
         try {
             return Files.exists(typescript)

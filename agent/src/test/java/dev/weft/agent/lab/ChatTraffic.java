@@ -9,8 +9,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * While a failure goes on, each node writes to all and to each of the others, ever again, whether its daemon runs or
- * not.
+ * Background traffic during a failure: each node repeatedly writes to the group and to every other node, whether or not
+ * its daemon is running.
  */
 final class ChatTraffic implements AutoCloseable {
     private static final int MAX_TURNS = 100;
@@ -25,9 +25,9 @@ final class ChatTraffic implements AutoCloseable {
     }
 
     /**
-     * Begins.
+     * Starts the traffic.
      *
-     * @param mark in every text, so that each is written once
+     * @param mark included in every text to make it unique
      */
     static ChatTraffic start(ChatPosts posts, ChatJudge judge, List<Integer> nodes, String mark) {
         ChatTraffic traffic = new ChatTraffic(nodes.size());
@@ -52,7 +52,7 @@ final class ChatTraffic implements AutoCloseable {
         return traffic;
     }
 
-    /** Waits for what is being written. */
+    /** Stops the traffic and waits for the posts in progress. */
     void stop() {
         stopped = true;
         writers.forEach(CompletableFuture::join);

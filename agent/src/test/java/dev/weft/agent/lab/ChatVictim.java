@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 
-/** A chat's daemon that is about to be killed, looked up before, so that the kill itself takes no time. */
+/** A chat daemon that is about to be killed. Its process is looked up in advance so that the kill is immediate. */
 record ChatVictim(int node, ProcessMark process) {
     private static final Duration END_LIMIT = Duration.ofSeconds(10);
     private static final long NAP_NANOS = 50_000;
@@ -16,7 +16,7 @@ record ChatVictim(int node, ProcessMark process) {
         return new ChatVictim(node, Objects.requireNonNull(lab.node(node).chat()));
     }
 
-    /** By SIGKILL, so many nanoseconds from now; returns when it is gone. */
+    /** Sends SIGKILL after {@code nanos} nanoseconds and waits for the process to exit. */
     void killAfter(long nanos) {
         long from = System.nanoTime();
         while (System.nanoTime() - from < nanos) {

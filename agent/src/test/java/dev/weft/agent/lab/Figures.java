@@ -1,6 +1,6 @@
 package dev.weft.agent.lab;
 
-/** Measured figures, in the output file of the test. */
+/** Prints measurements to the test's output file. */
 final class Figures {
     private Figures() {}
 

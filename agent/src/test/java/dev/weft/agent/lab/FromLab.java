@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A static field of type {@link Lab} or {@link Mesh} that {@link WithLab} fills before the first test. Each test class
- * has its own, also where they are the same as another's: who reads it sees what it works with.
+ * Marks a static field of type {@link Lab} or {@link Mesh} that {@link WithLab} sets before the first test. Each test
+ * class declares its own fields, even if they duplicate another's, so that readers can see what it uses.
  */
 @Target(ElementType.FIELD)
 @Retention(RetentionPolicy.RUNTIME)

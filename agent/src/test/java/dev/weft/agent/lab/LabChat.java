@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The chat's daemon in one node of a lab, from the packaged jar. */
+/** A chat daemon in one lab node, run from the packaged jar. */
 final class LabChat implements AutoCloseable {
     private static final Path JAR = Path.of("..", "messaging-app", "target", "weft-chat.jar")
             .toAbsolutePath()
@@ -37,10 +37,10 @@ final class LabChat implements AutoCloseable {
     }
 
     /**
-     * Starts it on a state folder that only the node has.
+     * Starts the daemon with a state folder that exists only inside the node.
      *
-     * @param state as the node sees it
-     * @param seenState as this process sees it
+     * @param state the folder as seen from the node
+     * @param seenState the folder as seen from this process
      */
     static LabChat start(Lab lab, int node, Path folder, Path state, Path seenState, String... options)
             throws IOException {
@@ -80,7 +80,7 @@ final class LabChat implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** By SIGKILL, with all that it started. */
+    /** Kills the daemon and its descendants with SIGKILL. */
     void kill() throws InterruptedException {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         boolean unused = process.destroyForcibly().waitFor(END_SECONDS, TimeUnit.SECONDS);
@@ -97,12 +97,12 @@ final class LabChat implements AutoCloseable {
         return outcome.output();
     }
 
-    /** Where the daemon listens, without a path. */
+    /** The daemon's base URL, without a path. */
     String url() throws IOException {
         return field("url");
     }
 
-    /** What a person opens in a browser. */
+    /** The URL that a user opens in a browser. */
     String pageAddress() throws IOException {
         return url() + "/#" + field("token");
     }

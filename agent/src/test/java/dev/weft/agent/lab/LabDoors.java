@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Ports of nodes that answer, by TCP and UDP, IPv4 and IPv6, and how others try many of them with one process. */
+/** Opens TCP and UDP ports on nodes, for IPv4 and IPv6, and probes many of them from a single process. */
 final class LabDoors {
-    /** Answers everybody with a letter. */
+    /** Replies to every client with one letter. */
     private static final String SERVER = """
             use IO::Socket::IP; use IO::Select; my $all = IO::Select->new;
             for my $port (@ARGV) {
@@ -39,7 +39,7 @@ final class LabDoors {
 
     private LabDoors() {}
 
-    /** All ways to a port: by TCP and UDP, to each of the addresses. */
+    /** Lists the probe targets for a port: TCP and UDP for each address. */
     static List<String> doors(List<String> addresses, int port) {
         return addresses.stream()
                 .flatMap(address -> Stream.of("tcp " + address + " " + port, "udp " + address + " " + port))
@@ -49,8 +49,8 @@ final class LabDoors {
     /**
      * Opens ports in a node.
      *
-     * @param inside what has to stand before the command; nothing for the node itself
-     * @return ends with the test
+     * @param inside a prefix for the command; empty to run it directly in the node
+     * @return the server process, which ends with the test
      */
     static Process open(Lab lab, int node, List<String> inside, int... ports) throws IOException {
         List<String> command = new ArrayList<>(inside);
@@ -59,7 +59,7 @@ final class LabDoors {
         return new ProcessBuilder(lab.inNode(node, command)).start();
     }
 
-    /** Those of the doors that let this node in. */
+    /** Returns the targets that this node can reach. */
     static Set<String> tried(Lab lab, int node, List<String> doors) {
         List<String> command = new ArrayList<>(List.of("perl", "-e", GUEST));
         command.addAll(doors);

@@ -23,10 +23,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A real Prometheus in node1. It finds all members through that agent, as the manual shows, and reads them each second.
+ * A real Prometheus in node1. It discovers all members through that node's agent, as the manual describes, and scrapes
+ * them every second.
  */
 final class LabPrometheus {
-    /** Where {@code ./run test} unpacks Debian's packages; nothing of them is installed. */
+    /** Where {@code ./run test} unpacks the Debian packages, without installing them. */
     static final Path UNPACKED =
             Path.of("../target/prometheus").toAbsolutePath().normalize();
 
@@ -49,7 +50,7 @@ final class LabPrometheus {
         Assumptions.assumeTrue(Files.isExecutable(PROGRAM), "no Prometheus here: ./run test fetches it");
     }
 
-    /** Lets these nodes show their metrics, restarts their agents, and starts it. Alerts come after a second. */
+    /** Enables metrics on the nodes, restarts their agents, and starts Prometheus. Alerts fire after one second. */
     static LabPrometheus start(Lab lab, List<Integer> nodes) throws IOException {
         LabFolder folder = lab.folder();
         for (int node : nodes) {
@@ -77,7 +78,7 @@ final class LabPrometheus {
         return new LabPrometheus(lab, log, process);
     }
 
-    /** The configuration of the manual. */
+    /** The example configuration from the manual. */
     private static String example() throws IOException {
         return Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Path.of("../docs/interface.md")))
@@ -104,7 +105,7 @@ final class LabPrometheus {
                 .toList();
     }
 
-    /** The alerts that fire now: {@code WeftMemberDown node3}, or the name alone when no node is meant. */
+    /** The alerts currently firing: {@code WeftMemberDown node3}, or just the name if there is no node label. */
     List<String> firing() {
         return ask("/api/v1/alerts").at("/data/alerts").findParents("state").stream()
                 .filter(alert -> alert.path("state").asText().equals("firing"))

@@ -7,7 +7,7 @@ import dev.weft.agent.lab.process.LogTail;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Waits for what becomes true soon; where it does not, the log of the machine that it is about says more. */
+/** Waits for a condition. On timeout, the failure message includes the tail of the node's agent log. */
 final class LabWait {
     static final Duration SOON = Duration.ofSeconds(30);
 

@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Nodes behind routers: node1 has an address of its own on the bridge, node2 and node4 are routers, and behind them are
- * node3 and node5, each in a network of the same numbers. A router lets nothing in but answers, as routers at home do.
+ * A lab with nodes behind NAT. Node1 is directly on the bridge; node3 and node5 are behind the routers node2 and node4,
+ * in networks with the same address range. Like home routers, these let only replies in.
  */
 final class NatLab {
     static final int OPEN = 1;
@@ -27,11 +27,11 @@ final class NatLab {
     private static final String NODE_INSIDE = "198.19.7.2";
     private static final String NODE_ELSEWHERE = "198.19.7.3";
 
-    /** How a router chooses the outer port. */
+    /** How a router chooses the external port. */
     enum Kind {
-        /** The same one for all peers, but another than inside: a NAT that a direct way leads through. */
+        /** The same port for all peers, but not the internal one. A direct path through this NAT is possible. */
         ENDPOINT_INDEPENDENT,
-        /** Another one for each peer, by chance: no direct way leads through two of these. */
+        /** A random port for each peer. There is no direct path through two such NATs. */
         SYMMETRIC
     }
 
@@ -45,7 +45,7 @@ final class NatLab {
         this.mesh = new Mesh(lab);
     }
 
-    /** Hosts, routers and cables; no agent runs. */
+    /** Creates the hosts, routers and links, without starting any agent. */
     static NatLab up(String name, Kind kind) {
         LabFolder folder = TestLabs.folder(name);
         NatLab nat = new NatLab(folder, LabUp.bareHosts(folder, HOSTS, line -> {}));
@@ -95,7 +95,7 @@ final class NatLab {
                 """.formatted(mapping), "nft", "-f", "-");
     }
 
-    /** The first node moves behind another NAT: another address inside, another port outside. */
+    /** Moves node3 behind a different NAT: its internal address and external ports change. */
     void moveBehindAnotherNat() {
         run(BEHIND_A, "ip", "address", "delete", NODE_INSIDE + "/24", "dev", "eth0");
         feed(2, """
@@ -108,13 +108,13 @@ final class NatLab {
         run(BEHIND_A, "ip", "route", "replace", "default", "via", ROUTER_INSIDE);
     }
 
-    /** The routers let nothing through from one to the other. */
+    /** Blocks traffic between the two routers. */
     void block() {
         run(2, "nft", "insert", "rule", "ip", "guard", "through", "ip", "daddr", WAN_B, "drop");
         run(4, "nft", "insert", "rule", "ip", "guard", "through", "ip", "daddr", WAN_A, "drop");
     }
 
-    /** Takes that back. */
+    /** Undoes {@link #block}. */
     void unblock() {
         for (int router : List.of(2, 4)) {
             run(router, "nft", "flush", "chain", "ip", "guard", "through");
@@ -131,7 +131,7 @@ final class NatLab {
         lab.start(List.of(OPEN));
     }
 
-    /** Lets a node join and starts its agent; returns when it answers. */
+    /** Joins a node to the network, starts its agent, and waits until it responds. */
     void join(int node, String settings) {
         settings(node, settings);
         Enrolment.join(lab.folder().node("node" + node).state(), lab.agents().invite(lab.node(OPEN), 1));
@@ -157,14 +157,14 @@ final class NatLab {
         return lab.attempt(from, List.of("ping", "-n", "-c1", "-W1", address)).exitCode() == 0;
     }
 
-    /** How the tunnel to another one is, as a node shows it. */
+    /** The state of the tunnel to {@code to}, as reported by {@code from}. */
     String tunnel(int from, int to) {
         return mesh.member(from, to)
                 .map(member -> member.tunnel() == null ? "" : member.tunnel().state())
                 .orElse("");
     }
 
-    /** As an operator of that machine can: the agent itself changes nothing of the whole machine. */
+    /** Enables IPv6 forwarding as an operator would, because the agent does not change machine-wide settings. */
     void forwardIpv6(int node) {
         feed(node, "1", "tee", "/proc/sys/net/ipv6/conf/all/forwarding");
     }
@@ -176,7 +176,7 @@ final class NatLab {
                 .isPresent();
     }
 
-    /** What is known when something went wrong. */
+    /** Collects diagnostics for a failure message. */
     String story() {
         StringBuilder story = new StringBuilder("\n");
         for (int node : ALL) {

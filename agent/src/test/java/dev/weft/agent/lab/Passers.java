@@ -17,9 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Machines that join a network, and leave it as soon as they see it; a program of its own, run in a node of the lab.
- */
+/** A standalone program, run in a lab node, whose members join a network and leave as soon as they see it. */
 final class Passers {
     private static final int AT_A_TIME = 4;
     private static final int FIRST_PORT = 42_000;
@@ -27,7 +25,10 @@ final class Passers {
 
     private Passers() {}
 
-    /** Arguments: token, an empty folder, the node's address, how many, and how many members each must see. */
+    /**
+     * Arguments: the token, an empty folder, the node's address, the number of joiners, and how many members each must
+     * see.
+     */
     public static void main(String[] arguments) throws Exception {
         int count = Integer.parseInt(arguments[3]);
         ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME);

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Traffic of a whole mesh while something is done to its agents: a ping between each pair, one TCP transfer, and two
- * chats that write to each other and to all. It counts what broke.
+ * Keeps traffic flowing across a mesh while a test acts on its agents, and counts disruptions. The traffic is a ping
+ * between each pair, one TCP transfer, and two chats sending direct and group messages.
  */
 final class RunningTraffic {
     private static final int PING_MILLIS = 10;
@@ -45,14 +45,14 @@ final class RunningTraffic {
     private volatile boolean stopped;
 
     /**
-     * What came of it.
+     * The results of a run.
      *
-     * @param pingsAnswered of all pairs
-     * @param pingsLost likewise
-     * @param slowestMillis the longest time until an answer
+     * @param pingsAnswered the total over all pairs
+     * @param pingsLost the total over all pairs
+     * @param slowestMillis the longest wait for a ping reply
      * @param sessionsBroken TCP connections that ended: the transfer, and those between the chats
-     * @param peersChanged WireGuard peers that were removed, added, or made anew
-     * @param messages what the chats wrote; all of it has arrived
+     * @param peersChanged WireGuard peers that were removed, added, or recreated
+     * @param messages the number of chat messages sent, all of which arrived
      */
     record Outcome(
             int pingsAnswered,
@@ -63,9 +63,9 @@ final class RunningTraffic {
             int messages) {}
 
     /**
-     * Begins. The last two nodes have the transfer.
+     * Starts the traffic. The transfer runs between the last two nodes.
      *
-     * @param chatting two nodes whose chats run
+     * @param chatting two nodes with running chat daemons
      */
     static RunningTraffic start(
             Lab lab, List<Integer> nodes, List<Integer> chatting, ChatPosts posts, ChatJudge judge) {
@@ -85,7 +85,7 @@ final class RunningTraffic {
                 lab, last - 1, last, mesh.addresses(last).get(0));
         for (int from : nodes) {
             for (int to : nodes) {
-                // The answer goes the other way.
+                // The reply covers the other direction.
                 if (from < to) {
                     pings.add(RunningPing.start(lab, from, mesh.addresses(to).get(0), PING_MILLIS));
                 }
@@ -109,7 +109,7 @@ final class RunningTraffic {
         }
     }
 
-    /** Looks for peers whose counters began anew. */
+    /** Checks for peers whose counters were reset. */
     void look() {
         for (int node : nodes) {
             Map<PublicKey32, PeerState> now = mesh.peers(node);
@@ -131,7 +131,7 @@ final class RunningTraffic {
                 && now.latestHandshakeSeconds() >= before.latestHandshakeSeconds();
     }
 
-    /** Ends it, while packets still get through everywhere. */
+    /** Stops the traffic. Call this while all nodes can still reach each other. */
     Outcome stop() {
         look();
         boolean allAnswer = mesh.pingAllPairs(nodes, SOON).stream().allMatch(Mesh.Ping::answered);
@@ -158,7 +158,7 @@ final class RunningTraffic {
                 judge.takenCount() - messagesBefore);
     }
 
-    /** How often the agents have added or removed a peer so far, by their logs. */
+    /** Counts the peer additions and removals in the agents' logs. */
     private long peerChanges() {
         return nodes.stream()
                 .map(node -> lab.folder().node("node" + node).agentLog())

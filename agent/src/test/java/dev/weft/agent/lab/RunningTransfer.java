@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An iperf3 session that goes on, one TCP connection, looked at every 200 ms. */
+/** A long-running iperf3 session over one TCP connection, sampled every 200 ms. */
 final class RunningTransfer {
     private static final int INTERVAL_MILLIS = 200;
     private static final Pattern INTERVAL =
@@ -33,12 +33,12 @@ final class RunningTransfer {
     /** One interval, in milliseconds since the start of the session. */
     private record Interval(long endMillis, boolean silent) {}
 
-    /** As fast as 20 Mbit/s. */
+    /** Starts a transfer at 20 Mbit/s. */
     static RunningTransfer start(Lab lab, int from, int to, String address) {
         return start(lab, from, to, address, List.of("-b", "20M"));
     }
 
-    /** Slow enough to leave the processor to others. */
+    /** Starts a transfer slow enough to leave the CPU to other processes. */
     static RunningTransfer startGently(Lab lab, int from, int to, String address) {
         return start(lab, from, to, address, List.of("-b", "2M", "-l", "8K"));
     }
@@ -52,7 +52,7 @@ final class RunningTransfer {
                 "iperf3", "-c", address, "-t", "600", "-i", "0.2", "--forceflush", "--connect-timeout", "5000"));
         client.addAll(pace);
         List<String> command = lab.inNode(from, client);
-        // The server may not listen yet.
+        // The server may not be listening yet.
         Deadline deadline = Deadline.of(Duration.ofSeconds(10));
         while (true) {
             forget(log);
@@ -68,7 +68,7 @@ final class RunningTransfer {
         }
     }
 
-    /** A client that has not connected yet would seem to run by what an earlier one has written. */
+    /** Deletes the log, because earlier output would make a client appear to be running before it has connected. */
     private static void forget(Path log) {
         try {
             boolean unused = Files.deleteIfExists(log);
@@ -85,7 +85,7 @@ final class RunningTransfer {
         return clock.elapsedMillis();
     }
 
-    /** The longest time without a byte that ended between the two moments. */
+    /** Returns the longest stall in the transfer between the two times. */
     long longestSilenceMillis(long fromMillis, long untilMillis) {
         long longest = 0;
         long silence = 0;

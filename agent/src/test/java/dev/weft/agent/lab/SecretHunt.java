@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Looks for the secrets of a lab's nodes where they must not be. */
+/** Searches for leaked secrets of a lab's nodes. */
 final class SecretHunt {
     private static final Set<PosixFilePermission> OTHERS_READ =
             Set.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ);
@@ -29,7 +29,7 @@ final class SecretHunt {
         this.folder = folder;
     }
 
-    /** A line for each secret that shows, without the secret. */
+    /** Returns one line per leak, without the secret itself. */
     List<String> findings() {
         List<Path> keyFiles =
                 files().filter(file -> file.toString().endsWith(".key")).toList();

@@ -2,7 +2,7 @@ package dev.weft.agent.lab;
 
 import dev.weft.agent.lab.process.LabFolder;
 
-/** Labs of tests have names of their own, so that several checkouts can be tested at one time. */
+/** Gives test labs unique names, so that several checkouts can be tested concurrently. */
 final class TestLabs {
     private TestLabs() {}
 

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests in one lab, in which all members see each other alive before the first test, and which is gone after the last.
+ * Runs a class's tests in one lab. All members see each other alive before the first test, and the lab is removed after
+ * the last.
  */
 @Tag("lab")
 @ExtendWith(LabExtension.class)

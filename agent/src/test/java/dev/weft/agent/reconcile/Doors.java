@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Ports on which a node answers what it is sent, by TCP and UDP, and how others try them. */
+/** TCP and UDP echo servers on a node, with methods to probe them from other nodes. */
 final class Doors {
     private static final int PATIENCE_MILLIS = 300;
 
@@ -46,13 +46,13 @@ final class Doors {
         void run() throws IOException;
     }
 
-    /** Does it until it fails. */
+    /** Runs the work on a daemon thread until it ends or fails. */
     static void background(Work work) {
         Thread thread = new Thread(() -> {
             try {
                 work.run();
             } catch (IOException e) {
-                // Closed, as the test is over or the rules say so.
+                // The socket was closed, by the end of the test or by the access rules.
             }
         });
         thread.setDaemon(true);

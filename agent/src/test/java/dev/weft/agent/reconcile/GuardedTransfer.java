@@ -16,8 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * Two machines of a large mesh, each in namespaces of its own, with a real tunnel between them that one fills without a
- * pause. The receiver's access rules come and go meanwhile, so whatever else the machine does slows down both alike.
+ * Two machines of a large mesh, each in its own namespaces, with a real tunnel that one of them saturates. The
+ * receiver's access rules are toggled during the transfer, so other load on the host affects both cases equally.
  */
 public final class GuardedTransfer extends NamespaceMesh implements AutoCloseable {
     private static final int PORT = 5_001;
@@ -30,13 +30,13 @@ public final class GuardedTransfer extends NamespaceMesh implements AutoCloseabl
     private final Snapshot open;
     private final String[] rules;
     private final ServerSocket server;
-    /** Why nothing is sent any more; empty as long as it is. */
+    /** Why the sender stopped; empty while it is still sending. */
     private volatile String ended = "";
 
     private boolean guarded;
     private long signed;
 
-    /** What the receiver got in a while, and the processor time that its tunnel took for it. */
+    /** The bytes received during an interval, and the CPU time that the receiver's tunnel used. */
     public record Passage(long bytes, double seconds, double cpuSeconds) {}
 
     public GuardedTransfer(Path folder, int members, int ruleCount) throws IOException {
@@ -60,7 +60,7 @@ public final class GuardedTransfer extends NamespaceMesh implements AutoCloseabl
         server = node(1).network().inside(() -> new ServerSocket(PORT));
     }
 
-    /** Begins to send, and goes on until all is closed. */
+    /** Starts sending and continues until this object is closed. */
     public void send() throws IOException {
         Doors.background(() -> {
             try (Socket connection = server.accept()) {
@@ -84,16 +84,14 @@ public final class GuardedTransfer extends NamespaceMesh implements AutoCloseabl
         });
     }
 
-    /** Nodes 1 and 2 are there; of the others nobody knows where they are. */
+    /** Only nodes 1 and 2 are real; the others have no endpoints. */
     private Member memberOfMany(int number) {
         return number <= 2
                 ? node(number).seenBy(node(1), MemberStatus.ALIVE)
                 : Worlds.withEndpoints(Worlds.member(number, MemberStatus.ALIVE), List.of());
     }
 
-    /**
-     * Puts the rules in force, or takes them away; returns after how many milliseconds that was done, 0 when it is so.
-     */
+    /** Enables or disables the rules. Returns the milliseconds this took, or 0 if there was nothing to change. */
     public long guard(boolean on) {
         if (guarded == on) {
             return 0;
@@ -117,7 +115,7 @@ public final class GuardedTransfer extends NamespaceMesh implements AutoCloseabl
         return node(1).run("nft", "list", "tables").contains("weft_wg0");
     }
 
-    /** Looks at the transfer for a while. */
+    /** Measures the transfer for the given time. */
     public Passage watch(long millis) {
         long bytes = received.get();
         double cpu = node(1).cpuSeconds();
@@ -125,7 +123,7 @@ public final class GuardedTransfer extends NamespaceMesh implements AutoCloseabl
         pause(millis);
         double seconds = (System.nanoTime() - start) / 1e9;
         if (!ended.isEmpty() || received.get() == bytes) {
-            // Figures of a transfer that stands still would say nothing of rules.
+            // Measurements of a stalled transfer would say nothing about the rules.
             throw new AssertionError("nothing got through for " + millis + " ms " + (guarded ? "with" : "without")
                     + " rules; the sender: " + (ended.isEmpty() ? "goes on" : ended));
         }

@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Three nodes: node 1 has cables to node 2 and node 3. */
+/** Three nodes: node 1 is linked to node 2 and node 3. */
 abstract class NamespaceMesh {
     static final long POLL_MILLIS = 500;
     static final int KEEPALIVE_SECONDS = 25;

@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
-/** Netlink inside of a namespace: all sockets are opened by one thread, and that one has gone there. */
+/** Netlink inside a namespace: all sockets are opened by a single thread that has entered it. */
 final class NamespaceNetwork implements NetworkState, AutoCloseable {
     private static final int CLONE_NEWNET = 0x40000000;
 
@@ -125,7 +125,7 @@ final class NamespaceNetwork implements NetworkState, AutoCloseable {
         inside.shutdownNow();
     }
 
-    /** Runs what opens sockets where the namespace is. */
+    /** Runs an action so that its sockets are opened inside the namespace. */
     <T> T inside(Callable<T> action) {
         return call(action);
     }

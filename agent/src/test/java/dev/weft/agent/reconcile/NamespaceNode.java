@@ -26,8 +26,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A machine of its own: namespaces for network, mounts (wireguard-go has one folder for all sockets) and processes. A
- * {@code cat} holds them; it ends when the test does, however that ends, and everything inside dies with it.
+ * An isolated machine with its own network, mount and PID namespaces (mount, because wireguard-go keeps all sockets in
+ * one folder). A {@code cat} process holds them. It exits with the test, however the test ends, and everything inside
+ * dies with it.
  */
 final class NamespaceNode implements AutoCloseable {
     private static final String SETUP =
@@ -82,7 +83,7 @@ final class NamespaceNode implements AutoCloseable {
         return network;
     }
 
-    /** A cable between two nodes; on both ends the interface is named after the other one. */
+    /** Links two nodes with a veth pair. Each interface is named after the node at the other end. */
     static void connect(NamespaceNode one, NamespaceNode other) {
         ProcessRunner network =
                 ProcessRunner.local().withPrefix(List.of("nsenter", "-t", String.valueOf(one.pid), "--net"));
@@ -154,7 +155,7 @@ final class NamespaceNode implements AutoCloseable {
         return new Machine(recording, network, this::nudge, new UserSpaceWireGuard(sockets));
     }
 
-    /** Processor time of all that runs there, such as its wireguard-go. */
+    /** The CPU time of all processes in the node, such as wireguard-go. */
     double cpuSeconds() {
         return holder.toHandle()
                 .descendants()
@@ -166,7 +167,7 @@ final class NamespaceNode implements AutoCloseable {
                 .sum();
     }
 
-    /** Whether its interface is a process, not the kernel's. */
+    /** Whether the interface is provided by wireguard-go rather than the kernel. */
     boolean hasWireguardGo() {
         return Files.exists(sockets.resolve("wg0.sock"));
     }
@@ -175,7 +176,7 @@ final class NamespaceNode implements AutoCloseable {
         return inside;
     }
 
-    /** What the agent's own nudger does, from inside of the namespace. */
+    /** Does the same as the agent's nudger, from inside the namespace. */
     private void nudge(List<InetAddress> addresses) {
         List<String> command = new ArrayList<>(
                 List.of("bash", "-c", "for address; do echo -n x >/dev/udp/$address/9; done 2>/dev/null", "nudge"));
@@ -183,7 +184,7 @@ final class NamespaceNode implements AutoCloseable {
         try {
             inside.run(command);
         } catch (CommandException e) {
-            // Like the real one: whether it helped shows in the handshakes.
+            // Ignored, as in the real nudger: the handshakes show whether it worked.
         }
     }
 
@@ -217,7 +218,7 @@ final class NamespaceNode implements AutoCloseable {
         return machine().link("wg0").isPresent();
     }
 
-    /** By which the kernel knows it; 0 when there is none. */
+    /** The kernel's index of the interface, or 0 if it does not exist. */
     int interfaceIndex() {
         return machine().link("wg0").map(state -> state.link().index()).orElse(0);
     }
@@ -231,7 +232,7 @@ final class NamespaceNode implements AutoCloseable {
                 .toList();
     }
 
-    /** What a crash of wireguard-go does; where the kernel has WireGuard, the interface is just taken away. */
+    /** Simulates a crash of wireguard-go. With kernel WireGuard, deletes the interface instead. */
     void killWireguard() {
         List<String> processes = wireguardProcesses();
         if (processes.isEmpty()) {

@@ -90,12 +90,15 @@ public final class Worlds {
         return new Snapshot(1, node(self), Snapshot.Standing.MEMBER, view(members));
     }
 
-    /** The same, where the viewer has signed access rules; each time others than before. */
+    /**
+     * Returns a copy of the snapshot with access rules signed by the viewer. Each {@code number} yields a distinct set
+     * of rules.
+     */
     public static Snapshot saying(Snapshot before, long number, String... lines) {
         return trying(before, number, 0, lines);
     }
 
-    /** The same on trial. */
+    /** Like {@link #saying}, but with a trial period. */
     static Snapshot trying(Snapshot before, long number, long trialMillis, String... lines) {
         View view = before.view();
         SignedRules rules = new SignedRules(

@@ -24,12 +24,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** An agent without an interface: what it is told to do, it remembers. */
+/** An agent without a WireGuard interface that records the commands it receives. */
 public final class FakeAgentNode implements AgentNode {
     public final FakeControlPlane controlPlane = new FakeControlPlane();
     public final FakePlanes planes = new FakePlanes();
     public final CountDownLatch stopped = new CountDownLatch(1);
-    /** How often somebody has asked how it is. */
+    /** How often its status was requested. */
     public final AtomicInteger looks = new AtomicInteger();
 
     public volatile boolean down;

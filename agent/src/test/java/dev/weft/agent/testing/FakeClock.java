@@ -2,7 +2,7 @@ package dev.weft.agent.testing;
 
 import dev.weft.agent.os.Clock;
 
-/** Time passes when the test says so, or by a step each time that somebody looks. */
+/** A clock that advances when the test sets it, or by a fixed step on each monotonic reading. */
 public final class FakeClock implements Clock {
     public long nowMillis = 1_700_000_000_000L;
     private final long stepMillis;

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A control plane that says what the test wants and remembers what it was asked. */
+/** A control plane that returns values set by the test and records the requests it receives. */
 public final class FakeControlPlane implements ControlPlane {
     public static final String TOKEN = SampleLedger.token();
 
@@ -46,7 +46,7 @@ public final class FakeControlPlane implements ControlPlane {
     public volatile boolean closed;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
-    /** Tells the subscribers. */
+    /** Sets the snapshot and notifies the subscribers. */
     public void change(Snapshot next, List<MembershipEvent> events) {
         snapshot = next;
         listeners.forEach(listener -> listener.changed(next, events));

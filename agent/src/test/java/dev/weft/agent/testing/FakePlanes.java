@@ -7,7 +7,7 @@ import dev.weft.agent.plane.PlaneRequestJson;
 import dev.weft.controlplane.ControlPlaneException;
 import java.util.List;
 
-/** Control planes that do what they are told, but for a coordinator, which is away. */
+/** Accepts a switch to any control plane except the coordinator, which is unreachable. */
 public final class FakePlanes implements PlaneControl {
     private volatile String plane = "gossip";
 

@@ -7,7 +7,7 @@ import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import java.util.List;
 
-/** Access rules that say the same whatever they are told, but for a text that makes no sense. */
+/** Access rules that return canned responses to any input, except that malformed text is rejected. */
 public final class FakeRules implements RulesControl {
     private static final String ENTRY = Samples.node(1) + "/12";
     private static final String SINCE = "2026-01-02T03:04:05Z";

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A mesh of any size with a true, signed ledger, in which happens what the test says. The first node shows it. */
+/** A scripted mesh of any size with a real, signed ledger, seen from its first node. */
 public final class MadeUpMesh {
     private static final Crypto CRYPTO = new BouncyCastleCrypto();
 
@@ -63,7 +63,7 @@ public final class MadeUpMesh {
     private final Ledger ledger;
     private Instant now;
 
-    /** Founded by its first node at that time. */
+    /** Creates a mesh that its first node founds at {@code start}. */
     public MadeUpMesh(String network, String founder, Instant start) {
         now = start;
         Feed first = new Feed();
@@ -104,7 +104,7 @@ public final class MadeUpMesh {
         return feeds.size();
     }
 
-    /** Also what a member does that comes back. */
+    /** Writes an announcement, which is also how a member comes back. */
     public void announce(int node, String name) {
         Feed feed = feed(node);
         Endpoint endpoint = Endpoint.parse("198.18." + node / 250 + "." + (1 + node % 250) + ":51820");

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads Prometheus' text format as strictly as its specification is written: a family is one block with its help and
- * its type first, nothing occurs twice, counters and histograms are what they claim to be.
+ * A strict parser for the Prometheus text format: each family is one block that starts with its help and type, nothing
+ * is duplicated, and counters and histograms are well-formed.
  */
 public final class PrometheusText {
     private static final Pattern COMMENT =
@@ -22,7 +22,7 @@ public final class PrometheusText {
     private static final Pattern LABEL =
             Pattern.compile("([a-zA-Z_][a-zA-Z0-9_]*)=\"((?:[^\"\\\\\\n]|\\\\\\\\|\\\\\"|\\\\n)*)\"(,|$)");
 
-    /** As {@link #samples} has them. */
+    /** Matches a label in the keys of {@link #samples}. */
     private static final Pattern LABEL_VALUE = Pattern.compile("([a-z_]+)=[^,}]*");
 
     private final Map<String, String> types = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ public final class PrometheusText {
 
     private PrometheusText() {}
 
-    /** Every sample by its name and labels, {@code name{a="b"}}. */
+    /** Parses the text. Samples are keyed by name and labels: {@code name{a=b}}. */
     public static PrometheusText parse(String text) {
         if (!text.endsWith("\n")) {
             throw new IllegalArgumentException("the last line does not end");
@@ -51,7 +51,7 @@ public final class PrometheusText {
         return types;
     }
 
-    /** Types and labels, a line for each name: {@code weft_members gauge {status}}. */
+    /** Types and labels, one line per name: {@code weft_members gauge {status}}. */
     public SortedSet<String> families() {
         SortedSet<String> lines = new TreeSet<>();
         for (String sample : samples.keySet()) {

@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A true ledger of two nodes; the first holds the second for dead. Its entries are a second apart. */
+/** A real ledger of two nodes, in which the first has declared the second dead. Its entries are one second apart. */
 public final class SampleLedger {
     public static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
 
@@ -58,7 +58,7 @@ public final class SampleLedger {
 
     private SampleLedger() {}
 
-    /** What the first node holds. */
+    /** The first node's copy of the ledger. */
     public static LedgerCopy copy() {
         SampleLedger sample = new SampleLedger();
         sample.write();
@@ -73,7 +73,7 @@ public final class SampleLedger {
         return sample.read();
     }
 
-    /** The same ledger after the second node came back, and all was dropped that mattered no more then. */
+    /** The same ledger after the second node came back and the entries released by checkpoints were pruned. */
     public static LedgerCopy pruned() {
         SampleLedger sample = new SampleLedger();
         sample.write();

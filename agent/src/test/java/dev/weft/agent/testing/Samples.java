@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A small network to show. */
+/** A small sample network. */
 public final class Samples {
     public static final NetworkId NETWORK = new NetworkId(7, 7);
     public static final NodeId SELF = node(1);
@@ -54,7 +54,7 @@ public final class Samples {
                 false);
     }
 
-    /** The same member, but for these. */
+    /** Returns a copy of the member with these fields replaced. */
     public static Member with(
             Member member,
             boolean admin,
@@ -64,7 +64,7 @@ public final class Samples {
         return with(member, admin, ip4, endpoints, services, member.inviter());
     }
 
-    /** The same member with these services, and who it came in by. */
+    /** Returns a copy of the member with this inviter and these services. */
     public static Member invitedBy(NodeId inviter, Member member, Service... services) {
         return with(member, member.admin(), member.meshIp4(), member.endpoints(), List.of(services), inviter);
     }

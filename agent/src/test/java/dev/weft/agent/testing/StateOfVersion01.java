@@ -10,11 +10,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * What agents and chats of version 0.1 really left behind: {@code weft} was {@code /var/lib/weft} of node1 in a lab of
- * three, whose agent was killed, with a second network called lab in it; {@code weft-chat} was the state of its chat.
+ * Real state written by version 0.1. {@code weft} is {@code /var/lib/weft} of node1 in a three-node lab after its agent
+ * was killed, and includes a second network named lab. {@code weft-chat} is the state of that node's chat.
  */
 public final class StateOfVersion01 {
-    /** Of the network without a name. */
+    /** The number of entries in the unnamed network. */
     public static final int ENTRIES = 10;
 
     public static final String NETWORK_OF_INSTANCE_LAB = "orbkentwdn56wbaciidxqi2mly";
@@ -25,7 +25,7 @@ public final class StateOfVersion01 {
 
     private StateOfVersion01() {}
 
-    /** Copies one of the folders, with the modes that it had. */
+    /** Copies one of the folders and restores its original permissions. */
     public static void copy(String name, Path target) throws IOException {
         Path source;
         try {

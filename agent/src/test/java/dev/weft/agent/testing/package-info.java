@@ -1,4 +1,4 @@
-/** Stand-ins that several tests use. */
+/** Fakes and fixtures shared by several tests. */
 @NullMarked
 package dev.weft.agent.testing;
 

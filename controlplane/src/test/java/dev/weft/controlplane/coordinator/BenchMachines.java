@@ -42,7 +42,7 @@ public final class BenchMachines implements AutoCloseable {
         final ClientCore core;
         final DatagramChannel channel;
         public boolean isKilled = true;
-        /** Who the coordinator said is dead, as this machine was told last. */
+        /** The member statuses that this machine last received from the coordinator. */
         public Map<NodeId, MemberStatus> statuses = Map.of();
 
         BenchMachine(NodeId id, ClientCore core, DatagramChannel channel) {
@@ -83,7 +83,7 @@ public final class BenchMachines implements AutoCloseable {
         }
     }
 
-    /** Lets all machines do what is due, once. */
+    /** Runs one round of due work on all machines. */
     public void turn() throws IOException {
         selector.select(TURN_MILLIS);
         for (SelectionKey key : selector.selectedKeys()) {
@@ -110,7 +110,7 @@ public final class BenchMachines implements AutoCloseable {
                     return;
                 }
             } catch (IOException e) {
-                // Nobody listens at the moment.
+                // The coordinator is not listening at the moment.
                 return;
             }
             byte[] datagram = new byte[buffer.flip().remaining()];
@@ -145,7 +145,7 @@ public final class BenchMachines implements AutoCloseable {
         try {
             int unused = machine.channel.write(ByteBuffer.wrap(datagram));
         } catch (IOException e) {
-            // Nobody listens at the moment; the next report tries again.
+            // The coordinator is not listening at the moment; the next report retries.
             return;
         }
     }

@@ -16,8 +16,8 @@ import java.util.Random;
 import java.util.function.Function;
 
 /**
- * A network of many members whose entries are held once for all of them: thousands of ledgers would not fit into one
- * process, and what travels is the same.
+ * A large network whose members share one ledger. Thousands of ledgers would not fit in one process, and the traffic is
+ * the same.
  */
 public final class BenchNetwork implements LocalEntries {
     final Crypto crypto = new BouncyCastleCrypto();

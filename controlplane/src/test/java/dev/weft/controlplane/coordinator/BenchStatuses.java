@@ -8,14 +8,17 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What one of thousands of machines knows of all others, in a byte each: maps of objects would take gigabytes. */
+/**
+ * One machine's view of all member statuses, at one byte each. With thousands of machines, object maps would take
+ * gigabytes.
+ */
 final class BenchStatuses extends AbstractMap<NodeId, MemberStatus> {
     private static final MemberStatus[] STATUSES = MemberStatus.values();
 
     private static final Map<MemberStatus, Integer> PLACES = places();
 
     private final Map<NodeId, Integer> indexes;
-    /** One more than the place of the status; 0 for none. */
+    /** The index of the status plus one; 0 for none. */
     private final byte[] codes;
 
     private int size;

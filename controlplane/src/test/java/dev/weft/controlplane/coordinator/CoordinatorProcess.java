@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
-/** {@code weft coordinator} as users start it, and what it takes. */
+/** Runs {@code weft coordinator} as users do and measures its resource usage. */
 public final class CoordinatorProcess {
     /** Clock ticks in /proc: 100 a second on every Linux that Java runs on. */
     private static final double TICKS_PER_SECOND = 100;
@@ -22,7 +22,7 @@ public final class CoordinatorProcess {
     private final URL metrics;
     private final SSLSocketFactory sockets;
 
-    /** At one moment. Bytes are those of datagrams. */
+    /** A sample of resource usage. The byte counts cover datagrams. */
     public record Use(
             long nanos,
             double cpuSeconds,
@@ -61,7 +61,7 @@ public final class CoordinatorProcess {
         String page = metrics();
         Path proc = Path.of("/proc", Long.toString(process.pid()));
         String stat = Files.readString(proc.resolve("stat"));
-        // The name stands in brackets and may hold anything.
+        // The process name is in parentheses and may contain any character.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         String status = Files.readString(proc.resolve("status"));
         return new Use(

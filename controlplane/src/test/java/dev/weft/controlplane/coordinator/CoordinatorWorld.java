@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** A network of machines and their coordinator in virtual time, with everything that may go wrong between them. */
+/** A network of machines and their coordinator in virtual time, with fault injection. */
 final class CoordinatorWorld {
     static final long STEP_MILLIS = 10;
 
@@ -30,17 +30,17 @@ final class CoordinatorWorld {
     final List<SimulatedMachine> machines = new ArrayList<>();
     final NetworkId network;
     final SimulatedCoordinator coordinator;
-    /** Datagrams that were sent to the coordinator, for whoever wants to send them again. */
+    /** Datagrams sent to the coordinator, kept so that tests can replay them. */
     final List<Sent> overheard = new ArrayList<>();
 
     boolean coordinatorRuns = true;
-    /** A cable that is cut: it runs, and nobody reaches it. */
+    /** Whether the coordinator is running but unreachable. */
     boolean isCutOff;
 
     private boolean isPaused;
 
     double loss;
-    /** Alters what the coordinator answers over HTTPS. */
+    /** Alters the coordinator's HTTPS responses. */
     Meddler meddler = (machine, ask, answer) -> answer;
 
     Predicate<InetSocketAddress> lost = address -> false;
@@ -95,7 +95,7 @@ final class CoordinatorWorld {
         }
     }
 
-    /** Runs until it is so, and says how long that took; fails when it takes longer than the limit. */
+    /** Runs until the condition holds and returns the elapsed time; fails if that exceeds the limit. */
     long runUntil(long limit, BooleanSupplier condition) {
         long begin = millis;
         while (!condition.getAsBoolean()) {
@@ -108,7 +108,7 @@ final class CoordinatorWorld {
         return millis - begin;
     }
 
-    /** The coordinator stands still while the others go on: what was sent to it is there when it goes on itself. */
+    /** Stalls the coordinator while the machines keep running. Datagrams sent to it arrive when it resumes. */
     void pauseCoordinator(long duration) {
         isPaused = true;
         List<Sent> kept = new ArrayList<>();

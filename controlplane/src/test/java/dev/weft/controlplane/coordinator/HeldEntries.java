@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** A machine's ledger and what its client was told, for tests with real sockets. */
+/** A machine's ledger and the statuses that its client received, for tests with real sockets. */
 final class HeldEntries implements LocalEntries, CoordinatorClient.Listener {
     final Author author;
     private final Ledger ledger;
@@ -42,7 +42,7 @@ final class HeldEntries implements LocalEntries, CoordinatorClient.Listener {
 
     @Override
     public void state(CoordinatorState state) {
-        // The client itself says it, too.
+        // The state is also available from the client.
     }
 
     Map<NodeId, MemberStatus> statuses() {

@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** A machine in virtual time: the client's core, and a ledger that takes what it brings. */
+/** A machine in virtual time: the client's core, and a ledger for the entries it fetches. */
 final class SimulatedMachine implements LocalEntries {
     final Author author;
     final Ledger ledger;
@@ -27,7 +27,7 @@ final class SimulatedMachine implements LocalEntries {
     Map<NodeId, MemberStatus> statuses = new TreeMap<>();
     ClientCore core;
     boolean isRunning = true;
-    /** Over when the answer to the present request is there. */
+    /** When the response to the current request arrives. */
     long answerAt = Long.MAX_VALUE;
 
     Outgoing.Answer answer = Outgoing.Answer.none(Outgoing.Failure.UNREACHABLE, "");
@@ -65,12 +65,12 @@ final class SimulatedMachine implements LocalEntries {
         return reader.apply(ledger.feeds());
     }
 
-    /** Takes what holds. */
+    /** Adds the valid entries to the ledger. */
     void take(List<Entry> entries) {
         offer(ledger, entries);
     }
 
-    /** Whatever their order: again and again, as long as one more has its place. */
+    /** Offers entries that may be out of order, repeating until no more are accepted. */
     static void offer(Ledger ledger, List<Entry> entries) {
         List<Entry> left = new ArrayList<>(entries);
         int before;
@@ -83,7 +83,7 @@ final class SimulatedMachine implements LocalEntries {
         } while (left.size() < before);
     }
 
-    /** Writes something new of itself. */
+    /** Writes a new announcement. */
     Entry announce(String name, Moment now) {
         Entry entry = author.announce(name);
         take(List.of(entry));

@@ -7,7 +7,7 @@ import dev.weft.controlplane.coordinator.protocol.JsonText;
 import java.util.HexFormat;
 import java.util.List;
 
-/** What a coordinator would send that serves another network and does not say so. */
+/** The responses of a coordinator that secretly serves another network. */
 final class TestBodies {
     private TestBodies() {}
 

@@ -3,7 +3,7 @@ package dev.weft.controlplane.detector;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 
-/** One thing that the detector wanted done, and when. */
+/** An action that the detector requested, with its time. */
 sealed interface Deed {
     long at();
 

@@ -11,8 +11,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * One detector in virtual time. Every other member answers pings after {@link #ANSWER_MILLIS} but those that are
- * silent, and helpers of silent ones say after {@link #NACK_MILLIS} that they have tried in vain.
+ * One detector in virtual time. Other members answer pings after {@link #ANSWER_MILLIS} unless they are silent. Helpers
+ * asked to ping a silent member report failure after {@link #NACK_MILLIS}.
  */
 final class DetectorStage implements DetectorActions {
     static final long ANSWER_MILLIS = 5;
@@ -34,17 +34,20 @@ final class DetectorStage implements DetectorActions {
     private long nextNumber;
     private long suspendedMillis;
 
-    /** More than by default: so of ten members nearly all check a suspicion at once. */
+    /** Higher than the default, so that nearly all of ten members check a suspicion immediately. */
     static final int EAGER_CONFIRMERS = 8;
 
     private record Arrival(long at, long number, Runnable what) {}
 
-    /** Members 0 to {@code count} − 1, all alive; the detector is that of one of them. */
+    /** Creates members 0 to {@code count} − 1, all alive. The detector belongs to member {@code self}. */
     DetectorStage(int count, int self) {
         this(count, self, accusingFromTheStart());
     }
 
-    /** The defaults, but for a node that need not wait before it accuses, and with more who check at once. */
+    /**
+     * The default settings, except that the node may accuse without waiting and more members check a suspicion
+     * immediately.
+     */
     private static DetectorConfig accusingFromTheStart() {
         DetectorConfig config = DetectorConfig.DEFAULT;
         return new DetectorConfig(
@@ -90,7 +93,7 @@ final class DetectorStage implements DetectorActions {
         return WALL_START + now + suspendedMillis;
     }
 
-    /** Lets time go by, up to this moment and with all that happens in it. */
+    /** Advances time to {@code end} and processes all events up to and including it. */
     void runUntil(long end) {
         while (next() <= end) {
             step();
@@ -120,18 +123,18 @@ final class DetectorStage implements DetectorActions {
         }
     }
 
-    /** The process stands still: nothing is done in this time, and nothing that was sent in it has come yet. */
+    /** Stalls the process: it does nothing during this time, and wakes before any pending message is delivered. */
     void standStill(long millis) {
         now += millis;
         detector.wake(now, wall());
     }
 
-    /** The machine sleeps: its monotonic clock stands still as well, and only the wall clock tells of it afterwards. */
+    /** Suspends the machine: its monotonic clock stops too, so only the wall clock shows the gap. */
     void suspend(long millis) {
         suspendedMillis += millis;
     }
 
-    /** Runs until the detector pings the node anew. */
+    /** Runs until the detector starts a new probe of the node. */
     Deed.Ping runToPingOf(NodeId target) {
         int seen = deeds.size();
         long limit = now + 600_000;
@@ -160,7 +163,7 @@ final class DetectorStage implements DetectorActions {
         detector.review(target, now);
     }
 
-    /** The ledger says now that the node is in this state. */
+    /** Changes the node's status in the ledger and notifies the detector. */
     void become(NodeId node, MemberStatus status) {
         members.become(node, status);
         detector.review(node, now);

@@ -26,7 +26,7 @@ final class FakeMembership implements Membership {
         this.self = self;
     }
 
-    /** A member that is alive, in its first or its next life. */
+    /** Marks a member as alive, in its first or next incarnation. */
     void alive(NodeId node) {
         State state = states.get(node);
         if (state == null) {
@@ -50,7 +50,7 @@ final class FakeMembership implements Membership {
         state(node).status = status;
     }
 
-    /** As if it had never been let in. */
+    /** Removes a member as if it had never been admitted. */
     void remove(NodeId node) {
         states.remove(node);
     }

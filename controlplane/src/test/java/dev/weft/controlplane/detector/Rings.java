@@ -7,11 +7,11 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Members for tests of who probes whom. */
+/** Members for tests of probe target selection. */
 final class Rings {
     private Rings() {}
 
-    /** So many random ids, sorted. */
+    /** Returns {@code count} random ids, sorted. */
     static List<NodeId> ring(Random random, int count) {
         return Stream.generate(() -> new NodeId(random.nextLong(), random.nextLong()))
                 .limit(count)

@@ -29,7 +29,7 @@ final class Chain {
         return this;
     }
 
-    /** The entry that could come next. */
+    /** Returns a valid next entry without appending it. */
     Entry next(String text) {
         byte[] previous = entries.isEmpty()
                 ? Entry.noPrevious()

@@ -6,16 +6,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Quick and worthless: what the simulator uses where secrecy does not matter. It keeps the properties that the protocol
- * relies on: a signature fits one key and one message, two parties agree on one secret, an altered datagram does not
- * open.
+ * Fast, insecure crypto that the simulator uses where secrecy does not matter. It keeps the properties that the
+ * protocol relies on: a signature matches one key and one message, two parties derive the same secret, and an altered
+ * datagram fails to open.
  */
 public final class StandInCrypto implements Crypto {
     private static final long GENERATOR = 0x9e3779b97f4a7c15L;
 
     private final AtomicLong agreements = new AtomicLong();
 
-    /** How often two keys were agreed on. */
+    /** The number of key agreements performed. */
     public long agreements() {
         return agreements.get();
     }

@@ -24,9 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** A node's keys and its feed as it grows; writes whatever a test wants, right or wrong. */
+/** A node's keys and feed. Writes any entry that a test asks for, valid or not. */
 public final class Author {
-    /** When the stories of tests begin. */
+    /** The start time of test scenarios. */
     public static final long START_MILLIS = 1_700_000_000_000L;
 
     public final Crypto crypto;
@@ -43,7 +43,7 @@ public final class Author {
         this.id = NodeId.of(publicKey);
     }
 
-    /** The next entry is written at this time. */
+    /** Sets the time of the next entry. */
     public Author at(long millis) {
         wallMillis = millis;
         return this;
@@ -63,7 +63,7 @@ public final class Author {
         return entry;
     }
 
-    /** What {@link #write} would add. */
+    /** Returns the entry that {@link #write} would append. */
     public Entry next(int kind, byte[] body) {
         byte[] previous = feed.isEmpty() ? Entry.noPrevious() : head().hash();
         long time = HybridTime.of(wallMillis++);
@@ -93,13 +93,13 @@ public final class Author {
         return write(new Suspected(life, Evidence.SILENT));
     }
 
-    /** A verdict that rests on these entries. */
+    /** Writes a verdict based on these suspicions. */
     public Entry declareDead(Incarnation life, Entry... suspicions) {
         return write(new Dead(
                 life, java.util.Arrays.stream(suspicions).map(Entry::ref).toList()));
     }
 
-    /** The life that began with the entry. */
+    /** The incarnation that began with the entry. */
     public static Incarnation lifeOf(Entry entry) {
         return new Incarnation(entry.author(), entry.sequence(), entry.shortHash());
     }

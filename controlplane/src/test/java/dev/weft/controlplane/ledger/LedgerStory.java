@@ -16,7 +16,7 @@ import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import java.util.Arrays;
 import java.util.Random;
 
-/** A founder, two who join, and the ledger that their entries are offered to. */
+/** A founder, two joining nodes, and the ledger that their entries are offered to. */
 public abstract class LedgerStory {
     public static final Crypto CRYPTO = new BouncyCastleCrypto();
     public static final long LATER = Author.START_MILLIS + 3_600_000;
@@ -31,7 +31,7 @@ public abstract class LedgerStory {
     public final Invite invite = founder.invite(network, inviteKey, false, LATER, 10);
     public final Ledger ledger = new Ledger(network, CRYPTO, founder.id);
 
-    /** The founder and two members who all have announced themselves. */
+    /** Adds the founder and two members, each with an announcement. */
     public void foundWithTwoMembers() {
         take(genesis, founder.announce("founder"));
         take(anna.join(invite, inviteKey), anna.announce("anna"));

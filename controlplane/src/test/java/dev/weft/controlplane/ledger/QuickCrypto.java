@@ -5,7 +5,7 @@ import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.lang.reflect.Proxy;
 
-/** For tests that need so many signatures and keys that real ones take too long: every signature is right. */
+/** Fake crypto that accepts every signature, for tests that need too many keys and signatures to use real ones. */
 final class QuickCrypto {
     private QuickCrypto() {}
 

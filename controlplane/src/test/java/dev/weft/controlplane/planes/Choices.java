@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Each control plane, ready to be used by machines of a test. */
+/** Sets up each kind of control plane for a test's machines. */
 public final class Choices implements AutoCloseable {
     private final Path folder;
     private final List<CoordinatorService> services = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class Choices implements AutoCloseable {
         return new CoordinatorAddress("127.0.0.1", service.address().getPort(), service.key());
     }
 
-    /** How a machine is shown that is there. */
+    /** The status of a running machine under this kind of plane. */
     static MemberStatus whoIsThere(PlaneKind kind) {
         return kind == PlaneKind.STATIC ? MemberStatus.UNKNOWN : MemberStatus.ALIVE;
     }

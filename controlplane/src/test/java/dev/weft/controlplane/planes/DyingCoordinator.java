@@ -9,8 +9,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * A coordinator that dies at the worst moment: when a machine that has compared with it over a first connection opens a
- * second one, to be led by it.
+ * A coordinator that dies at the worst moment: after a machine has compared state with it over one connection, and
+ * opens a second one to switch to it.
  */
 final class DyingCoordinator implements AutoCloseable {
     private final CoordinatorService service;
@@ -49,7 +49,7 @@ final class DyingCoordinator implements AutoCloseable {
         try {
             long unused = from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException e) {
-            // One of both has ended.
+            // One of the two sockets was closed.
             return;
         }
     }

@@ -53,7 +53,7 @@ public final class LoopbackMesh implements AutoCloseable {
                     List.of(services));
         }
 
-        /** As the agent does it: its plane is told to the others. */
+        /** Announces this machine's plane to the others, as the agent does. */
         void announcePlane(PlaneKind kind) {
             get(planes.announce(
                     kind == PlaneKind.GOSSIP
@@ -62,12 +62,12 @@ public final class LoopbackMesh implements AutoCloseable {
         }
     }
 
-    /** The first one founds the network, the others join it. */
+    /** Adds a machine. The first founds the network and the others join it. */
     public Machine add(String name, PlaneChoice choice) throws IOException {
         return add(name, choice, PlaneSwitch.READY_LIMIT);
     }
 
-    /** Likewise; one that waits only so long for a plane that is to lead it. */
+    /** Adds a machine that waits at most {@code readyLimit} for a new leading plane to become ready. */
     public Machine add(String name, PlaneChoice choice, Duration readyLimit) throws IOException {
         Path state = parent.resolve(name);
         if (planes.isEmpty()) {
@@ -90,7 +90,7 @@ public final class LoopbackMesh implements AutoCloseable {
         return machine;
     }
 
-    /** What {@code weft export} would write there. */
+    /** Writes the file that {@code weft export} would produce on this machine. */
     static Path export(Machine machine, Path file) throws IOException {
         IdentityKeys keys = machine.node().keys();
         return Files.writeString(

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Members who have invited each other, and what they say of access. */
+/** A tree of members linked by invites, with their access rules. */
 final class Tree {
     static final Instant SIGNED_AT = Instant.parse("2026-01-02T03:04:05Z");
     private static final NetworkId NETWORK = NetworkId.of(new byte[] {1});
@@ -64,7 +64,7 @@ final class Tree {
         return new View(NETWORK, "net", Ipv4Range.DEFAULT, new Ipv6Range(NETWORK), members, List.of(rules));
     }
 
-    /** As the author's own agent would read it. */
+    /** Adds an author's rules, parsed as that author's agent would parse them. */
     Tree says(String author, String... lines) {
         RuleFile file = RuleFile.parse(
                 String.join("\n", lines), MemberFinder.in(view()), rulebook().tagsAbove(id(author)));
@@ -76,7 +76,7 @@ final class Tree {
         return new Rulebook(view(), words);
     }
 
-    /** The ports on which one gets into the other. */
+    /** The ports of {@code to} that {@code from} may access. */
     String ports(String from, String to) {
         PortSet ports = rulebook().into(id(to)).from(id(from));
         return ports.isAll() ? "all" : ports.isEmpty() ? "none" : ports.toString();

@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** An agent's interface on a Unix socket, as far as the chat uses it: what it says, the test decides. */
+/** The part of the agent's API that the chat uses, served on a Unix socket. The test sets the responses. */
 public final class FakeAgent implements AutoCloseable {
     private final Path socket;
     private final ServerSocketChannel server;
@@ -32,10 +32,10 @@ public final class FakeAgent implements AutoCloseable {
     /** Request lines, with the body or the resumed id after a space. */
     final List<String> requests = new CopyOnWriteArrayList<>();
 
-    /** What every new listener to events is told first. */
+    /** The initial events sent to every new listener. */
     volatile String firstEvents = "";
 
-    /** Hears what is put, before the answer goes out. */
+    /** Receives the body of each PUT before the response is sent. */
     private volatile Consumer<String> puts = body -> {};
 
     public FakeAgent(Path socket) throws IOException {
@@ -65,19 +65,19 @@ public final class FakeAgent implements AutoCloseable {
         return listeners.size();
     }
 
-    /** Says something to all who listen. */
+    /** Sends text to all event listeners. */
     public synchronized void say(String text) {
         for (SocketChannel listener : List.copyOf(listeners)) {
             try {
                 write(listener, chunk(text));
             } catch (IOException e) {
-                // Whoever has ended does not listen any more.
+                // The listener has disconnected.
                 boolean unused = listeners.remove(listener);
             }
         }
     }
 
-    /** Breaks the streams off. */
+    /** Aborts the event streams. */
     void hangUp() throws IOException {
         for (SocketChannel listener : listeners) {
             listener.close();
@@ -124,7 +124,7 @@ public final class FakeAgent implements AutoCloseable {
                 head = head(in);
             }
         } catch (IOException e) {
-            // The client has gone, as some tests want it.
+            // The client disconnected, which some tests do on purpose.
             open.remove(channel);
         }
     }

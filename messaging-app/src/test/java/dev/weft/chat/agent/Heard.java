@@ -5,7 +5,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** What a link has told, to be waited for in its order. */
+/** Queues the callbacks from an agent link so that tests can await them in order. */
 final class Heard implements AgentListener {
     private static final long DEADLINE_SECONDS = 10;
 
@@ -28,7 +28,7 @@ final class Heard implements AgentListener {
         announcements.add(problem);
     }
 
-    /** The first that fits; those before it are gone then. */
+    /** Waits for the first matching element and discards those before it. */
     static <T> T await(BlockingQueue<T> queue, Predicate<T> wanted) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_SECONDS);
         T last = null;

@@ -29,7 +29,7 @@ public final class Browser implements AutoCloseable {
     public static final String UP = "\ue013";
     public static final String DOWN = "\ue015";
 
-    /** A name of somebody else's that leads to this machine, as names in the hands of an attacker can. */
+    /** A foreign host name that resolves to this machine, as in a DNS rebinding attack. */
     public static final String REBOUND = "rebound.example";
 
     private static final List<String> SWITCHES = List.of(
@@ -66,12 +66,12 @@ public final class Browser implements AutoCloseable {
                 + ask("POST", "/session", capabilities).path("sessionId").asText();
     }
 
-    /** Starts a browser right here. */
+    /** Starts a local browser. */
     public static Browser start(Path folder) throws IOException {
         return start(folder, Map.of(), List.of());
     }
 
-    /** Starts a browser behind a command that enters some other place, such as a network namespace. */
+    /** Starts a browser with a command prefix, such as one that enters a network namespace. */
     public static Browser start(Path folder, Map<String, String> environment, List<String> prefix) throws IOException {
         List<String> command = new ArrayList<>(prefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -80,7 +80,7 @@ public final class Browser implements AutoCloseable {
         Path home = Files.createTempDirectory(folder, "browser");
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectError(home.resolve("relay.log").toFile());
-        // All that a browser leaves behind goes away with the folder.
+        // Keep the browser's files in the folder, so that they are deleted with it.
         builder.environment().putAll(environment);
         builder.environment().putAll(Map.of("HOME", home.toString(), "TMPDIR", home.toString()));
         Process relay = builder.start();
@@ -140,12 +140,12 @@ public final class Browser implements AutoCloseable {
         post("/url", object().put("url", address));
     }
 
-    /** Names this tab. */
+    /** Returns the handle of the current tab. */
     public String tab() {
         return ask("GET", session + "/window", object()).asText();
     }
 
-    /** Opens another tab and goes there; returns what {@link #toTab} takes to come back to the former one. */
+    /** Opens a new tab and switches to it. Returns the previous tab's handle for {@link #toTab}. */
     public String newTab() {
         String before = tab();
         toTab(post("/window/new", object().put("type", "tab")).path("handle").asText());
@@ -157,7 +157,7 @@ public final class Browser implements AutoCloseable {
         command("Page.bringToFront", object());
     }
 
-    /** Closes this tab; another one has to be chosen next. */
+    /** Closes the current tab. The caller must then switch to another one. */
     public void closeTab() {
         ask("DELETE", session + "/window", object());
     }
@@ -186,7 +186,7 @@ public final class Browser implements AutoCloseable {
         return post("/execute/async", body);
     }
 
-    /** The text that a person sees in the first element of a selector; empty when there is none. */
+    /** The visible text of the first element that matches the selector; empty if there is none. */
     public String text(String selector) {
         return run("return document.querySelector(arguments[0])?.innerText ?? ''", selector)
                 .asText();
@@ -209,7 +209,9 @@ public final class Browser implements AutoCloseable {
                 () -> !text(selector).contains(part));
     }
 
-    /** Clicks on the first element of a selector; what is drawn anew between finding and clicking is found again. */
+    /**
+     * Clicks the first element that matches the selector. Retries if the element is redrawn between lookup and click.
+     */
     public void click(String selector) {
         Await.until("a click on " + selector, () -> {
             try {
@@ -226,7 +228,7 @@ public final class Browser implements AutoCloseable {
         });
     }
 
-    /** Types into what has the focus. */
+    /** Types into the focused element. */
     public void type(String text) {
         ArrayNode actions = JSON.createArrayNode();
         text.codePoints().forEach(point -> {
@@ -257,7 +259,7 @@ public final class Browser implements AutoCloseable {
         post("/actions", body);
     }
 
-    /** A window of this size; a phone has a finger instead of a mouse. */
+    /** Sets the window size. {@code phone} enables mobile and touch emulation. */
     public void window(int width, int height, boolean phone) {
         command(
                 "Emulation.setDeviceMetricsOverride",
@@ -283,7 +285,7 @@ public final class Browser implements AutoCloseable {
         post("/goog/cdp/execute", body);
     }
 
-    /** What the console says that nobody has asked for yet: errors, warnings and what scripts wrote. */
+    /** Returns the console messages since the last call: errors, warnings and script output. */
     public List<String> console() {
         List<String> lines = new ArrayList<>();
         post("/se/log", object().put("type", "browser"))
@@ -291,7 +293,7 @@ public final class Browser implements AutoCloseable {
         return lines;
     }
 
-    /** Keeps a picture of the window among the build's artefacts. */
+    /** Saves a screenshot among the build artefacts. */
     public void picture(String name) throws IOException {
         Path folder = Files.createDirectories(Path.of("target", "screenshots"));
         byte[] png = Base64.getDecoder()
@@ -316,7 +318,7 @@ public final class Browser implements AutoCloseable {
                 return;
             }
         } catch (IOException e) {
-            relay.destroy(); // it is gone, or will not listen
+            relay.destroy(); // it has exited or is unresponsive
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

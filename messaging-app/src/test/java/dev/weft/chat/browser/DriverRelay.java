@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs where the browser runs, such as in a network namespace whose loopback nobody else reaches. It starts the driver,
- * and hands on what it reads from standard input: a line {@code METHOD PATH BODY} is a request, and its answer is a
- * line {@code STATUS BODY}. It ends, with the driver and its browsers, when there is nothing more to read.
+ * Runs alongside the browser, for example in a network namespace whose loopback is unreachable from outside. It starts
+ * the driver and relays requests from standard input: each line {@code METHOD PATH BODY} gets a response line
+ * {@code STATUS BODY}. At the end of the input it stops the driver and its browsers, and exits.
  */
 final class DriverRelay {
     private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)");

@@ -5,9 +5,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the source of a page must not hold, so that text stays text and nothing comes from elsewhere. */
+/**
+ * Finds constructs that are banned from a page's source, so that text is never interpreted and nothing is loaded from
+ * other origins.
+ */
 public final class PageSource {
-    /** Ways from text to markup or to code. */
+    /** APIs that turn text into markup or code. */
     private static final Pattern PARSES = Pattern.compile(
             "innerHTML|outerHTML|insertAdjacentHTML|document\\.write|DOMParser|createContextualFragment|\\beval\\(|new Function");
 

@@ -1,4 +1,4 @@
-/** A real browser for tests, also inside of a network namespace. */
+/** A real browser for tests, which can also run inside a network namespace. */
 @NullMarked
 package dev.weft.chat.browser;
 

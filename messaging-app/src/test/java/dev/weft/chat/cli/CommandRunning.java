@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs commands as a script does, with a whole daemon behind them. */
+/** Runs commands against a complete daemon, as a script would. */
 @Tag("slow")
 @Timeout(120)
 abstract class CommandRunning extends TwoDaemons {
@@ -29,7 +29,7 @@ abstract class CommandRunning extends TwoDaemons {
         file.write(web.url(), file.token());
     }
 
-    /** One more machine, connected with both. */
+    /** Adds a machine and waits until it is connected to both daemons. */
     TestDaemon join(String name) {
         TestDaemon joined = TestDaemon.on(mesh.join(name), folder);
         alpha.awaitConnection(joined);

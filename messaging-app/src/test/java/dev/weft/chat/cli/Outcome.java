@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine;
 
-/** What a command did. */
+/** The result of a command. */
 record Outcome(int exitCode, String output, String errors) {
-    /** Runs it as a script does. */
+    /** Runs a command as a script would. */
     static Outcome of(Path state, String input, String... arguments) {
         StringWriter output = new StringWriter();
         StringWriter errors = new StringWriter();

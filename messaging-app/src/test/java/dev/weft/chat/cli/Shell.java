@@ -14,9 +14,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine;
 
-/** The commands of the first machine of a fake mesh, with its whole daemon behind them. */
+/** Runs commands against a complete daemon on the first machine of a fake mesh. */
 final class Shell implements AutoCloseable {
-    /** What a command did. */
+    /** The result of a command. */
     record Outcome(int exitCode, String output, String errors) {}
 
     final TestDaemon daemon;
@@ -45,7 +45,7 @@ final class Shell implements AutoCloseable {
         return new Outcome(commandLine.execute(arguments), output.toString(), errors.toString());
     }
 
-    /** Its output; it has to do what it is asked. */
+    /** Runs a command that must succeed and returns its output. */
     String done(String... arguments) {
         Outcome outcome = run(arguments);
         assertThat(outcome.exitCode()).as(outcome.toString()).isZero();

@@ -14,7 +14,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.List;
 
-/** A member that shakes hands as it should, and then says what it likes. */
+/** A member that can complete the handshake and then send arbitrary data. */
 public final class MadPeer implements AutoCloseable {
     private static final int READ_MILLIS = 20_000;
     private static final Crypto CRYPTO = new BouncyCastleCrypto();
@@ -31,12 +31,12 @@ public final class MadPeer implements AutoCloseable {
         in = new DataInputStream(socket.getInputStream());
     }
 
-    /** Connects and says nothing. */
+    /** Connects and sends nothing. */
     public static MadPeer silent(InetAddress from, InetAddress to, int port) throws IOException {
         return new MadPeer(from, to, port);
     }
 
-    /** Connects and says hello; the other side's answer is not waited for. */
+    /** Connects and sends a hello without waiting for the response. */
     public static MadPeer greeting(
             InetAddress from, InetAddress to, int port, ChatIdentity identity, NetworkId network, long start)
             throws IOException {
@@ -46,7 +46,7 @@ public final class MadPeer implements AutoCloseable {
         return peer;
     }
 
-    /** Says hello as somebody, and signs with whatever there is. */
+    /** Sends a hello as the given identity, followed by an invalid signature. */
     public static MadPeer forging(InetAddress from, Peer to, ChatIdentity identity, NetworkId network, long start)
             throws IOException {
         MadPeer peer = greeting(from, to.addresses().get(0), to.port(), identity, network, start);
@@ -54,7 +54,7 @@ public final class MadPeer implements AutoCloseable {
         return peer;
     }
 
-    /** Connects and proves that it is the member that it is. */
+    /** Connects and completes a valid handshake. */
     public static MadPeer proven(InetAddress from, Peer to, ChatIdentity identity, NetworkId network, long start)
             throws IOException {
         MadPeer peer = new MadPeer(from, to.addresses().get(0), to.port());
@@ -73,27 +73,27 @@ public final class MadPeer implements AutoCloseable {
         return new Hello(List.of(Hello.VERSION), network, identity.key(), start, 1, 1, new byte[Hello.CHALLENGE_BYTES]);
     }
 
-    /** Sends bytes with their length before them. */
+    /** Sends a length-prefixed frame. */
     public void frame(byte[] frame) throws IOException {
         out.writeInt(frame.length);
         out.write(frame);
         out.flush();
     }
 
-    /** Announces a frame of this length, and sends none. */
+    /** Sends a length prefix without the frame. */
     public void length(int length) throws IOException {
         out.writeInt(length);
         out.flush();
     }
 
-    /** The next frame that comes. */
+    /** Reads the next frame. */
     public byte[] read() throws IOException {
         byte[] frame = new byte[in.readInt()];
         in.readFully(frame);
         return frame;
     }
 
-    /** Reads what comes until the other side closes; false when it does not. */
+    /** Reads until the other side closes the connection; returns false on timeout. */
     public boolean isClosed() throws IOException {
         try {
             while (true) {

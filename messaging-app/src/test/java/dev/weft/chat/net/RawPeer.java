@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/** Somebody who connects from an address of the mesh and then does what it likes. */
+/** A peer that connects from a mesh address and sends arbitrary data. */
 final class RawPeer implements AutoCloseable {
     private static final int READ_MILLIS = 10_000;
 
@@ -40,7 +40,7 @@ final class RawPeer implements AutoCloseable {
         return frame;
     }
 
-    /** Waits for the end. */
+    /** Waits for the end of the stream. */
     boolean isEnded() throws IOException {
         return in.read() < 0;
     }

@@ -19,7 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** A chat with a loopback address of its own, turned by the test's thread. Sockets are real, time is the test's. */
+/**
+ * A chat with its own loopback address, driven by the test's thread. The sockets are real, but the test controls time.
+ */
 final class TestChat implements PeerEvents, AutoCloseable {
     static final Crypto CRYPTO = new BouncyCastleCrypto();
     static final NetworkId NETWORK = new NetworkId(7, 7);
@@ -31,12 +33,12 @@ final class TestChat implements PeerEvents, AutoCloseable {
     final int port;
     final ChatNetwork network;
 
-    /** What was heard, in its order: {@code +CONNECTION}, {@code -CONNECTION reason}, {@code CONNECTION:LENGTH}. */
+    /** The events received, in order: {@code +CONNECTION}, {@code -CONNECTION reason}, {@code CONNECTION:LENGTH}. */
     final List<String> heard = new ArrayList<>();
 
     final List<byte[]> frames = new ArrayList<>();
 
-    /** Open connections, by the other chat. */
+    /** Open connections, by the peer's chat id. */
     final Map<NodeId, Long> open = new HashMap<>();
 
     private final Map<Long, NodeId> chats = new HashMap<>();
@@ -58,7 +60,7 @@ final class TestChat implements PeerEvents, AutoCloseable {
         return InetAddress.getByName("127.0.0." + number);
     }
 
-    /** A port that nobody uses on any loopback address. */
+    /** A port that is free on all loopback addresses. */
     static int freePort() {
         try (ServerSocket socket = new ServerSocket(0)) {
             return socket.getLocalPort();
@@ -88,7 +90,7 @@ final class TestChat implements PeerEvents, AutoCloseable {
         network.turn(now);
     }
 
-    /** Turns all in their order until the condition holds; time stands still. */
+    /** Runs the chats in turn until the condition holds, without advancing their time. */
     static void turnUntil(BooleanSupplier condition, long now, TestChat... chats) throws IOException {
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_SECONDS);
         while (!condition.getAsBoolean()) {

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A store that forgets everything with its process, and can be copied. */
+/** An in-memory store that can be copied. */
 public final class MemoryChatStore implements ChatStore {
     private long startNumber;
     private long lastArrival;
@@ -48,7 +48,7 @@ public final class MemoryChatStore implements ChatStore {
     /** By chat id as text. */
     private final Map<String, byte[]> claims = new TreeMap<>();
 
-    /** The same, as a backup of a disk. */
+    /** Returns a copy, like a disk backup. */
     public MemoryChatStore copy() {
         MemoryChatStore copy = new MemoryChatStore();
         copy.startNumber = startNumber;
@@ -267,7 +267,7 @@ public final class MemoryChatStore implements ChatStore {
                 : Optional.ofNullable(directs.get((MessageId.Direct) id));
     }
 
-    /** Everything, in the order of the conversation. */
+    /** All items in the scope, in conversation order. */
     public List<ConversationItem> all(Scope scope) {
         Stream<ConversationItem> groups = feeds.values().stream().flatMap(feed -> feed.values().stream());
         return Stream.concat(groups, Stream.concat(directs.values().stream(), memberships.stream()))
@@ -372,12 +372,12 @@ public final class MemoryChatStore implements ChatStore {
         return new Unread(newestUnread(Integer.MAX_VALUE).size(), direct, givenUp);
     }
 
-    /** Of this author lower numbers were dropped. */
+    /** The author's messages below this sequence number were pruned. */
     public long base(NodeId author) {
         return bases.getOrDefault(author, 1L);
     }
 
-    /** Members in a state, for tests. */
+    /** Counts the members with a status, for tests. */
     long members(MemberStatus status) {
         return members.values().stream()
                 .filter(member -> member.status() == status)

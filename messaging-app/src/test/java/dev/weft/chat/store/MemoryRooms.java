@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a store in memory has of rooms. */
+/** The room data of an in-memory store. */
 record MemoryRooms(
         List<byte[]> changes,
         Map<MessageId.Direct, ConversationItem.Direct> directs,

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Items as a store may get them. */
+/** Generates sample items for a store. */
 final class Samples {
     static final NetworkId NETWORK = new NetworkId(1, 2);
     private static final Crypto CRYPTO = new BouncyCastleCrypto();
@@ -28,7 +28,7 @@ final class Samples {
     final List<Author> authors;
     long arrival;
 
-    /** Somebody who writes to all. */
+    /** An author of group messages. */
     static final class Author {
         final PrivateKey32 privateKey;
         final PublicKey32 key;
@@ -131,7 +131,7 @@ final class Samples {
                         DirectState.DELIVERED,
                         "",
                         null,
-                        // Numbers are used once, but not without holes.
+                        // Numbers are unique but have gaps.
                         2 * arrival),
                 random.nextBoolean());
     }

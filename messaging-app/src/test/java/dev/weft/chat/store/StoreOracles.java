@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What must hold on stores, whoever filled them: the simulator's machines, or real daemons. All failures are
+ * Invariants of chat stores, whether written by simulated machines or by real daemons. All failures are
  * AssertionErrors.
  */
 public final class StoreOracles {
@@ -35,7 +35,7 @@ public final class StoreOracles {
 
     private StoreOracles() {}
 
-    /** Messages to all, as this store shows them. */
+    /** The store's group messages, in display order. */
     public static List<ConversationItem.Group> groups(ChatStore store) {
         return items(store, Scope.GROUP).stream()
                 .filter(ConversationItem.Group.class::isInstance)
@@ -43,7 +43,7 @@ public final class StoreOracles {
                 .toList();
     }
 
-    /** Direct messages of both directions, as this store shows them. */
+    /** The store's incoming and outgoing direct messages, in display order. */
     public static List<StoredDirect> directs(ChatStore store) {
         return items(store, Scope.ALL).stream()
                 .filter(ConversationItem.Direct.class::isInstance)
@@ -60,10 +60,11 @@ public final class StoreOracles {
     }
 
     /**
-     * Each message is there once, an author's in the order of their numbers and after what they build on, and each
-     * names the one before it by its hash.
+     * Checks that each message appears once, in its author's sequence order and after its parents, and that it refers
+     * to its predecessor by hash.
      *
-     * @param isHonest whose numbers are used once: of others one history is kept, and what builds on the other
+     * @param isHonest selects the authors that never reuse a sequence number; for others, the store may hold one
+     *     history plus messages that build on the other
      */
     public static void checkFeeds(String where, ChatStore store, Predicate<NodeId> isHonest) {
         List<ConversationItem.Group> groups = groups(store);
@@ -101,7 +102,7 @@ public final class StoreOracles {
         }
     }
 
-    /** Everything that is kept was signed by its author. */
+    /** Checks that every stored group message was signed by its author. */
     public static void checkSignatures(String where, ChatStore store, Crypto crypto) {
         for (ConversationItem.Group group : groups(store)) {
             require(group.entry().hasValidSignature(crypto), where + " keeps a forged " + group.key());
@@ -109,9 +110,9 @@ public final class StoreOracles {
     }
 
     /**
-     * What a sender says is delivered, its receiver's store has, with the receipt that was given for it.
+     * Checks that every message the sender marks as delivered is in the receiver's store, with the same receipt.
      *
-     * @return how many were looked at
+     * @return the number of messages checked
      */
     public static int checkDelivered(
             String where, ChatStore sender, NodeId receiver, ChatStore there, Crypto crypto, NetworkId network) {
@@ -151,11 +152,14 @@ public final class StoreOracles {
         }
     }
 
-    /** What another store has and would give, and this one lacks and would take; of these authors alone. */
+    /**
+     * Describes messages that {@code there} could supply and that {@code here} lacks and would accept. Only honest
+     * authors are considered.
+     */
     public static Optional<String> lacks(NodeId self, StoredState here, StoredState there, Predicate<NodeId> isHonest) {
         Map<NodeId, StoredState.FeedState> own = new HashMap<>();
         here.feeds().forEach(feed -> own.put(feed.author(), feed));
-        // Nobody vouches any more for an identity that was given up before this one came.
+        // No member vouches for an identity that was retired before this chat joined.
         Set<NodeId> vouched =
                 here.peers().stream().map(StoreWrite.PeerKnown::chatId).collect(Collectors.toSet());
         vouched.add(self);
@@ -176,7 +180,7 @@ public final class StoreOracles {
         return Optional.empty();
     }
 
-    /** Numbers that are missing between others that are kept. */
+    /** Describes the gaps in the stored sequence numbers. */
     public static Optional<String> holes(StoredState state) {
         List<String> holes = new ArrayList<>();
         for (StoredState.FeedState feed : state.feeds()) {
@@ -189,7 +193,7 @@ public final class StoreOracles {
         return holes.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", holes));
     }
 
-    /** The conversation of all in the order in which a store shows it, of those messages alone. */
+    /** The selected group messages, in the store's display order. */
     public static List<String> order(ChatStore store, Predicate<Entry> isWanted) {
         return groups(store).stream()
                 .filter(group -> isWanted.test(group.entry()))

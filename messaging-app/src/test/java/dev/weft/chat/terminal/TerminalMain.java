@@ -3,7 +3,7 @@ package dev.weft.chat.terminal;
 import java.io.IOException;
 import java.net.URI;
 
-/** The terminal interface as a command starts it. */
+/** Starts the terminal interface as the command does. */
 final class TerminalMain {
     private TerminalMain() {}
 

@@ -13,7 +13,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.jline.utils.AttributedString;
 
-/** A talk that is filled with the scene's pieces, and what it looks like. */
+/** A conversation built from the scene's data, and its rendering. */
 final class TestTalk {
     final ScreenState screenState = new ScreenState();
 

@@ -16,7 +16,7 @@ public final class Await {
         until(() -> what, condition);
     }
 
-    /** {@code what} is asked for when it did not come true. */
+    /** {@code what} is evaluated only on timeout. */
     public static void until(Supplier<String> what, BooleanSupplier condition) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
         while (!condition.getAsBoolean()) {

@@ -21,7 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Speaks the daemon's HTTP interface to the faces, without a mesh: a test says what happened, and sees what was asked.
+ * Serves the daemon's HTTP API to the user interfaces, without a mesh. A test injects events and inspects the requests.
  */
 public final class FakeDaemon implements AutoCloseable {
     public static final String TOKEN = "a-token-of-this-test-0123456789";
@@ -30,7 +30,7 @@ public final class FakeDaemon implements AutoCloseable {
 
     private record Event(long id, String name, String data) {}
 
-    /** By their place in the conversation. */
+    /** Keyed by position in the conversation. */
     private final TreeMap<String, ObjectNode> items = new TreeMap<>();
 
     private final List<Event> events = new ArrayList<>();
@@ -52,7 +52,7 @@ public final class FakeDaemon implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + javalin.port());
     }
 
-    /** What a person opens. */
+    /** The URL that a user opens in a browser. */
     public String pageAddress() {
         return uri() + "/#" + TOKEN;
     }
@@ -269,12 +269,12 @@ public final class FakeDaemon implements AutoCloseable {
         client.sendEvent(event.name(), event.data(), Long.toString(event.id()));
     }
 
-    /** As when another face of the same daemon has read. */
+    /** Simulates another client of the same daemon marking messages as read. */
     public synchronized void readElsewhere(String upTo, String with) {
         tell("read", JSON.createObjectNode().put("upTo", upTo).put("with", with));
     }
 
-    /** New messages wait, and nobody reads them. */
+    /** Sends a notification about new, unread messages. */
     public synchronized void notified(String title, String text, String with) {
         tell(
                 "notification",
@@ -287,7 +287,7 @@ public final class FakeDaemon implements AutoCloseable {
         List.copyOf(listeners).forEach(client -> send(client, event));
     }
 
-    /** Adds an item, or changes it. */
+    /** Adds or replaces an item. */
     public synchronized void put(ObjectNode item) {
         items.values().removeIf(other -> other.path("id").equals(item.path("id")));
         items.put(item.path("order").asText(), item);
@@ -315,27 +315,27 @@ public final class FakeDaemon implements AutoCloseable {
         tell("status", now);
     }
 
-    /** From now on messages are refused with these words; empty: taken. */
+    /** Refuses further messages with this reason; an empty reason accepts them again. */
     public synchronized void refuse(String why) {
         refusal = why;
     }
 
-    /** Messages are taken, and answered only after the latch is open. */
+    /** Accepts messages but delays the responses until the latch opens. */
     public void holdAnswers(CountDownLatch latch) {
         held = latch;
     }
 
-    /** What was posted so far, each with its path. */
+    /** The request bodies posted so far, each with its path. */
     public synchronized List<JsonNode> posted() {
         return List.copyOf(posted);
     }
 
-    /** How many follow the events. */
+    /** The number of clients on the event stream. */
     public synchronized int listeners() {
         return listeners.size();
     }
 
-    /** Ends all streams, as when the daemon's machine slept. */
+    /** Closes all streams, as if the daemon's machine had been suspended. */
     public synchronized void cutStreams() {
         List.copyOf(listeners).forEach(SseClient::close);
     }

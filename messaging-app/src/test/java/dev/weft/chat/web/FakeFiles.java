@@ -13,7 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.imageio.ImageIO;
 
-/** Files as the daemon has them: each that is given has another hash, and each that is asked for is one picture. */
+/** Fakes the daemon's file routes: every upload gets a new hash, and every download returns the same image. */
 final class FakeFiles {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -50,7 +50,7 @@ final class FakeFiles {
         }
     }
 
-    /** What a message says of a file. */
+    /** Attaches a file offer to a message. */
     static ObjectNode offer(ObjectNode item, String name, long size, String state, long here, String... holders) {
         String hash = String.format("%064x", Math.abs((long) name.hashCode()));
         item.put("text", item.path("text").asText() + "\n[" + name + "](weft-file:" + hash + "/" + size + ")");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A page in a real browser, and a daemon that does as the test says. */
+/** The page in a real browser, backed by a fake daemon that the test controls. */
 abstract class PageInBrowser {
     static final String GROUP_TEXTS =
             "return [...document.querySelectorAll('.written .text, .gap .line')].map(e => e.textContent)";

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** A conversation to look at, in the daemon's JSON. */
+/** A sample conversation in the daemon's JSON format. */
 public final class Scene {
     public static final String SELF = "alpha";
     public static final String SCRIPT =
@@ -33,7 +33,7 @@ public final class Scene {
                 .put("self", name.equals(SELF));
     }
 
-    /** A room of this machine and others. */
+    /** A room whose members are this machine and {@code others}. */
     public static ObjectNode room(String name, String... others) {
         ObjectNode room = JSON.createObjectNode()
                 .put("id", "room-" + name)
@@ -115,7 +115,7 @@ public final class Scene {
                 .put("version", "0.1");
     }
 
-    /** Some of everything. */
+    /** Fills the daemon with a wide variety of items. */
     public static void play(FakeDaemon daemon, boolean apart) {
         daemon.status(status(apart));
         daemon.members(members(apart));
@@ -210,7 +210,7 @@ public final class Scene {
         return item;
     }
 
-    /** For looking at the page by hand: serves the scene until the process ends. */
+    /** Serves the scene until the process ends, for inspecting the page manually. */
     public static void main(String[] arguments) {
         FakeDaemon daemon = new FakeDaemon(Integer.parseInt(arguments[0]));
         play(daemon, arguments.length > 1);

@@ -30,7 +30,7 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** A few chats that are joined by hand, and whose frames arrive at once and in order. */
+/** A few chats that the test connects explicitly. Their frames arrive immediately and in order. */
 final class Circle {
     static final Crypto CRYPTO = new BouncyCastleCrypto();
     static final NetworkId NETWORK = new NetworkId(3, 3);
@@ -39,12 +39,12 @@ final class Circle {
     final Map<String, Chat> chats = new LinkedHashMap<>();
     private final Queue<Runnable> underWay = new ArrayDeque<>();
     long now = 1_000_000;
-    /** So many frames arrive before something else happens. */
+    /** The maximum number of deliveries per call to {@link #settle}. */
     int patience = Integer.MAX_VALUE;
 
     private long lastConnection;
 
-    /** One of them. */
+    /** One chat in the circle. */
     final class Chat {
         final String name;
         final NodeId member;
@@ -52,19 +52,19 @@ final class Circle {
         ChatConfig config = ChatConfig.usual(NETWORK);
         MemoryChatStore store = new MemoryChatStore();
         ChatCore core;
-        /** Number of a connection to who is at its other end. */
+        /** The peer of each connection, by connection number. */
         final Map<Long, Chat> others = new LinkedHashMap<>();
 
         final List<ChatStep.Closing> closings = new ArrayList<>();
         final List<byte[]> sent = new ArrayList<>();
         final List<Notice> notices = new ArrayList<>();
         boolean isMuted;
-        /** How often it had to wait for its disk. */
+        /** How often the chat had to wait for a disk sync. */
         int syncs;
-        /** What its chat knows of rooms; 0 in versions without them. */
+        /** The level of room support that the chat announces; 0 for versions without rooms. */
         int rooms = 2;
 
-        /** Where its files are, when it has any. */
+        /** The disk for its files, if any. */
         @Nullable
         FileDisk disk;
 
@@ -152,7 +152,7 @@ final class Circle {
         return new Moment(now, 1_800_000_000_000L + now);
     }
 
-    /** Lets time go by, in steps. */
+    /** Advances time in steps. */
     void pass(long millis) {
         long end = now + millis;
         while (now < end) {
@@ -167,7 +167,7 @@ final class Circle {
         }
     }
 
-    /** Joins two; returns the number of the connection at both. */
+    /** Connects two chats and returns the connection number, which is the same at both ends. */
     long join(Chat one, Chat two) {
         return join(one, two, false);
     }
@@ -257,7 +257,7 @@ final class Circle {
         }
     }
 
-    /** A message of somebody whose feed is written by hand. */
+    /** Builds a message for a feed that the test constructs itself. */
     static Entry entry(Chat chat, long sequence, long time) {
         return Entry.sign(
                 CRYPTO,

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/** A disk for files that forgets nothing but what it is told to, and may be full, or lie. */
+/** A simulated disk for files. It loses data only on request, and can be full or return corrupt data. */
 final class FileDisk {
     final Map<FileId, byte[]> whole = new TreeMap<>();
     private final Map<FileId, ByteArrayOutputStream> coming = new TreeMap<>();
@@ -30,7 +30,7 @@ final class FileDisk {
         }
     }
 
-    /** Does what is wanted, and returns what the exchange is to hear of it. */
+    /** Performs the work and returns a callback that reports the result to the exchange. */
     BiConsumer<FileExchange, Moment> carryOut(FileWork work) {
         if (work instanceof FileWork.Read read) {
             byte[] bytes = Arrays.copyOfRange(
@@ -80,7 +80,7 @@ final class FileDisk {
         return coming.computeIfAbsent(file, id -> new ByteArrayOutputStream());
     }
 
-    /** The daemon starts again, after a loss of power without the end of what was written last. */
+    /** Simulates a daemon restart. A power loss truncates the partly received files. */
     void restarted(FileExchange files, boolean losesPower, Moment now) {
         whole.forEach((file, content) -> files.found(file, content.length, true));
         coming.forEach((file, bytes) -> {

@@ -8,7 +8,7 @@ import dev.weft.chat.core.frame.RoomFrameCodec;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Frames about rooms as one chat would seal them for another one. */
+/** Builds room frames as one chat would seal them for another. */
 record Letters(Circle.Chat from, Circle.Chat to) {
     byte[] messages(byte[]... wires) {
         return frame(new RoomFrame.Messages(List.of(wires)));

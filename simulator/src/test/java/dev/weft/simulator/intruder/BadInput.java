@@ -38,8 +38,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * A running node and another member whose every byte the test writes. Whatever arrives is counted under its own reason,
- * changes nothing, and the node goes on.
+ * A running node and a second member whose every byte the test controls. Each bad input must be counted under its own
+ * reason, change nothing, and leave the node running.
  */
 abstract class BadInput {
     static final long SEED = 1_234;
@@ -56,7 +56,7 @@ abstract class BadInput {
     final Puppet anna = new Puppet(crypto, network, random, 1);
     long millis = 10_000;
 
-    /** For one who needs more signatures than the real one makes in a moment. */
+    /** Override this in tests that need more signatures than real crypto can produce quickly. */
     Crypto crypto() {
         return new BouncyCastleCrypto();
     }

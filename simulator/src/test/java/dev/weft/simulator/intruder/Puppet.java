@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** A peer whose every byte is written by the test: it has the keys and the feed of a node, and no will of its own. */
+/** A peer whose every byte the test controls. It has a node's keys and feed but does nothing by itself. */
 final class Puppet {
     final Author author;
     final InetSocketAddress address;
@@ -57,12 +57,12 @@ final class Puppet {
         return sealed.sealIntroduction(receiver, receiverKey, plaintext, random).orElseThrow();
     }
 
-    /** What a datagram to it says. */
+    /** Opens a datagram sent to this peer and returns its message. */
     Message open(byte[] datagram, PublicKey32 senderKey) {
         return openPacket(datagram, senderKey).message();
     }
 
-    /** What a datagram to it carries. */
+    /** Opens a datagram sent to this peer and returns the whole packet. */
     Packet openPacket(byte[] datagram, PublicKey32 senderKey) {
         try {
             return PacketCodec.decode(

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A simulator finds bugs that are planted on purpose: a line of the real source is replaced, the class compiled anew,
- * and seeds are run against it until an oracle cries out. A line that is no longer there fails the test, so the list,
- * which is the test class's {@code bugs()}, stays true. The bugs are independent, and each is run on one thread.
+ * Checks that a simulator finds planted bugs: a line of the real source is replaced, the class is recompiled, and seeds
+ * are run until an oracle fails. The test also fails if the line no longer exists, which keeps the test class's
+ * {@code bugs()} list current. The bugs are independent, and each runs on one thread.
  */
 @Execution(ExecutionMode.CONCURRENT)
 public abstract class PlantedBugs {

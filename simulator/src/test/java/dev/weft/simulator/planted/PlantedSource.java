@@ -23,8 +23,8 @@ public final class PlantedSource {
      * Compiles the changed source into a folder.
      *
      * @param source the file
-     * @param line what stands there once
-     * @param bug what stands there instead
+     * @param line the text to replace, which must occur exactly once
+     * @param bug the replacement
      */
     public static void compile(Path folder, Path source, String line, String bug) throws IOException {
         String text = Files.readString(source);
@@ -49,10 +49,10 @@ public final class PlantedSource {
     }
 
     /**
-     * Runs seeds with what was compiled into the folder.
+     * Runs seeds against the classes compiled into the folder.
      *
      * @param seedRunner has {@code public static String anyFinding(long firstSeed, int seeds)}
-     * @return what went wrong first
+     * @return the first failure found, if any
      */
     public static Optional<String> runSeeds(Path folder, Class<?> seedRunner, int seeds) throws Exception {
         try (Isolated loader = Isolated.over(folder.resolve("classes"))) {
@@ -66,7 +66,7 @@ public final class PlantedSource {
     /**
      * Asserts that the seeds find a bug.
      *
-     * @param folder an empty one
+     * @param folder an empty folder
      */
     public static void assertFound(Path folder, Bug bug, int maxSeeds) throws Exception {
         compile(folder, bug.source(), bug.line(), bug.bug());
@@ -80,8 +80,8 @@ public final class PlantedSource {
      * A bug to plant.
      *
      * @param source the file
-     * @param line what stands there
-     * @param bug what stands there instead
+     * @param line the text to replace
+     * @param bug the replacement
      * @param runner runs the seeds
      */
     public record Bug(String name, Path source, String line, String bug, Class<?> runner) {
@@ -91,7 +91,7 @@ public final class PlantedSource {
         }
     }
 
-    /** Loads all of Weft anew, the changed classes first. */
+    /** Reloads all Weft classes, preferring the changed ones. */
     private static final class Isolated extends URLClassLoader {
         private Isolated(URL[] urls) {
             super(urls, PlantedSource.class.getClassLoader());

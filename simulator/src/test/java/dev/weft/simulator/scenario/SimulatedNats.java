@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * NATs that give a node one address to all the world, and let in only what comes from where the node has sent to: what
- * most routers at home do.
+ * NATs that behave like most home routers: a node has one external address for all peers, and receives only from
+ * addresses that it has sent to.
  */
 public final class SimulatedNats {
     private final Map<SimulatedNode, InetSocketAddress> outsides = new HashMap<>();
@@ -26,18 +26,21 @@ public final class SimulatedNats {
         opened.removeIf(way -> way.startsWith(node.index + ">"));
     }
 
-    /** Where others see the node. */
+    /** The node's address as seen by others. */
     public InetSocketAddress seenAt(SimulatedNode node) {
         return outsides.getOrDefault(node, node.address);
     }
 
-    /** Whether an address may be one of a node that is behind none. */
+    /** Whether the address could belong to a node that is not behind a NAT. */
     public boolean isOutside(InetSocketAddress address) {
         return !insides.containsKey(address)
                 && outsides.keySet().stream().noneMatch(node -> node.address.equals(address));
     }
 
-    /** The node behind a NAT that a datagram gets to; what is sent opens the sender's own NAT for answers. */
+    /**
+     * Returns the node behind a NAT that a datagram reaches, or null. Sending also opens the sender's own NAT for
+     * replies.
+     */
     @Nullable
     public SimulatedNode leadsTo(SimulatedNode from, InetSocketAddress to) {
         opened.add(way(from, to));

@@ -15,17 +15,17 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Tunnels between pairs of nodes: datagrams to a mesh address come out at the other end, while the tunnel works. */
+/** Tunnels between pairs of nodes. Datagrams to a mesh address reach the other end as long as the tunnel works. */
 public final class SimulatedTunnels {
     private static final long REMEMBERED_MILLIS = 120_000;
     private final Set<String> working = new HashSet<>();
-    /** When something came out of a tunnel last, by its direction. */
+    /** When each tunnel last delivered a datagram, per direction. */
     private final Map<String, Long> heardAt = new HashMap<>();
 
     /** Nodes whose firewall drops IPv6 that comes out of a tunnel. */
     public final Set<Integer> droppingIpv6 = new HashSet<>();
 
-    /** As firewalls that remember for two minutes what went out. */
+    /** Whether the firewalls are stateful and admit replies for two minutes after an outgoing datagram. */
     public boolean lettingAnswersIn;
 
     private final Map<String, Long> ipv6SentAt = new HashMap<>();
@@ -33,13 +33,13 @@ public final class SimulatedTunnels {
     private double loss;
     private RandomGenerator chance = new SplittableRandom(0);
 
-    /** From now on that share of all datagrams is lost, in each direction. */
+    /** Sets the fraction of datagrams that are lost in each direction. */
     public void lose(double share, RandomGenerator random) {
         loss = share;
         chance = random;
     }
 
-    /** How long nothing has come from one end to the other. */
+    /** The time since {@code to} last received a datagram from {@code from}. */
     public long quietMillis(SimulatedNode from, SimulatedNode to, long now) {
         return now - heardAt.getOrDefault(way(from, to), 0L);
     }
@@ -54,7 +54,7 @@ public final class SimulatedTunnels {
         }
     }
 
-    /** Whether a node knows this address as a member's inside the mesh. */
+    /** Whether the node knows this address as a member's mesh address. */
     public boolean isInside(SimulatedNode from, InetAddress address) {
         return to(from, address).isPresent();
     }
@@ -83,7 +83,7 @@ public final class SimulatedTunnels {
         return droppingIpv6.contains(to.index) && !isAnswer;
     }
 
-    /** Where the other end sees a node that sends to that address. */
+    /** The source address that the receiver sees when the node sends to {@code to}. */
     public InetSocketAddress seenAt(SimulatedNode node, InetAddress to) {
         Member self = node.core().shownView().member(node.id).orElseThrow();
         InetAddress address = to instanceof Inet6Address ? self.meshIp6() : Objects.requireNonNull(self.meshIp4());

@@ -38,9 +38,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mesh in virtual time on a network without faults, for questions of how fast and how much; {@code Simulation} is the
- * one that does harm. A datagram takes {@link #DELAY_MILLIS}, and every node handles one after the other, each for a
- * set time: so a mesh on one small machine can be imitated.
+ * A mesh in virtual time on a fault-free network, for measuring speed and cost; {@code Simulation} does the fault
+ * injection. A datagram takes {@link #DELAY_MILLIS}, and each node handles datagrams one at a time at a fixed cost,
+ * which can model a mesh running on one small machine.
  */
 final class VirtualMesh {
     static final long DELAY_MILLIS = 1;
@@ -68,7 +68,7 @@ final class VirtualMesh {
         }
     }
 
-    /** A founder, and others that hold its invite; none runs yet. */
+    /** Creates a founder and nodes that hold its invite. None is running yet. */
     VirtualMesh(long seed, int size, double millisPerDatagram) {
         this.random = new SplittableRandom(seed);
         this.millisPerDatagram = millisPerDatagram;
@@ -101,31 +101,34 @@ final class VirtualMesh {
         return joining;
     }
 
-    /** One more machine, with an invite of this node, which runs; it does not run yet. */
+    /** Adds a machine without starting it. The inviter must be running. */
     SimulatedNode admit(SimulatedNode inviter, Duration validity, boolean admin) {
         return admit(invite(inviter, validity, admin));
     }
 
-    /** The machine dies, and with it all that its disk has not synced. */
+    /** Cuts the machine's power, which loses all unsynced data. */
     void losePower(SimulatedNode node) {
         node.hostIsUp = false;
         node.halt();
         node.disk.loseWhatIsNotSynced();
     }
 
-    /** The machine stands still for so long: what is sent to it is lost, and then all its timers are late at once. */
+    /**
+     * Suspends the machine for the given time. Datagrams sent to it are lost, and its overdue timers all fire when it
+     * resumes.
+     */
     void suspend(SimulatedNode node, long millis) {
         suspendedUntil.put(node.index, now + millis);
         busyUntil.put(node.index, now + millis);
         planWake(node);
     }
 
-    /** From now on the node is behind a NAT. */
+    /** Puts the node behind a NAT. */
     void putBehindNat(SimulatedNode node, InetSocketAddress outside) {
         nats.put(node, outside);
     }
 
-    /** There is a tunnel between these, and it works, or does not any more. */
+    /** Sets whether the tunnel between two nodes works. */
     void tunnel(SimulatedNode one, SimulatedNode two, boolean works) {
         tunnels.set(one, two, works);
     }
@@ -134,26 +137,26 @@ final class VirtualMesh {
         return tunnels;
     }
 
-    /** Tells a node what its data plane sees. */
+    /** Passes the data plane's observations to a node. */
     void see(SimulatedNode node, DataPath path) {
         node.core().see(path, clock(node));
         carryOut(node);
     }
 
-    /** What a node knows of all tunnels; it asks the others anew. */
+    /** Returns the tunnel reports that a node has, and makes it request fresh ones. */
     Map<NodeId, TunnelReport> survey(SimulatedNode node) {
         Map<NodeId, TunnelReport> reports = node.core().reachability().survey(node.id, clock(node));
         carryOut(node);
         return reports;
     }
 
-    /** The node only answers from now on, or asks by itself again. */
+    /** Sets whether the node only responds or also sends its own requests. */
     void setPassive(SimulatedNode node, boolean passive) {
         node.core().setPassive(passive, clock());
         carryOut(node);
     }
 
-    /** Gives a node what another one holds, as a file or a service would. */
+    /** Copies one node's entries to another, as a file or a service would. */
     void carry(SimulatedNode from, SimulatedNode to) {
         Map<Entry, Verdict> left =
                 to.core().takeFound(from.core().ledger().feeds().entries(), clock());
@@ -163,13 +166,13 @@ final class VirtualMesh {
         carryOut(to);
     }
 
-    /** The node says this of itself from now on. */
+    /** Makes the node announce these facts. */
     void announce(SimulatedNode node, LocalFacts facts) {
         node.core().announce(facts, clock(node));
         carryOut(node);
     }
 
-    /** What the agent does when others have told the node where it is seen: it announces that, too. */
+    /** Adds the endpoints that peers have observed to the node's announcement, as the agent does. */
     void announceObserved(SimulatedNode node) {
         LocalFacts own = node.facts();
         Reach reach = node.core().reachability().reach();
@@ -206,14 +209,14 @@ final class VirtualMesh {
         carryOut(node);
     }
 
-    /** Whether all that run show so many members alive. */
+    /** Whether every running node shows exactly this many members alive. */
     boolean allShowAlive(int members) {
         return nodes.stream()
                 .filter(SimulatedNode::isRunning)
                 .allMatch(node -> node.core().shownView().count(MemberStatus.ALIVE) == members);
     }
 
-    /** Whether all that run show that node so. */
+    /** Whether every running node shows the target with this status. */
     boolean allShow(SimulatedNode target, MemberStatus status) {
         return nodes.stream()
                 .filter(SimulatedNode::isRunning)
@@ -224,7 +227,7 @@ final class VirtualMesh {
                         .isPresent());
     }
 
-    /** The sum of a counter over all that run. */
+    /** The sum of a counter over all running nodes. */
     long counted(String counter) {
         return nodes.stream()
                 .filter(SimulatedNode::isRunning)
@@ -245,7 +248,7 @@ final class VirtualMesh {
         now = end;
     }
 
-    /** Runs until that holds, and returns how long it took; the limit at the most. */
+    /** Runs until the condition holds or the limit is reached, and returns the elapsed time. */
     long runUntil(BooleanSupplier condition, long limitMillis) {
         double began = now;
         while (!condition.getAsBoolean() && now - began < limitMillis) {
@@ -264,22 +267,22 @@ final class VirtualMesh {
         }
     }
 
-    /** From now on whatever goes to or from that node takes so long more. */
+    /** Adds latency to all traffic to and from the node. */
     void putFarAway(SimulatedNode node, long millis) {
         farAway.put(node.index, millis);
     }
 
-    /** From now on nothing gets through between these two. */
+    /** Breaks the link between two nodes. */
     void breakLink(SimulatedNode one, SimulatedNode two) {
         broken.add(Set.of(one.index, two.index));
     }
 
-    /** From now on nothing gets through to that node, or from it. */
+    /** Breaks all of the node's links. */
     void cutOff(SimulatedNode node) {
         nodes.stream().filter(other -> other.index != node.index).forEach(other -> breakLink(node, other));
     }
 
-    /** All links work again. */
+    /** Restores all links. */
     void heal() {
         broken.clear();
     }

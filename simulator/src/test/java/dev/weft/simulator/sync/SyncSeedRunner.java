@@ -8,16 +8,14 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Nodes with many authors, of whose entries each holds others, must become equal; everything is drawn from the seed.
- */
+/** Checks that nodes holding different parts of many authors' feeds converge. The seed determines the whole run. */
 public final class SyncSeedRunner {
     private static final long MAX_MILLIS = 60_000;
     private static final StandInCrypto CRYPTO = new StandInCrypto();
 
     private SyncSeedRunner() {}
 
-    /** What went wrong in a seed in which anything did; null when nothing did. */
+    /** Returns the failure of one failing seed, or null if all pass. */
     public static @Nullable String anyFinding(long firstSeed, int seeds) {
         return ManySeeds.anyFinding(firstSeed, seeds, seed -> {
             try {
@@ -56,7 +54,7 @@ public final class SyncSeedRunner {
         long unused = stage.runUntilEqual(MAX_MILLIS, 200);
     }
 
-    /** A machine that was cloned: both halves went on, and each node has heard of one of them. */
+    /** Simulates a cloned machine: both copies keep writing, and each node holds the feed of one of them. */
     private static void forked(Author author, SyncStage stage, SplittableRandom random) {
         List<Entry> one = List.copyOf(author.feed);
         author.feed

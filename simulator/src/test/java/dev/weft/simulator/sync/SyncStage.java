@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Some nodes that do nothing but sync, in virtual time, over links that delay and lose. */
+/** Nodes that only sync, in virtual time, over links with delay and loss. */
 final class SyncStage {
     private static final long START_MILLIS = 100_000;
 
@@ -44,7 +44,7 @@ final class SyncStage {
     private long planned;
     long now = START_MILLIS;
     int datagrams;
-    /** Who does not take anything any more. */
+    /** A node whose traffic is all dropped, if any. */
     @Nullable
     Node silent;
 
@@ -54,7 +54,7 @@ final class SyncStage {
         }
     }
 
-    /** One node: its feeds, and what it has seen. */
+    /** One node, with its feeds and statistics. */
     final class Node {
         final NodeId id;
         final FeedSet feeds;
@@ -117,7 +117,7 @@ final class SyncStage {
         wakeLater(listener);
     }
 
-    /** Lets time pass; every {@code periodMillis} each node tells one other its digest. */
+    /** Advances time. Every {@code periodMillis}, each node sends its digest to a random peer. */
     void run(long millis, long periodMillis) {
         long end = now + millis;
         for (long at = now; at < end && periodMillis > 0; at += periodMillis) {
@@ -131,7 +131,7 @@ final class SyncStage {
         now = end;
     }
 
-    /** Runs until all are equal, and says how long that took; more than {@code maximumMillis} is an error. */
+    /** Runs until all nodes converge and returns the elapsed time; fails after {@code maximumMillis}. */
     long runUntilEqual(long maximumMillis, long periodMillis) {
         long start = now;
         while (!areEqual()) {

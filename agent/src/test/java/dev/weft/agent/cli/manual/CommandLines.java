@@ -10,9 +10,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Range;
 
-/** All that can be typed, a line each: {@code weft invite --uses VALUE}. */
+/** Lists the accepted command lines, one per line: {@code weft invite --uses VALUE}. */
 final class CommandLines {
-    /** More words than that are like so many. */
+    /** Argument counts are capped at this number. */
     private static final int MANY = 3;
 
     private CommandLines() {}

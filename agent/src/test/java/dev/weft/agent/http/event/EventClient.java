@@ -36,7 +36,7 @@ public final class EventClient implements AutoCloseable {
         reader.setDaemon(true);
     }
 
-    /** Connected, asking, and not reading. */
+    /** Connects and sends the request, but does not read the response. */
     static SocketChannel ask(Path socket, String headers) throws IOException {
         SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
         channel.write(ByteBuffer.wrap(
@@ -51,7 +51,7 @@ public final class EventClient implements AutoCloseable {
     }
 
     private void read() {
-        // HTTP/1.0: the body comes as it is, until the connection ends.
+        // HTTP/1.0: the body is not chunked and ends when the connection closes.
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(Channels.newInputStream(channel), StandardCharsets.UTF_8))) {
             String id = "";

@@ -19,7 +19,7 @@ import java.util.Random;
 
 /** A coordinator in virtual time, with a store that a test may copy, empty or fill up. */
 public final class SimulatedCoordinator {
-    /** What its certificate would show. */
+    /** The key fingerprint that its certificate would have. */
     public static final String TLS_KEY = "sha256//AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=";
 
     public static final String READER = "reader";
@@ -35,12 +35,12 @@ public final class SimulatedCoordinator {
     private CoordinatorCore core;
     private Routes routes;
 
-    /** What leaves it. */
+    /** Receives the coordinator's outgoing datagrams. */
     public interface Post {
         void send(InetSocketAddress to, byte[] datagram);
     }
 
-    /** What a store holds. */
+    /** A copy of the store's contents. */
     public record Backup(List<Entry> entries, Map<NodeId, Object> registrations) {}
 
     public SimulatedCoordinator(NetworkId network, Crypto crypto, long seed, Moment now) {
@@ -50,7 +50,7 @@ public final class SimulatedCoordinator {
         start(now);
     }
 
-    /** From what is stored. */
+    /** Starts the coordinator from its stored state. */
     public void start(Moment now) {
         Ledger ledger = new Ledger(network, crypto, NOBODY);
         var unused = Replay.fill(ledger, stored);
@@ -82,7 +82,7 @@ public final class SimulatedCoordinator {
         core.receive(datagram, from, now);
     }
 
-    /** Status and body. */
+    /** Handles a request and returns the response's status and body. */
     public Map.Entry<Integer, byte[]> ask(String method, String path, String token, byte[] body, Moment now) {
         int mark = path.indexOf('?');
         Reply reply = routes.answer(
@@ -100,7 +100,7 @@ public final class SimulatedCoordinator {
         core.wake(now);
     }
 
-    /** Stores and sends what the last calls want. */
+    /** Carries out the pending writes and sends. */
     public void carryOut(Post post) {
         Effects.Step step = core.effects().take();
         stored.addAll(step.entries());
@@ -122,7 +122,7 @@ public final class SimulatedCoordinator {
         return core.effects().counters().getOrDefault(counter, 0L);
     }
 
-    /** {@code alive}, …, {@code unknown}. */
+    /** The node's status as a word: {@code alive}, …, {@code unknown}. */
     public String statusOf(NodeId node) {
         return core.machine(node).map(machine -> MemberList.word(machine.heard)).orElse("gone");
     }
