@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What all benches have in common: a file for their figures, their help, and how they end. */
+/** Base class for benches: the JSON output option, help and the exit code. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs the command
 public abstract class BenchCommand implements Callable<Integer> {
     @Spec
@@ -28,20 +28,20 @@ public abstract class BenchCommand implements Callable<Integer> {
             order = 101)
     boolean help;
 
-    /** Ends the command when its options make no sense. */
+    /** Fails with a usage error unless the condition holds. */
     protected final void require(boolean isGood, String what) {
         if (!isGood) {
             throw new ParameterException(spec.commandLine(), what);
         }
     }
 
-    /** Lets what is measured go on for so long. */
+    /** Waits while the measured system keeps running. */
     protected static void rest(Duration duration) {
         long end = System.nanoTime() + duration.toNanos();
         var unused = Deadline.of(duration.plusSeconds(1)).until(() -> System.nanoTime() >= end);
     }
 
-    /** Writes the figures where they are wanted, and says whether every limit was kept. */
+    /** Writes the JSON file if requested, and returns an exit code that says whether all limits were met. */
     protected final int end(Figures figures, Map<String, Object> about) throws IOException {
         if (json != null) {
             figures.writeJson(json, about);

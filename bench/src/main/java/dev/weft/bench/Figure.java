@@ -1,6 +1,6 @@
 package dev.weft.bench;
 
-/** What is measured; each is a row of the table. */
+/** The measured quantities, one per table row. */
 public enum Figure {
     SHARED("nodesInOneProcess", "nodes that share one Java (killed are others)", 0),
     START("startSeconds", "start at once -> all views complete, s", 2),

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** What every file with figures begins with: when and on what they were measured. */
+/** The header of every results file: the time and platform of the measurement. */
 public final class FigureFile {
     private FigureFile() {}
 

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Figures of one bench, each measured several times, some with a limit that they are to keep. */
+/** The figures of one bench. Each is measured several times and may have a limit. */
 public final class Figures {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -20,17 +20,17 @@ public final class Figures {
 
     private final Map<String, Row> rows = new LinkedHashMap<>();
 
-    /** A figure without a limit. */
+    /** Adds a value to a figure that has no limit. */
     public void add(String key, String words, int decimals, double value) {
         row(key, words, decimals, null).series().add(value);
     }
 
-    /** A figure whose worst value is to stay at or below the limit. */
+    /** Adds a value to a figure whose worst value must not exceed the limit. */
     public void add(String key, String words, int decimals, double limit, double value) {
         row(key, words, decimals, limit).series().add(value);
     }
 
-    /** How many times as large a percentile of one figure is as that of another, which was measured beside it. */
+    /** Adds the ratio of one figure's percentile to that of another figure measured alongside it. */
     public void compare(String key, String peerKey, int percent, String words, double limit) {
         add(key + "RatioP" + percent, words, 2, limit, percentile(key, percent) / percentile(peerKey, percent));
     }
@@ -46,7 +46,7 @@ public final class Figures {
         return rows.computeIfAbsent(key, same -> new Row(words, decimals, limit, new Series()));
     }
 
-    /** The table for people. */
+    /** Formats the figures as a text table. */
     public List<String> table() {
         List<List<String>> lines = new ArrayList<>();
         lines.add(List.of("", "median (worst)", "limit"));
@@ -63,7 +63,7 @@ public final class Figures {
         return number + (isKept(row) ? "" : "  MISSED");
     }
 
-    /** Where the values of one figure lie, and how many are over its limit. */
+    /** Describes a figure's percentiles and how many of its values exceed the limit. */
     public String spread(String key) {
         Row row = java.util.Objects.requireNonNull(rows.get(key));
         List<Double> values = row.series().values();

@@ -2,11 +2,11 @@ package dev.weft.bench;
 
 import java.util.List;
 
-/** Where most of many values lie. */
+/** Computes percentiles. */
 public final class Percentile {
     private Percentile() {}
 
-    /** The smallest value that at least so many percent of all do not exceed. */
+    /** Returns the smallest value that is greater than or equal to at least {@code percent} percent of the values. */
     public static long of(List<Long> values, int percent) {
         if (values.isEmpty() || percent < 1 || percent > 100) {
             throw new IllegalArgumentException(percent + " % of " + values.size() + " values");

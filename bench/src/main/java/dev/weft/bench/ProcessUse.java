@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the kernel tells of processes and of the loopback interface, from {@code /proc}. */
+/** Reads process and loopback interface statistics from {@code /proc}. */
 public final class ProcessUse {
     /** USER_HZ; the kernel reports in this unit on every architecture that Java runs on. */
     private static final double TICKS_PER_SECOND = 100.0;
 
     private ProcessUse() {}
 
-    /** Packets and bytes that went over the loopback interface; bytes with IP headers, without a link's. */
+    /** Traffic on the loopback interface. Bytes include IP headers but not link-layer headers. */
     public record Traffic(long packets, long bytes) {}
 
     public static Traffic loopback() {
@@ -34,13 +34,13 @@ public final class ProcessUse {
         return cpuSeconds(String.join(" ", lines("/proc/" + pid + "/stat")));
     }
 
-    /** User and system time; the program's name, which comes before, may hold spaces and parentheses. */
+    /** Returns user plus system time. The program name earlier in the line may contain spaces and parentheses. */
     public static double cpuSeconds(String stat) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
     }
 
-    /** In million bytes. */
+    /** Resident memory, in millions of bytes. */
     public static double residentMegabytes(long pid) {
         return residentMebibytes(pid) * (1 << 20) / 1e6;
     }
@@ -49,7 +49,7 @@ public final class ProcessUse {
         return residentMebibytes(lines("/proc/" + pid + "/status"));
     }
 
-    /** With all the programs that it ran and that have ended. */
+    /** CPU time, including that of child processes that have exited. */
     public static double cpuSecondsWithChildren(long pid) {
         return cpuSecondsWithChildren(String.join(" ", lines("/proc/" + pid + "/stat")));
     }
@@ -63,7 +63,7 @@ public final class ProcessUse {
         return number("VmRSS:", status) / 1024.0;
     }
 
-    /** What no other process can share, and the kernel cannot read again from a file; in million bytes. */
+    /** Resident memory that is neither shared nor file-backed, in millions of bytes. */
     public static double privateMegabytes(long pid) {
         return number("RssAnon:", lines("/proc/" + pid + "/status")) * 1024 / 1e6;
     }

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
-/** One figure, measured several times. A run in which it never came about is counted, not left out. */
+/**
+ * One figure, measured several times. A run in which the awaited event never happened counts as a miss instead of being
+ * dropped.
+ */
 public final class Series {
     private final List<Double> values = new ArrayList<>();
     private int missed;
@@ -35,7 +38,7 @@ public final class Series {
         return values.isEmpty() && missed == 0;
     }
 
-    /** The value in the middle; a run that missed counts as longer than any other. Empty when that is the middle. */
+    /** Returns the median, counting a miss as longer than any value. Empty if the median is a miss. */
     public OptionalDouble median() {
         List<Double> sorted = new ArrayList<>(values);
         sorted.addAll(Collections.nCopies(missed, Double.POSITIVE_INFINITY));

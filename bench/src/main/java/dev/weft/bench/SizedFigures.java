@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Figures that are measured in meshes of several sizes, each several times: a row a figure, a column a size. */
+/** Figures measured repeatedly at several mesh sizes: one row per figure, one column per size. */
 public final class SizedFigures {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -31,7 +31,7 @@ public final class SizedFigures {
                 .add(value);
     }
 
-    /** The table for people. */
+    /** Formats the figures as a text table. */
     public List<String> table() {
         TreeSet<Integer> sizes = new TreeSet<>();
         rows.values().forEach(cells -> sizes.addAll(cells.keySet()));

@@ -2,13 +2,13 @@ package dev.weft.bench;
 
 import java.util.List;
 
-/** The figures of a bench, for people. */
+/** Lays out bench results as a text table. */
 public final class TextTable {
     private static final String GAP = "  ";
 
     private TextTable() {}
 
-    /** Columns as wide as their widest cell. */
+    /** Pads each column to its widest cell. */
     public static List<String> aligned(List<List<String>> rows) {
         int[] widths = new int[rows.get(0).size()];
         for (List<String> row : rows) {

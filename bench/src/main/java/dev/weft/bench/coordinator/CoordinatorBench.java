@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** {@code ./run bench coordinator}: one coordinator, a process of its own, and all its machines in this one. */
+/** {@code ./run bench coordinator}: runs a coordinator in a separate process and all its machines in this one. */
 final class CoordinatorBench {
     private static final String USAGE = """
             Usage: ./run bench coordinator [--machines 1000,5000] [--kills 5] [--seconds 20] [--json FILE]
@@ -45,7 +45,7 @@ final class CoordinatorBench {
     private int seconds = 20;
     private Optional<Path> json = Optional.empty();
 
-    /** What came out. CPU is in percent of one core. */
+    /** The results for one size. CPU is in percent of one core. */
     record Figures(
             int machines,
             double inStepSeconds,
@@ -56,7 +56,7 @@ final class CoordinatorBench {
             double sentKibibytesPerSecond,
             List<Long> deadMillis) {}
 
-    /** All that a run has measured. */
+    /** All results of a run. */
     record Results(List<Figures> sizes, List<DetectionBench.Times> detection) {}
 
     private CoordinatorBench() {}
@@ -196,7 +196,7 @@ final class CoordinatorBench {
         }
     }
 
-    /** Below those that the system gives to the machines' sockets. */
+    /** Finds a free port below the ephemeral range that the machines' sockets use. */
     private static InetSocketAddress freePort() throws IOException {
         for (int port = 21_000; ; port++) {
             InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);

@@ -22,8 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * How soon all others show a machine dead, led by a coordinator and by each other: the same real nodes, on loopback and
- * in one process.
+ * Measures how soon all other nodes show a machine as dead, with a coordinator and with gossip. Both use the same real
+ * nodes, on loopback in one process.
  */
 public final class DetectionBench {
     public static final int MACHINES = 10;
@@ -33,11 +33,11 @@ public final class DetectionBench {
     private DetectionBench() {}
 
     /**
-     * Under one control plane, in milliseconds, the shortest first.
+     * Detection times for one control plane, in milliseconds, ascending.
      *
      * @param plane {@code coordinator} or {@code gossip}
-     * @param killed its process ends, and the machine says so to whoever asks
-     * @param silent nothing answers
+     * @param killed the process exits, and its host reports the port as closed
+     * @param silent the host stops responding
      */
     public record Times(String plane, List<Long> killed, List<Long> silent) {}
 
@@ -84,14 +84,14 @@ public final class DetectionBench {
                 Awaited.await(machine.planes(), snapshot -> snapshot.view().count(MemberStatus.ALIVE) == count));
     }
 
-    /** Ends the last one. */
+    /** Stops the last machine and returns the detection time in milliseconds. */
     private static long kill(List<Machine> machines, boolean silently) throws IOException {
         LockSupport.parkNanos(QUIET.toNanos());
         Machine killed = machines.remove(machines.size() - 1);
         NodeId id = killed.planes().snapshot().self();
         long begin = System.nanoTime();
         killed.planes().close();
-        // Whoever holds the port and never reads is as silent as a machine without power.
+        // A socket that holds the port but never reads is as silent as a powered-off machine.
         try (DatagramSocket socket = new DatagramSocket(null)) {
             if (silently) {
                 socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), killed.port()));

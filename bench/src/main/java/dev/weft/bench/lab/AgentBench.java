@@ -23,7 +23,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code ./run bench agent}: runs inside namespaces that {@code ./run} has made for it. */
+/** {@code ./run bench agent}: runs inside namespaces created by {@code ./run}. */
 @Command(
         name = "./run bench agent",
         description = "Measures whole agents in a lab on this machine: start to ready, memory, and CPU at rest.",
@@ -36,7 +36,7 @@ final class AgentBench extends MeshBench {
     private static final Duration SEEN_LIMIT = Duration.ofSeconds(30);
     private static final Pattern READY = Pattern.compile("event=ready .*tookMillis=\"?(\\d+)");
 
-    /** In hellos of Java that ran beside it, as the next one. */
+    /** This limit and the next are multiples of a {@link JavaHello} run measured alongside. */
     private static final double MAX_READY_HELLOS = 10;
 
     private static final double MAX_CPU_HELLOS_A_MINUTE = 5;

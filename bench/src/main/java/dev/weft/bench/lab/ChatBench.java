@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ./run bench chat}: runs inside namespaces that {@code ./run} has made for it. */
+/** {@code ./run bench chat}: runs inside namespaces created by {@code ./run}. */
 @Command(
         name = "./run bench chat",
         description = {
@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
 final class ChatBench extends BenchCommand {
     private static final int MAX_NODES = 20;
     private static final int MAX_RUNS = 20;
-    /** Each author's newest 10,000 are kept. */
+    /** The chat keeps each author's newest 10,000 messages. */
     private static final int MAX_MESSAGES = 10_000;
 
     private static final int MAX_BYTES = 3_500;
@@ -89,17 +89,17 @@ final class ChatBench extends BenchCommand {
     @Option(names = "--bytes", defaultValue = "100", description = "Length of a text (default: ${DEFAULT-VALUE}).")
     private int bytes;
 
-    /** The labs' folders: on a real disk. */
+    /** Holds the labs' folders; should be on a real disk. */
     @Parameters(hidden = true, description = "The folder that all labs are in.")
     private Path folder;
 
     /**
-     * How one run is made.
+     * The parameters of a run.
      *
-     * @param messages by all nodes together
-     * @param outstanding at one time by each node
-     * @param single timed one by one
-     * @param missed 0 for none
+     * @param messages the total that all nodes write
+     * @param outstanding concurrent requests per node
+     * @param single the number of messages timed individually
+     * @param missed the number of messages that a node misses; 0 for none
      */
     record Settings(int runs, int messages, int outstanding, int single, int missed, int bytes) {}
 

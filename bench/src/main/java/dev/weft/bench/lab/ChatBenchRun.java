@@ -19,7 +19,7 @@ import java.util.function.IntFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** What {@link ChatBench} measures in one lab. */
+/** Runs the {@link ChatBench} measurements in one lab. */
 final class ChatBenchRun implements AutoCloseable {
     /** About as long as the frame of a short message. */
     static final int ECHO_BYTES = 350;
@@ -30,13 +30,13 @@ final class ChatBenchRun implements AutoCloseable {
     private static final long PERIOD_MICROS = 20_000;
     private static final long LIMIT_MILLIS = 180_000;
 
-    /** Messages of one request, where a program writes many. */
+    /** Messages per request in the batched measurement. */
     static final int TOGETHER = 20;
 
-    /** Runs before those that count. */
+    /** Unmeasured warm-up runs. */
     static final int WARM_UPS = 12;
 
-    /** So many messages go before those that are timed one by one: nobody listened until then. */
+    /** Warm-up messages before the individually timed ones, because the event stream has had no listener until then. */
     private static final int FIRST_SINGLE = 150;
 
     private static final Figure DISK_50 = millis("diskP50Millis", "one append that is on the disk, ms: p50");
@@ -104,7 +104,7 @@ final class ChatBenchRun implements AutoCloseable {
         each(ProcessUse::residentMebibytes).forEach(value -> figures.add(MEMORY_AFTER, size, value));
     }
 
-    /** Java gets faster while it runs, and ten chats on few cores take long for that. */
+    /** The JVM speeds up as it runs, which takes a long time with ten chats on a few cores. */
     private void warmUp() {
         for (int run = 1; run <= WARM_UPS; run++) {
             double rate = rate(all("warm" + run, settings.messages(), everybody()));
@@ -124,7 +124,7 @@ final class ChatBenchRun implements AutoCloseable {
         String address = meshAddress(2);
         long port = load(2).ask("serve", address, ECHO_BYTES).get(0);
         percentiles(ECHO_50, ECHO_99, load(1).ask("echo", address, port, count, PERIOD_MICROS, ECHO_BYTES));
-        // Somebody who looks at the second node, and goes away again.
+        // Simulates a user who watches the second node and then disconnects.
         try (LoadProcess face = LoadProcess.start(lab, 2, settings.bytes())) {
             face.ask("listen");
             load(1).ask("pace", "first" + run, FIRST_SINGLE, PERIOD_MICROS);
@@ -139,7 +139,9 @@ final class ChatBenchRun implements AutoCloseable {
         figures.add(nearlyAll, size, Percentile.of(micros, 99) / 1_000.0);
     }
 
-    /** When the first was handed over, when the last was stored by its author, and when all had all. */
+    /**
+     * When the first message was submitted, when the last was stored by its author, and when every node had them all.
+     */
     private record Course(long startNanos, long storedNanos, long doneNanos) {}
 
     private void throughput(int run) {
@@ -163,9 +165,10 @@ final class ChatBenchRun implements AutoCloseable {
     }
 
     /**
-     * These nodes write so many together; returns when each of them has all, and nothing is shown twice or missing.
+     * Has the nodes write {@code count} messages in total, waits until each has them all, and checks for duplicate or
+     * missing ones.
      *
-     * @param together messages of one request
+     * @param together messages per request
      */
     private Course all(String tag, int count, int together, List<Integer> nodes) {
         List<Long> before = atOnce(nodes, node -> load(node).ask("count").get(0));
@@ -215,7 +218,7 @@ final class ChatBenchRun implements AutoCloseable {
         lab.start(List.of(last));
         List<Long> moments = load(last).ask("await", 1, settings.missed(), LIMIT_MILLIS);
         figures.add(RECOVERED, size, (moments.get(1) - start) / 1e9);
-        // So few that all were there at the first look tell no rate.
+        // No rate can be computed if all messages appeared in a single poll.
         if (moments.get(1) > moments.get(0)) {
             figures.add(RECOVERED_RATE, size, settings.missed() / ((moments.get(1) - moments.get(0)) / 1e9));
         }
@@ -237,7 +240,7 @@ final class ChatBenchRun implements AutoCloseable {
                 .toList();
     }
 
-    /** Does it for all of them at the same time. */
+    /** Runs {@code work} for all given nodes in parallel. */
     private <T> List<T> atOnce(List<Integer> nodes, IntFunction<T> work) {
         List<CompletableFuture<T>> doing = nodes.stream()
                 .map(node -> CompletableFuture.supplyAsync(() -> work.apply(node), threads))

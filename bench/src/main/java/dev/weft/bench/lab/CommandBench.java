@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ./run bench commands}: runs inside namespaces that {@code ./run} has made for it. */
+/** {@code ./run bench commands}: runs inside namespaces created by {@code ./run}. */
 @Command(
         name = "./run bench commands",
         description = "Measures how soon commands have answered, beside wg show, serf members and Java's own hello.",
@@ -30,18 +30,18 @@ final class CommandBench extends BenchCommand {
     private static final int MAX_RUNS = 1_000;
     private static final String HELLO = "hello";
 
-    /** How long a command may take, in hellos of Java that ran beside it. */
+    /** Each command's time limit, in multiples of a {@link JavaHello} run measured alongside. */
     private static final Map<String, Double> LIMITS =
             Map.of("weft status", 0.6, "weft members", 0.6, "weft --version", 1.6, "weft plan", 5.0);
 
     @Option(names = "--runs", defaultValue = "20", description = "How often each is run (default: ${DEFAULT-VALUE}).")
     private int runs;
 
-    /** The lab has folders of its own. */
+    /** Ignored, because the lab has its own folders. */
     @Parameters(hidden = true, description = "An empty folder.")
     void folder(Path unused) {}
 
-    /** What one command took, run by run. */
+    /** One command's duration in each run. */
     private record Times(List<String> command, List<Double> millis) {
         double median() {
             double[] sorted =
@@ -72,7 +72,7 @@ final class CommandBench extends BenchCommand {
         return end(figures, Map.of("nodes", NODES, "runs", runs));
     }
 
-    /** They take turns, so that whatever else this machine does is shared by all. */
+    /** Interleaves the commands, so that background load affects them equally. */
     private void measure(Lab lab) throws IOException, InterruptedException {
         Map<String, Times> all = new LinkedHashMap<>();
         for (String words : List.of("weft status", "weft members", "weft --version", "weft plan", "wg show")) {
@@ -80,7 +80,7 @@ final class CommandBench extends BenchCommand {
         }
         all.put(HELLO, new Times(JavaHello.command(), new ArrayList<>()));
         Map<String, Double> cpuSeconds = new LinkedHashMap<>();
-        for (int run = 0; run <= runs; run++) { // the first only fills the page cache
+        for (int run = 0; run <= runs; run++) { // run 0 only warms the page cache
             System.err.println("run " + run + " of " + runs);
             for (Map.Entry<String, Times> each : all.entrySet()) {
                 double before = JavaHello.cpuSecondsOfChildren();
@@ -108,7 +108,7 @@ final class CommandBench extends BenchCommand {
                         Objects.requireNonNull(all.get(words)).median() / hello));
     }
 
-    /** In the first node, as somebody who is logged in there. */
+    /** Runs a command on the first node, as a logged-in user would. */
     private static double run(Lab lab, List<String> words) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(lab.inNode(1, words))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)

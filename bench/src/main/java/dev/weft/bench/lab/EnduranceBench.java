@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code ./run bench endurance}: runs inside namespaces that {@code ./run} has made for it. */
+/** {@code ./run bench endurance}: runs inside namespaces created by {@code ./run}. */
 @Command(
         name = "./run bench endurance",
         description = "Lets a mesh rest for an hour, and compares what its agents take at the end with what they took"
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs the command
 final class EnduranceBench extends MeshBench {
     private static final int MAX_MINUTES = 10_080;
-    /** Until then Java still compiles, and collects for the first times. */
+    /** Allows for JIT compilation and the first garbage collections. */
     private static final Duration SETTLE = Duration.ofMinutes(5);
 
     private static final int SIGNS_OF_LIFE = 6;
@@ -38,7 +38,7 @@ final class EnduranceBench extends MeshBench {
             description = "How long it rests, after five minutes to settle (default: ${DEFAULT-VALUE}).")
     private int minutes;
 
-    /** What an agent takes. */
+    /** An agent's resource usage. */
     private record Use(double megabytes, double privateMegabytes, int threads, double cpuSeconds) {
         static Use of(long pid) {
             return new Use(

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** What Java alone needs: limits are given in it, so that they hold on any machine, whatever else runs there. */
+/**
+ * A hello-world program that measures the cost of the JVM alone. Limits are multiples of this cost, so that they hold
+ * on any machine and under any load.
+ */
 final class JavaHello {
     private JavaHello() {}
 
@@ -17,9 +20,9 @@ final class JavaHello {
     }
 
     /**
-     * One run of it.
+     * The cost of one run.
      *
-     * @param cpuSeconds on all processors together
+     * @param cpuSeconds summed over all processors
      */
     record Run(double seconds, double cpuSeconds) {}
 
@@ -60,7 +63,7 @@ final class JavaHello {
         return new Run(seconds, cpuSecondsOfChildren() - before);
     }
 
-    /** Of all that this process started and that have ended. */
+    /** CPU time of all child processes that have exited. */
     static double cpuSecondsOfChildren() {
         long self = ProcessHandle.current().pid();
         return ProcessUse.cpuSecondsWithChildren(self) - ProcessUse.cpuSeconds(self);

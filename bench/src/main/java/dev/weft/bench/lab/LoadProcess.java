@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A {@link ChatLoad} inside one node: each order is answered with numbers. */
+/** A {@link ChatLoad} process inside one node. It responds to each command with numbers. */
 final class LoadProcess implements AutoCloseable {
     private static final long END_SECONDS = 10;
 
@@ -66,7 +66,7 @@ final class LoadProcess implements AutoCloseable {
         }
     }
 
-    /** Gives an order and waits for its answer. */
+    /** Sends a command and waits for the response. */
     List<Long> ask(Object... words) {
         String order = String.join(" ", Stream.of(words).map(String::valueOf).toList());
         try {
@@ -87,7 +87,7 @@ final class LoadProcess implements AutoCloseable {
         }
     }
 
-    /** It ends with its input. */
+    /** Closes the process's input, which makes it exit. */
     @Override
     public void close() {
         try {

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What the benches of a mesh of some size have in common. */
+/** Base class for benches that run a mesh of configurable size. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs the command
 abstract class MeshBench extends BenchCommand {
     private static final int MAX_NODES = 50;
@@ -22,10 +22,10 @@ abstract class MeshBench extends BenchCommand {
 
     protected final Figures figures = new Figures();
 
-    /** Measures, and fills the figures. */
+    /** Runs the measurement and records the figures. */
     protected abstract void measure() throws IOException, InterruptedException;
 
-    /** How it was measured, beside the number of nodes. */
+    /** The settings of the measurement, other than the number of nodes. */
     protected abstract Map<String, Object> settings();
 
     @Override

@@ -18,7 +18,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code ./run bench page}: runs inside namespaces that {@code ./run} has made for it. */
+/** {@code ./run bench page}: runs inside namespaces created by {@code ./run}. */
 @Command(
         name = "./run bench page",
         description = "Measures what an agent spends while a browser shows its page, and while none does.",
@@ -41,7 +41,7 @@ final class PageBench extends MeshBench {
             description = "Seconds that each is measured for (default: ${DEFAULT-VALUE}).")
     private int restSeconds;
 
-    /** An agent whose page nobody opens: what grows there too is not the page's. */
+    /** PID of a control agent whose page is never opened. Growth that also occurs there is not caused by the page. */
     private long unseen;
 
     public static void main(String[] arguments) {

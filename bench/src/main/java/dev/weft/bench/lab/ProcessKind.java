@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** What the processes of a lab are, so that the processor's time can be told apart. */
+/** The kinds of process in a lab, for breaking down CPU time. */
 enum ProcessKind {
     CHAT("weft-chat.jar", "Chats", "all chats"),
     AGENT("dev.weft.agent.cli.Weft", "Agents", "all agents"),
     TUNNEL("wireguard-go", "Tunnels", "all wireguard-go"),
     WRITER("dev.weft.bench.load.ChatLoad", "Writers", "the programs that write the messages");
 
-    /** What the command line of such a process has in it, and no other's. */
+    /** A string that occurs only in the command lines of this kind of process. */
     private final String mark;
 
     private final String key;
@@ -27,12 +27,12 @@ enum ProcessKind {
         this.words = words;
     }
 
-    /** What all of them together use for one message. */
+    /** The figure for CPU time per message, summed over all processes of this kind. */
     Figure cpuPerMessage() {
         return new Figure("cpuMillisPerMessageOf" + key, "  of " + words, 2, false);
     }
 
-    /** What all processes of each kind have used of the processor since they began; the bench sees only its own lab. */
+    /** Returns the CPU time used so far by each kind of process. The bench sees only its own lab. */
     static Map<ProcessKind, Double> cpuSeconds() {
         Map<ProcessKind, Double> used = new EnumMap<>(ProcessKind.class);
         ProcessHandle.allProcesses().map(ProcessHandle::pid).forEach(pid -> {

@@ -23,7 +23,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code ./run bench rules}: runs inside namespaces that {@code ./run} has made for it. */
+/** {@code ./run bench rules}: runs inside namespaces created by {@code ./run}. */
 @Command(
         name = "./run bench rules",
         description = "Measures access rules: how soon all members of a mesh enforce new ones, and what many rules cost"
@@ -81,7 +81,7 @@ final class RulesBench extends MeshBench {
         Total with = new Total();
         Total without = new Total();
         try (GuardedTransfer transfer = new GuardedTransfer(folder, MEMBERS, RULES)) {
-            // The first are for the virtual machine alone.
+            // The first builds only warm up the JVM.
             for (int build = -WARM_UP_BUILDS; build < BUILDS; build++) {
                 double cpu = ProcessUse.cpuSecondsWithChildren(
                         ProcessHandle.current().pid());
@@ -95,7 +95,7 @@ final class RulesBench extends MeshBench {
             }
             transfer.send();
             for (int turn = 0; turn < turns; turn++) {
-                // Without, with; with, without: what changes steadily harms both alike.
+                // Alternate the order, so that steady drift affects both cases equally.
                 for (boolean on : turn % 2 == 0 ? new boolean[] {false, true} : new boolean[] {true, false}) {
                     long unused = transfer.guard(on);
                     (on ? with : without).add(transfer.watch(WATCHED_MILLIS));
@@ -117,7 +117,7 @@ final class RulesBench extends MeshBench {
                 100 * (with.cpuPerByte() / without.cpuPerByte() - 1));
     }
 
-    /** Of several whiles. */
+    /** Totals over several measurement intervals. */
     private static final class Total {
         private double bytes;
         private double seconds;
@@ -165,7 +165,7 @@ final class RulesBench extends MeshBench {
         return (System.nanoTime() - start) / 1e9;
     }
 
-    /** Each agent speaks for itself: of others it tells what it has heard. */
+    /** Asks the node's own agent, because an agent's information about other nodes is second-hand. */
     private static boolean enforces(LabFolder place, int node) {
         String name = "node" + node;
         RulesJson rules = new AgentClient(place.node(name).socket()).get("/v1/rules", RulesJson.class);

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes orders, a line each, from standard input, and answers each with one line: {@code ok} and numbers, or
- * {@code failed} and why. Moments are nanoseconds of the machine's monotonic clock, which all processes share;
+ * Reads one command per line from standard input and responds to each with one line: {@code ok} and numbers, or
+ * {@code failed} and a reason. Timestamps are nanoseconds on the machine's monotonic clock, which all processes share;
  * durations are microseconds.
  */
 public final class ChatLoad {
@@ -30,7 +30,7 @@ public final class ChatLoad {
         this.progress = new Progress(daemon);
     }
 
-    /** Arguments: the chat's state folder, the name of the node, and how many bytes a text has. */
+    /** Arguments: the chat's state folder, the node name, and the text length in bytes. */
     public static void main(String[] arguments) throws IOException {
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         ChatLoad load = new ChatLoad(Path.of(arguments[0]), arguments[1], Integer.parseInt(arguments[2]));
@@ -69,7 +69,7 @@ public final class ChatLoad {
             case "pace" -> { // tag, count, period
                 return numbers(writer.pace(order[1], number(order[2]), number(order[3])));
             }
-            case "write" -> { // tag, count, outstanding, messages of one request
+            case "write" -> { // tag, count, outstanding, messages per request
                 long start = System.nanoTime();
                 writer.write(order[1], number(order[2]), number(order[3]), number(order[4]));
                 return start + " " + System.nanoTime();
@@ -78,7 +78,7 @@ public final class ChatLoad {
                 Progress.Count count = progress.now();
                 return count.all() + " " + count.gaps();
             }
-            case "await" -> { // how many count as the first, how many are all, limit
+            case "await" -> { // count that marks the first arrival, final count, limit
                 Progress.Moments moments = progress.await(number(order[1]), number(order[2]), number(order[3]));
                 return moments.firstNanos() + " " + moments.allNanos();
             }

@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The chat of this node, as its faces see it. Where it listens is read anew each time: it may have been started again.
- */
+/** HTTP client for this node's chat daemon. Rereads the address each time, because the daemon may have restarted. */
 final class Daemon {
     private static final int LIMIT_MILLIS = 30_000;
 
@@ -31,7 +29,7 @@ final class Daemon {
         return answer(open(path));
     }
 
-    /** The stream of events; whatever happens after this returned is in it. */
+    /** Opens the event stream, which includes every event after this call returns. */
     InputStream events() throws IOException {
         HttpURLConnection connection = open("/v1/events");
         requireGood(connection);

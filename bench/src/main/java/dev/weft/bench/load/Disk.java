@@ -9,11 +9,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the disk takes for one write that survives a power cut, without any database. */
+/** Measures the latency of one durable disk write, without a database. */
 final class Disk {
     private Disk() {}
 
-    /** Appends, and waits for the disk, at a steady pace; returns how long each took. */
+    /** Appends and syncs at a steady pace; returns how long each write took. */
     static List<Long> append(Path folder, int count, long periodMicros, int bytes) throws IOException {
         Path file = Files.createTempFile(folder, "bench", ".probe");
         List<Long> micros = new ArrayList<>();

@@ -10,13 +10,13 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the same mesh takes when there is no chat: bytes there and back over one TCP connection. */
+/** Measures the mesh's latency without the chat: round trips over one TCP connection. */
 final class Echo {
     private static final int LIMIT_MILLIS = 10_000;
 
     private Echo() {}
 
-    /** Gives back what comes; returns the port. */
+    /** Starts an echo server and returns its port. */
     static int serve(InetAddress address, int bytes) throws IOException {
         ServerSocket server = new ServerSocket();
         server.bind(new InetSocketAddress(address, 0));
@@ -38,7 +38,7 @@ final class Echo {
                     out.write(all);
                 }
             } catch (IOException e) {
-                // The other side has what it wanted.
+                // The client has finished.
             }
         }
     }

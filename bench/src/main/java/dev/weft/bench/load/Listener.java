@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Somebody who looks at the chat: hears each message as it is shown, and notes how long that took since it was handed
- * over.
- */
+/** Follows the chat's event stream and records each message's latency from submission to display. */
 final class Listener {
     private static final String DATA = "data: ";
 
@@ -23,7 +20,7 @@ final class Listener {
     private final Set<String> seen = new HashSet<>();
     private String failure = "";
 
-    /** All machines of the lab are one, so there is one clock. */
+    /** All lab nodes run on one machine, so they share a clock. */
     static Listener start(Daemon daemon) throws IOException {
         Listener listener = new Listener();
         InputStream stream = daemon.events();
@@ -59,7 +56,7 @@ final class Listener {
         }
     }
 
-    /** What each message with this tag took, once so many were shown. */
+    /** Waits until {@code count} messages with this tag have been shown, and returns their latencies. */
     synchronized List<Long> await(String tag, int count, long limitMillis) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + limitMillis * 1_000_000;
         while (micros.getOrDefault(tag, List.of()).size() < count) {

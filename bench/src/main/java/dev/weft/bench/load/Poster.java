@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * One kept connection that posts messages. Java's own client takes half as much CPU for a request as a chat does, and
- * the bench shares the processors with the chats.
+ * Posts messages over one persistent connection. The JDK's client uses half as much CPU per request as the chat itself,
+ * and the bench shares the processors with the chats.
  */
 final class Poster implements AutoCloseable {
     private static final int MAX_ANSWER_BYTES = 64 * 1024;

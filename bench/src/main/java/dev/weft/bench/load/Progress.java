@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a daemon has by now, by its own counters; and, in the end, what it really shows. */
+/** Tracks a daemon's progress through its counters, and finally checks which messages it actually shows. */
 final class Progress {
     private static final long LOOK_NANOS = 25_000_000;
     private static final int PAGE = 500;
@@ -41,7 +41,7 @@ final class Progress {
         return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
     }
 
-    /** When the first of what is awaited was seen to be there, and when all was, without a gap. */
+    /** When the first awaited message was seen, and when all had arrived without a gap. */
     record Moments(long firstNanos, long allNanos) {}
 
     Moments await(long more, long all, long limitMillis) throws IOException {
@@ -63,7 +63,7 @@ final class Progress {
         }
     }
 
-    /** How many different messages with this tag are shown, and how often one is shown that was shown already. */
+    /** The number of distinct messages shown with a tag, and the number of duplicates. */
     record Shown(int messages, int repeated) {}
 
     Shown shown(String tag) throws IOException {
@@ -79,7 +79,7 @@ final class Progress {
                 }
             });
             Matcher order = ORDER.matcher(json);
-            // Messages of one run stand together.
+            // The messages of one run are contiguous.
             boolean isOver = known > 0 && seen.size() == known;
             if (isOver || !json.contains("\"more\":true") || !order.find()) {
                 break;

@@ -4,16 +4,13 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The texts of the bench's messages: which run, which of it, and when it was handed to the daemon, filled up to a
- * length.
- */
+/** Builds and parses bench message texts: run tag, message id and submission time, padded to a given length. */
 final class Texts {
     private static final Pattern TEXT = Pattern.compile("\"text\":\"bench/([^/\"]+)/([^/\"]+)/(\\d+)/");
 
     private Texts() {}
 
-    /** One message of the bench that was found in some JSON. */
+    /** A bench message found in JSON text. */
     record Found(String tag, String id, long sentNanos) {}
 
     static String of(String tag, String id, long nanos, int bytes) {

@@ -10,7 +10,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/** Writes messages to all. */
+/** Writes group messages. */
 final class Writer {
     private final Daemon daemon;
     private final String node;
@@ -23,9 +23,9 @@ final class Writer {
     }
 
     /**
-     * So many requests at one time are on their way to the disk, and as soon as one is there the next is made.
+     * Keeps {@code outstanding} requests in flight, sending the next as soon as one is stored.
      *
-     * @param together messages of one request
+     * @param together messages per request
      */
     void write(String tag, int count, int outstanding, int together) throws IOException, InterruptedException {
         AtomicInteger next = new AtomicInteger();
@@ -52,7 +52,7 @@ final class Writer {
         }
     }
 
-    /** One after the other, at a steady pace; returns how long each took to be stored. */
+    /** Sends messages one at a time at a steady pace; returns how long each took to be stored. */
     List<Long> pace(String tag, int count, long periodMicros) throws IOException {
         List<Long> micros = new ArrayList<>();
         long start = System.nanoTime();
@@ -75,7 +75,7 @@ final class Writer {
         poster.send(texts);
     }
 
-    /** Waiting for a moment. */
+    /** Sleeps until a given time. */
     static final class Pace {
         private Pace() {}
 

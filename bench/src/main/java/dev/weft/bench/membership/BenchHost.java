@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A process of the bench: one node, or many of them in one Java. It does what its standard input says ({@code start},
- * {@code stop NAME}, {@code counters}, {@code leave}), prints what its nodes see, and ends with its standard input.
+ * A bench process that hosts one or more nodes. It reads commands from standard input ({@code start}, {@code stop
+ * NAME}, {@code counters}, {@code leave}), prints its nodes' observations, and exits when the input ends.
  */
 final class BenchHost {
-    /** To be followed by an empty folder; first of all arguments. */
+    /** Must be the first argument, followed by an empty folder. */
     static final String REHEARSE = "--rehearse";
 
     private static final int WORDS_A_NODE = 3;
@@ -38,7 +38,8 @@ final class BenchHost {
             host.nodes.put(arguments[i], new BenchNode(arguments[i], Path.of(arguments[i + 1]), arguments[i + 2]));
         }
         if (first > 0) {
-            // One that comes in the middle would stop all nodes together; each on its own would stop for its own share.
+            // A collection mid-run would pause all nodes at once, whereas separate processes would each pause only for
+            // their own share.
             System.gc();
         }
         host.nodes.values().forEach(node -> node.say(Kind.READY, "", 0));
@@ -50,7 +51,7 @@ final class BenchHost {
         host.nodes.values().parallelStream().forEach(BenchNode::close);
     }
 
-    /** Whether to wait for the next one. */
+    /** Executes a command and returns whether to wait for another. */
     private boolean obey(String order) throws InterruptedException {
         String[] words = order.split(" ", -1);
         switch (words[0]) {

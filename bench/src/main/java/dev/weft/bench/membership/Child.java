@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One process of the bench, whose lines are read as they come. */
+/** A child process of the bench, whose output lines are read as they arrive. */
 final class Child {
     private static final long END_LIMIT_SECONDS = 30;
 
@@ -40,7 +40,7 @@ final class Child {
         try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
             reader.lines().forEach(lines);
         } catch (IOException | UncheckedIOException e) {
-            // The process was killed; what it said until then has been read.
+            // The process was killed; its output up to then has been read.
         }
     }
 
@@ -67,7 +67,7 @@ final class Child {
         process.destroyForcibly();
     }
 
-    /** Kills it, and returns when it has let go what it held, such as its port. */
+    /** Kills the process and waits until it has released its resources, such as its port. */
     void end() {
         process.destroyForcibly()
                 .onExit()

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The processes of a fleet's nodes, by the names of the nodes. */
+/** A fleet's processes, by node name. */
 final class Children {
     private final Map<String, Child> byName = new LinkedHashMap<>();
 
@@ -20,7 +20,7 @@ final class Children {
         return child;
     }
 
-    /** Those whose process has not ended. */
+    /** The nodes whose process is still running. */
     List<String> running() {
         return byName.entrySet().stream()
                 .filter(child -> child.getValue().runs())
@@ -28,7 +28,7 @@ final class Children {
                 .toList();
     }
 
-    /** Returns when it was told to end. */
+    /** Kills the node's process and returns the time of the signal. */
     long kill(String name) throws InterruptedException {
         Child child = get(name);
         long at = System.currentTimeMillis();
@@ -37,7 +37,7 @@ final class Children {
         return at;
     }
 
-    /** Waits until it has ended by itself, and forgets it. */
+    /** Waits for the process to exit by itself, then removes it. */
     void awaitEnd(String name) throws InterruptedException {
         get(name).awaitEnd();
         byName.remove(name);

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 
-/** The state folders of a network that nobody runs yet: {@code n0} has founded it, the others are to join. */
+/**
+ * The state folders of a network that is not running yet: {@code n0} has founded it, and the others are ready to join.
+ */
 final class Enrolled {
     private static final int INVITE_USES = 1_000;
 
@@ -16,9 +18,9 @@ final class Enrolled {
     private final String token;
 
     /**
-     * Founds it.
+     * Founds the network.
      *
-     * @param address the founder's
+     * @param address the founder's address
      */
     Enrolled(Path folder, String address, int nodes) throws InterruptedException {
         this.folder = folder;

@@ -3,56 +3,56 @@ package dev.weft.bench.membership;
 import java.util.List;
 import java.util.Map;
 
-/** The nodes of one system, whatever it is. Names are {@code n0}, {@code n1}, …; {@code n0} is whom the others ask. */
+/** The nodes of one system under test. They are named {@code n0}, {@code n1}, …, and join through {@code n0}. */
 interface Fleet extends AutoCloseable {
     Journal journal();
 
-    /** The processes that nodes have of their own. */
+    /** The processes that host a single node. */
     Children children();
 
-    /** Loads what can be loaded before any node talks to another. */
+    /** Loads as much as possible before the nodes start to communicate. */
     void prepare() throws InterruptedException;
 
-    /** Starts all nodes at once, with nothing but the address of {@code n0}; returns when that began. */
+    /** Starts all nodes at once, each knowing only the address of {@code n0}; returns the start time. */
     long startAll();
 
-    /** The names of those that run. */
+    /** The names of the running nodes. */
     List<String> running();
 
-    /** Gives a few nodes processes of their own, where all share one; nothing else may be killed. */
+    /** If all nodes share a process, moves a few into their own processes. Only those may be killed. */
     default void setApart() throws InterruptedException {}
 
-    /** Those that run in a process of their own. */
+    /** The nodes that run in their own process. */
     default List<String> alone() {
         return running();
     }
 
-    /** How many share a process. */
+    /** The number of nodes that share a process. */
     default int shared() {
         return 0;
     }
 
-    /** SIGKILL; returns when. */
+    /** Sends SIGKILL and returns the time of the signal. */
     default long kill(String name) throws InterruptedException {
         return children().kill(name);
     }
 
-    /** Its IPv4 address. */
+    /** The node's IPv4 address. */
     String addressOf(String name);
 
-    /** Starts a killed node again; returns when. */
+    /** Restarts a killed node and returns the start time. */
     long restart(String name) throws InterruptedException;
 
-    /** Orders a node to leave; returns when. */
+    /** Tells a node to leave and returns the time of the command. */
     long leave(String name) throws InterruptedException;
 
-    /** Puts a node of another name in the place of the one that left; returns that name. */
+    /** Replaces a node that has left with a new one, and returns the new name. */
     String replace(String name) throws InterruptedException;
 
-    /** All processes, by the node that is alone in it, or by another name where several share one. */
+    /** All PIDs by node name. A shared process is listed under a separate name. */
     Map<String, Long> pids();
 
-    /** The nodes' own counters, summed over all that run; empty when they keep none. */
+    /** The nodes' own counters, summed over all running nodes; empty if they keep none. */
     Map<String, Long> counters() throws InterruptedException;
 
     @Override

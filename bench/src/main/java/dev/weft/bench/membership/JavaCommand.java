@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How the bench starts the Javas of its nodes; to be followed by a {@link BenchHost}'s arguments. */
+/** The JVM command lines for the bench's nodes. Callers append the {@link BenchHost} arguments. */
 final class JavaCommand {
-    /** So much that the collector, which stops all nodes together, seldom has to run. */
+    /** Large enough that garbage collection, which pauses all nodes at once, is rare. */
     private static final int MEBIBYTES_A_NODE = 24;
 
     private JavaCommand() {}
 
-    /** As an agent is started: small. */
+    /** Uses a small heap, as an agent does. */
     static List<String> ofOne() {
         return command("-Xmx64m");
     }
@@ -27,7 +27,7 @@ final class JavaCommand {
                 "-XX:+AlwaysPreTouch");
     }
 
-    /** All get what the bench itself was given: the flags of an agent. */
+    /** Passes on the bench's own JVM flags, which are those of an agent. */
     private static List<String> command(String... options) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** All that the nodes of one network said, in the order in which it arrived. */
+/** All sightings reported by the nodes of one network, in order of arrival. */
 final class Journal {
     private static final int MAX_SIGHTINGS = 5_000_000;
     private static final long LOOK_MILLIS = 20;
@@ -23,12 +23,12 @@ final class Journal {
         return sightings.size();
     }
 
-    /** What was said since the journal had that size. */
+    /** Returns the sightings added since the journal had the given size. */
     synchronized List<Sighting> since(int size) {
         return List.copyOf(sightings.subList(size, sightings.size()));
     }
 
-    /** Waits until what was said since then fulfils the condition; false when it did not in time. */
+    /** Waits until the sightings from index {@code since} on satisfy the condition; returns false on timeout. */
     boolean await(int since, Duration limit, Predicate<List<Sighting>> condition) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         do {
@@ -40,7 +40,7 @@ final class Journal {
         return condition.test(since(since));
     }
 
-    /** Lets time go by while the nodes go on. */
+    /** Sleeps while the nodes keep running. */
     static void pause(Duration duration) throws InterruptedException {
         Object nobody = new Object();
         long deadline = System.nanoTime() + duration.toNanos();

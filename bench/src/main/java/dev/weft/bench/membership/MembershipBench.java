@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ./run bench membership}: runs inside a network and process namespace that {@code ./run} has made for it. */
+/** {@code ./run bench membership}: runs inside network and process namespaces created by {@code ./run}. */
 @Command(
         name = "./run bench membership",
         description = "Measures membership on this machine: node planes in processes of their own, over real UDP"

@@ -26,14 +26,14 @@ final class Outcome {
         return figures.computeIfAbsent(figure, key -> new Series());
     }
 
-    /** What the nodes counted in one part of the last run, divided by nodes, or by nodes and seconds. */
+    /** Records the counters for one part of the last run, per node or per node and second. */
     void counted(String part, Map<String, Long> sums, double divisor) {
         Map<String, Double> shares = new TreeMap<>();
         sums.forEach((name, sum) -> shares.put(name, Math.round(sum / divisor * 1_000) / 1_000.0));
         counters.put(part, shares);
     }
 
-    /** A line a counter. */
+    /** One line per counter. */
     List<String> counterLines() {
         return counters.entrySet().stream()
                 .flatMap(part -> part.getValue().entrySet().stream()

@@ -5,11 +5,11 @@ import dev.weft.bench.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The table for people. */
+/** Formats the results as a text table. */
 public final class Report {
     private Report() {}
 
-    /** A row a figure, a column an outcome. */
+    /** One row per figure, one column per outcome. */
     static List<String> table(List<Outcome> outcomes) {
         List<List<String>> rows = new ArrayList<>();
         List<String> head = new ArrayList<>(List.of("median of the runs"));

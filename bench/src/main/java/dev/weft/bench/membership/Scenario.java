@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** What is done to a fleet, and what is measured meanwhile. */
+/** Runs actions on a fleet and measures their effects. */
 final class Scenario {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Duration SETTLE = Duration.ofSeconds(3);
-    /** A whole number of the periods of both, so that what is done falls into each moment of them as often. */
+    /** A multiple of both systems' periods, so that actions are spread evenly over each period. */
     private static final int RANDOM_PAUSE_MILLIS = 2_000;
 
     private static final int HEADER_BYTES = 28;
@@ -50,7 +50,7 @@ final class Scenario {
         countFalse(said, "");
     }
 
-    /** From now on a few nodes have processes of their own, so that they can be killed. */
+    /** Moves a few nodes into their own processes, so that they can be killed. */
     void setApart() throws InterruptedException {
         fleet.setApart();
         List<String> all = fleet.running();
@@ -97,7 +97,7 @@ final class Scenario {
         return pids.values().stream().mapToDouble(ProcessUse::cpuSeconds).sum();
     }
 
-    /** What may be done to one node. */
+    /** An action on one node. */
     enum Deed {
         KILL,
         CUT,
@@ -133,7 +133,7 @@ final class Scenario {
         countFalse(Timing.caughtUp(fleet.journal().since(mark), victim, nodes), victim);
     }
 
-    /** The host falls silent; it is killed before its link is mended, so that it comes back as after a crash. */
+    /** Silences a host, then kills it before restoring its link, so that it comes back as after a crash. */
     private void cutAndRestart(boolean suspicionsAreSeen) throws InterruptedException {
         String victim = victim();
         String address = fleet.addressOf(victim);
@@ -155,7 +155,7 @@ final class Scenario {
         silence.end(address);
         Journal.pause(SETTLE);
         restart(victim, survivors);
-        // What the one who was alone said of the others was no error of its.
+        // The isolated node's accusations against the others are not false positives.
         countFalse(
                 fleet.journal().since(mark).stream()
                         .filter(one -> !one.observer().equals(victim))
@@ -199,7 +199,7 @@ final class Scenario {
         countFalse(Timing.caughtUp(fleet.journal().since(mark), fresh, nodes), victim);
     }
 
-    /** Anybody but the first, whom the others ask. */
+    /** Picks any node except the first, through which the others join. */
     private String victim() {
         List<String> candidates =
                 fleet.alone().stream().filter(name -> !name.equals("n0")).toList();

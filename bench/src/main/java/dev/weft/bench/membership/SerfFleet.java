@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Agents of Serf with its LAN profile, as it comes. */
+/** Serf agents with the default LAN profile. */
 final class SerfFleet implements Fleet {
     private static final Duration FIRST_LIMIT = Duration.ofSeconds(20);
 
@@ -55,7 +55,7 @@ final class SerfFleet implements Fleet {
         return journal;
     }
 
-    /** The first agent must run before others can join it: theirs is a start of all but one. */
+    /** The first agent must be running before others can join it, so Serf's measured start covers all nodes but one. */
     @Override
     public void prepare() throws InterruptedException {
         spawn("n0");

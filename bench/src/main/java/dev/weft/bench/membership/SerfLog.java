@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what Serf's agents log of members; the time is that of reading, for their own has whole seconds only. */
+/** Parses member events from Serf's logs. Lines are timestamped when read, because Serf logs only whole seconds. */
 final class SerfLog {
     private static final Pattern EVENT =
             Pattern.compile("serf: EventMember(Join|Leave|Failed)(?: \\(forced\\))?: (\\S+) ");
@@ -17,7 +17,7 @@ final class SerfLog {
 
     private final Map<String, Set<String>> aliveBy = new HashMap<>();
 
-    /** An agent that starts again knows nobody. */
+    /** A restarted agent knows no members. */
     synchronized void forget(String observer) {
         aliveBy.remove(observer);
     }

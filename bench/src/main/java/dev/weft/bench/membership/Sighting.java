@@ -7,28 +7,28 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What one node said at one moment.
+ * One timestamped report from a node.
  *
- * @param observer who said it
- * @param atMillis when, by the machine's real-time clock
- * @param kind what
- * @param member whom it is about; empty when it is about the observer
+ * @param observer the reporting node
+ * @param atMillis the time, by the machine's real-time clock
+ * @param kind the type of report
+ * @param member the member concerned; empty if the report is about the observer
  * @param count how many members the observer sees alive after it
  */
 record Sighting(String observer, long atMillis, Kind kind, String member, int count) {
-    /** Loaded by whoever reads sightings, so not by the nodes, whose start is measured. */
+    /** A holder class, so that only readers of sightings load the parser, not the nodes whose startup is measured. */
     private static final class Reader {
         static final ObjectMapper JSON = new ObjectMapper();
     }
 
     /**
-     * What a node can say: the changes of members, which Serf tells as well, and what only a bench asks for. An enum
-     * cannot extend that of the contract.
+     * The types of report: membership changes, which Serf also logs, and bench-only events. Repeats the contract's
+     * constants because an enum cannot be extended.
      */
     enum Kind {
-        /** It has loaded what it needs and waits for the word to start. */
+        /** The node has loaded and is waiting for the start command. */
         READY,
-        /** It has begun to talk. */
+        /** The node has begun to communicate. */
         STARTED,
         JOINED,
         LEFT,
@@ -39,21 +39,21 @@ record Sighting(String observer, long atMillis, Kind kind, String member, int co
         REVOKED,
         /** Only the number of members alive changed. */
         COUNT,
-        /** It has left and said so to others. */
+        /** The node has left and announced it. */
         GONE,
-        /** It was stopped without a word to others, to go on in a process of its own. */
+        /** The node was stopped without notifying its peers, to continue in its own process. */
         STOPPED
     }
 
     /** One line of JSON, as a node prints it. */
     String line() {
-        // By hand: a Java that has just started would be busy with JSON instead of with what is measured. Names are
-        // plain.
+        // Built by hand, because a JSON library would keep a fresh JVM busy and distort the measurement. Names need no
+        // escaping.
         return "{\"by\":\"" + observer + "\",\"at\":" + atMillis + ",\"event\":\""
                 + kind.name().toLowerCase(Locale.ROOT) + "\",\"member\":\"" + member + "\",\"alive\":" + count + "}";
     }
 
-    /** Reads such a line; whatever else a process prints (a warning of its Java) is no sighting. */
+    /** Parses a sighting. Returns empty for other output, such as a JVM warning. */
     static Optional<Sighting> parse(String line) {
         if (!line.startsWith("{")) {
             return Optional.empty();
@@ -76,12 +76,12 @@ record Sighting(String observer, long atMillis, Kind kind, String member, int co
         }
     }
 
-    /** Whether it tells how many the observer sees alive. */
+    /** Whether this sighting carries a count of live members. */
     boolean counts() {
         return kind != Kind.READY && kind != Kind.STARTED && kind != Kind.GONE && kind != Kind.STOPPED;
     }
 
-    /** Whether it says of the member that it does not answer. */
+    /** Whether this sighting reports the member as suspect or dead. */
     boolean accuses() {
         return kind == Kind.SUSPECTED || kind == Kind.DEAD;
     }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets hosts fall silent: what they send and what is sent to them is dropped without a word, as when a cable is pulled.
- * By nftables, in the network namespace of the bench alone.
+ * Silently drops all traffic to and from a host, as if it were unplugged. Uses nftables, only within the bench's
+ * network namespace.
  */
 final class Silence {
     private static final String TABLE = "weft_bench_silence";

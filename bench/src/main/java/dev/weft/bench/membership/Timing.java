@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 
-/** Reads times out of what the nodes said. */
+/** Extracts timings from sightings. */
 final class Timing {
     private Timing() {}
 
-    /** When each observer first said that of the member. */
+    /** When each observer first reported one of these kinds for the member. */
     static Map<String, Long> firsts(List<Sighting> sightings, Set<Kind> kinds, String member) {
         Map<String, Long> firsts = new HashMap<>();
         for (Sighting sighting : sightings) {
@@ -35,7 +35,10 @@ final class Timing {
         return firsts;
     }
 
-    /** Seconds from then until the first, the middle one, nine of ten and the last, by name, of those that said it. */
+    /**
+     * Describes the first, median, 90th-percentile and last time, in seconds after {@code fromMillis}, and names the
+     * slowest observer.
+     */
     static String spread(Map<String, Long> times, long fromMillis) {
         List<Long> sorted = times.values().stream().sorted().toList();
         if (sorted.isEmpty()) {
@@ -56,7 +59,7 @@ final class Timing {
                 slowest);
     }
 
-    /** Whether each observer, by its last word, sees that many members alive. */
+    /** Whether each observer's latest count shows at least that many members alive. */
     static boolean areComplete(List<Sighting> sightings, Collection<String> observers, int members) {
         Map<String, Integer> last = new HashMap<>();
         for (Sighting sighting : sightings) {
@@ -67,7 +70,7 @@ final class Timing {
         return observers.stream().allMatch(observer -> last.getOrDefault(observer, 0) >= members);
     }
 
-    /** Without what this observer said before it saw that many members alive: it was still learning the past. */
+    /** Drops the observer's sightings from before it saw that many members alive, when it was still catching up. */
     static List<Sighting> caughtUp(List<Sighting> sightings, String observer, int members) {
         Long from = complete(sightings, members).get(observer);
         return sightings.stream()
@@ -75,14 +78,14 @@ final class Timing {
                 .toList();
     }
 
-    /** Seconds from then until the first of them. */
+    /** Seconds from {@code fromMillis} to the earliest time. */
     static OptionalDouble first(Map<String, Long> times, long fromMillis) {
         return times.values().stream()
                 .mapToDouble(at -> (at - fromMillis) / 1000.0)
                 .min();
     }
 
-    /** Seconds from then until the last of them; empty when one of those expected is missing. */
+    /** Seconds from {@code fromMillis} to the last expected observer's time; empty if any is missing. */
     static OptionalDouble last(Map<String, Long> times, long fromMillis, Collection<String> expected) {
         if (!times.keySet().containsAll(expected)) {
             return OptionalDouble.empty();
@@ -92,7 +95,7 @@ final class Timing {
                 .max();
     }
 
-    /** How many accusations were about somebody else than the member that was really away. */
+    /** Counts accusations against members other than the one that was really down. */
     static long falseAccusations(List<Sighting> sightings, Kind kind, String away) {
         return sightings.stream()
                 .filter(sighting ->

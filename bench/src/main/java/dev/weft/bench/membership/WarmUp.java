@@ -10,21 +10,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A small mesh that runs for a moment in the Java that many nodes are going to share. There each of them would wait for
- * the others' share of compiling the code; on machines of their own, or written in a language that is compiled before,
- * they would not.
+ * Briefly runs a small mesh to warm up a JVM that many nodes will share. Otherwise each node would wait for the others'
+ * share of JIT compilation, which would not happen on separate machines or with ahead-of-time compilation.
  */
 final class WarmUp {
     private static final int NODES = 10;
     private static final int TIMES = 4;
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration LOOK = Duration.ofMillis(20);
-    /** The compiler has nothing left to do when it did nothing for so long. */
+    /** Compilation counts as finished once the compiler has been idle this long. */
     private static final Duration COMPILED = Duration.ofSeconds(1);
 
     private WarmUp() {}
 
-    /** Runs it several times and takes it down; returns when the code is compiled. */
+    /** Starts and stops the mesh several times, then waits for compilation to finish. */
     static void run(Path folder) throws InterruptedException {
         for (int time = 0; time < TIMES; time++) {
             runOnce(folder.resolve(String.valueOf(time)));
@@ -61,7 +60,7 @@ final class WarmUp {
         return plane.snapshot().view().count(MemberStatus.ALIVE) == NODES;
     }
 
-    /** Beside those of the fleets. */
+    /** Returns an address outside the fleets' ranges. */
     private static String address(int index) {
         return "198.18.250." + (1 + index);
     }

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Node planes over real sockets: each in a Java of its own, or, where a small machine would be busy with nothing but so
- * many Javas, all in one; then a few get a Java of their own, and only these are killed, cut off, and leave.
+ * Node planes over real sockets. Each has its own JVM, unless that many JVMs would saturate a small machine. In that
+ * case all but a few share one JVM, and only those few are killed, cut off or told to leave.
  */
 final class WeftFleet implements Fleet {
     private static final Duration READY_LIMIT = Duration.ofMinutes(3);
@@ -26,9 +26,9 @@ final class WeftFleet implements Fleet {
     private final int nodes;
     private final boolean sharing;
     private final Journal journal = new Journal();
-    /** Processes of one node. */
+    /** The processes that host a single node. */
     private final Children children = new Children();
-    /** The process of many nodes, and which. */
+    /** The process that hosts the nodes in {@code inShared}. */
     private @Nullable Child shared;
 
     private final List<String> inShared = new ArrayList<>();
@@ -37,9 +37,9 @@ final class WeftFleet implements Fleet {
     private int made;
 
     /**
-     * Enrols all of them.
+     * Enrols all nodes.
      *
-     * @param sharing whether most share one Java
+     * @param sharing whether most nodes share one JVM
      */
     WeftFleet(Path folder, int nodes, boolean sharing) throws InterruptedException {
         this.folder = folder;

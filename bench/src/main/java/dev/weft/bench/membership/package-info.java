@@ -1,4 +1,4 @@
-/** Measures membership beside Serf: real node planes in separate processes, over UDP. */
+/** Compares membership performance with Serf: real node planes in separate processes, over UDP. */
 @NullMarked
 package dev.weft.bench.membership;
 

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The few members that are there: an interface each on this same machine, which sends something every second. */
+/** The few members that really exist. Each is an interface on this machine that sends a keepalive every second. */
 public final class FarEnds implements AutoCloseable {
     private static final long HANDSHAKES_WITHIN_MILLIS = 20_000;
     private static final long COUNTERS_WITHIN_MILLIS = 5_000;
@@ -18,7 +18,7 @@ public final class FarEnds implements AutoCloseable {
     private final ProcessRunner runner = ProcessRunner.local();
     private final ManyPeers many;
 
-    /** What must go on. */
+    /** The state of a session that must not be interrupted. */
     public record Session(long handshakeSeconds, long receivedBytes) {}
 
     public FarEnds(Path folder, ManyPeers many) {
@@ -68,7 +68,7 @@ public final class FarEnds implements AutoCloseable {
         return sessions;
     }
 
-    /** How many sessions are not the same any more, or carry nothing: each is sent something every second. */
+    /** Counts the sessions that were replaced or carry no traffic. Each should receive a keepalive every second. */
     public long broken(Map<PublicKey32, Session> before) {
         try {
             Eventually.within(

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * A mesh with very many members as one of them sees it. A few of them are there: their keys and endpoints are real. The
- * others are at addresses that no route leads to.
+ * One member's view of a very large mesh. A few members exist, with real keys and endpoints; the others have unroutable
+ * addresses.
  */
 public final class ManyPeers {
     static final String NAME = "wg0";
@@ -64,7 +64,7 @@ public final class ManyPeers {
         return new InterfaceConfig(NAME, PORT, keyFile, 1420, ownKey, 25, false);
     }
 
-    /** Self and that many others. */
+    /** Returns a snapshot with this node and {@code peers} others. */
     public Snapshot snapshot(int peers) {
         return Worlds.snapshot(SELF, members.subList(0, peers + 1).toArray(Member[]::new));
     }
@@ -115,7 +115,7 @@ public final class ManyPeers {
     private Path keyFile(String name) throws IOException {
         String key = ProcessRunner.local().run(List.of("wg", "genkey"));
         Path file = folder.resolve(name);
-        // Others must not be able to read it, or the agent refuses it.
+        // The agent refuses a key file that other users can read.
         SecretFiles.write(file, key.getBytes(StandardCharsets.US_ASCII));
         return file;
     }

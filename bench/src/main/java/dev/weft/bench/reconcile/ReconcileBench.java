@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ./run bench reconcile}: runs inside namespaces that {@code ./run} has made for it. */
+/** {@code ./run bench reconcile}: runs inside namespaces created by {@code ./run}. */
 @Command(
         name = "./run bench reconcile",
         description = "Measures how an interface with many peers is brought to what the membership says, beside"
@@ -30,13 +30,16 @@ import picocli.CommandLine.Parameters;
 final class ReconcileBench extends BenchCommand {
     private static final int MAX_PEERS = 5_000;
     private static final int MAX_RUNS = 100;
-    /** Takes longer than peers without a session wait before they try again, so what their tries cost is in it. */
+    /**
+     * Enough passes to outlast the retry interval of peers without a session, so that the cost of their retries is
+     * included.
+     */
     private static final int QUIET_PASSES = 1_000;
 
     private static final double MAX_FIRST_PROCESSES = 4;
     private static final double MAX_QUIET_PROCESSES = 2;
 
-    /** Times as long as {@code wg syncconf} in the same run, which neither looks for drift nor reads back. */
+    /** Limit relative to {@code wg syncconf} in the same run, which neither checks for drift nor reads back. */
     private static final double MAX_QUIET_RATIO = 1;
 
     private static final double MAX_ALL_PEERS_RATIO = 2;
@@ -67,7 +70,7 @@ final class ReconcileBench extends BenchCommand {
         require(peers >= 1 && peers <= MAX_PEERS, "--peers takes 1 to " + MAX_PEERS);
         require(runs >= 1 && runs <= MAX_RUNS, "--runs takes 1 to " + MAX_RUNS);
         ManyPeers many = new ManyPeers(folder, peers);
-        // Once for the virtual machine alone: what it loads and compiles is no part of a pass.
+        // Warm up the JVM once: class loading and compilation are not part of a pass.
         measure(many, new Figures());
         for (int run = 1; run <= runs; run++) {
             System.err.println("run " + run + " of " + runs);
@@ -101,7 +104,7 @@ final class ReconcileBench extends BenchCommand {
         syncconf(many, into);
     }
 
-    /** The job that {@code wg syncconf} is given. */
+    /** Measures the same task that {@code wg syncconf} performs. */
     private void peersOnly(Machine machine, ManyPeers many, Figures into) {
         ReconcilePass reconcilePass = new ReconcilePass(machine, many.config(), new SteadyTime(Clock.system()));
         reconcilePass.check(many.snapshot(0));
@@ -168,7 +171,7 @@ final class ReconcileBench extends BenchCommand {
         return (System.nanoTime() - start) / 1e6;
     }
 
-    /** Counts what it starts, and how many peers it is told of. */
+    /** Counts the processes started and the peers named in their arguments. */
     private static final class CountingRunner implements CommandRunner {
         private final CommandRunner runner;
         private int count;

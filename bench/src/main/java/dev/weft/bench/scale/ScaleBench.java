@@ -15,7 +15,10 @@ import java.util.Locale;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ./run bench scale}: the rules of detection at any size, in virtual time, beside SWIM's and memberlist's. */
+/**
+ * {@code ./run bench scale}: compares Weft's failure detection rules with SWIM's and memberlist's, at any size, in
+ * virtual time.
+ */
 final class ScaleBench {
     private static final String USAGE = """
             Usage: ./run bench scale [--nodes 100,1000,10000] [--loss 0,5,10,20] [--rules weft,swim,memberlist]

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The figures of all runs: a table for people, and JSON. */
+/** The results of all runs, as a text table and as JSON. */
 final class ScaleReport {
 
     private final long seed;
@@ -157,7 +157,7 @@ final class ScaleReport {
         json.writeEndObject();
     }
 
-    /** A quantile that never came about is left out. */
+    /** Omits quantiles that were never reached. */
     private static void write(JsonGenerator json, String name, Distribution distribution) throws IOException {
         json.writeObjectFieldStart(name);
         json.writeNumberField("count", distribution.count());

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What each machine's agent shows: others that it hears are alive, others are suspect and then dead; and the network
- * part of the chat's daemon, which dials whoever is alive.
+ * Simulates each machine's agent, which shows reachable machines as alive and the rest as suspect, then dead. Also
+ * simulates the chat daemon's network layer, which dials live members.
  */
 final class ChatAgents {
     private static final long TICK_MILLIS = 1_000;

@@ -4,8 +4,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Connections over the node plane's lossy network: what is lost is sent again ever more slowly, what overtakes waits,
- * and who hears nothing for long closes its end.
+ * Reliable connections over the node plane's lossy network. Lost frames are retransmitted with backoff, out-of-order
+ * frames are buffered, and an end closes after a long silence.
  */
 final class ChatConnections {
     private static final long FIRST_RETRY_MILLIS = 100;
@@ -23,7 +23,7 @@ final class ChatConnections {
         this.machines = machines;
     }
 
-    /** Hello there, hello back, proof there: three legs, each of which may be lost. */
+    /** Runs the handshake: hello, hello in response, then proof. Each of the three legs may be lost. */
     void dial(ChatMachine from, ChatMachine to) {
         if (!to.isRunning() || to.chatId().equals(from.chatId())) {
             return;
@@ -59,7 +59,10 @@ final class ChatConnections {
         return true;
     }
 
-    /** Of two connections of one pair the one dialled by the lower id stays, unless the other is of a later start. */
+    /**
+     * Of two connections between the same pair, keeps the one dialled by the lower id, unless the other has a later
+     * start number.
+     */
     private boolean open(SimulatedConnection.End end) {
         if (!end.isAlive() || end.wasOpen) {
             return false;
@@ -76,7 +79,7 @@ final class ChatConnections {
             }
         }
         if (!end.isAlive()) {
-            // It died of closing the former.
+            // The process died while closing the previous connection.
             return false;
         }
         end.isOpen = true;
@@ -120,7 +123,7 @@ final class ChatConnections {
         });
     }
 
-    /** The core wants a frame sent, or a traitor does. */
+    /** Sends a frame for the core or for a traitor. */
     void send(SimulatedConnection.End end, byte[] frame) {
         end.machine.bytesSent += frame.length + 4;
         transmit(end, end.nextSend++, frame, 0);
@@ -149,7 +152,7 @@ final class ChatConnections {
         drain(end);
     }
 
-    /** Gives the core what is its turn, unless the process stands still. */
+    /** Delivers frames to the core in order, unless the process is paused. */
     private void drain(SimulatedConnection.End end) {
         while (end.isOpen && end.isAlive() && end.early.containsKey(end.nextDelivery)) {
             if (end.machine.pausedUntil > world.now()) {
@@ -182,7 +185,7 @@ final class ChatConnections {
         }
     }
 
-    /** The other side learns at once, or never, that nobody is here any more. */
+    /** Sends a reset to the other end. It is not retransmitted if lost. */
     private void resetOther(SimulatedConnection.End end) {
         SimulatedConnection.End other = end.other();
         if (end.machine.hasPower && other.isOpen) {
@@ -190,7 +193,7 @@ final class ChatConnections {
         }
     }
 
-    /** An end closes; what was sent before is still under way, and after it the news. */
+    /** Closes one end. Frames already sent stay in flight, followed by an end-of-stream marker. */
     void close(SimulatedConnection.End end, String cause) {
         if (!end.isOpen) {
             return;
@@ -207,7 +210,7 @@ final class ChatConnections {
         }
     }
 
-    /** The process is gone, and its host says so when it still can. */
+    /** Closes a dead process's connections. Its host notifies the peers if it still has power. */
     void processGone(ChatMachine machine) {
         for (Iterator<SimulatedConnection.End> ends = machine.ends.iterator(); ends.hasNext(); ) {
             SimulatedConnection.End end = ends.next();

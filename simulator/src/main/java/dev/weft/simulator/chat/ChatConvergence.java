@@ -14,17 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** After the heal: all must come to have and to show the same, within a bound. */
+/** Checks that all chats store and show the same messages within a bounded time after healing. */
 final class ChatConvergence {
-    /**
-     * A dial waits up to 30 s, a comparison of all that is held comes every 10 s, and some rounds follow each other.
-     */
+    /** Allows for a dial backoff of up to 30 s and several rounds of the full comparison that runs every 10 s. */
     private static final long BOUND_MILLIS = 90_000;
 
     private static final long LAST_WORDS_MILLIS = 4_000;
     private static final long REST_MILLIS = 40_000;
     private static final long POLL_MILLIS = 1_000;
-    /** From one node, to all others together. */
+    /** Bytes per second from one node to all others combined. */
     private static final long MAX_BYTES_AT_REST = 20_000;
 
     private final ChatWorld world;
@@ -37,7 +35,7 @@ final class ChatConvergence {
                 .toList();
     }
 
-    /** Waits until nothing is left to do; how long that took. */
+    /** Waits for convergence and returns how long it took. */
     long await() {
         long from = world.now();
         Optional<String> left = Optional.of("nothing was looked at");
@@ -51,7 +49,7 @@ final class ChatConvergence {
         return world.now() - from;
     }
 
-    /** It stays so, and hardly anything is said. */
+    /** Checks that convergence lasts and that idle traffic is low. */
     void rest() {
         Map<ChatMachine, Long> before = new HashMap<>();
         world.machines.forEach(machine -> before.put(machine, machine.bytesSent));
@@ -104,20 +102,23 @@ final class ChatConvergence {
         return openDirect(machine);
     }
 
-    /** A gap after the last message of its author: perhaps a bad member built on what does not exist. */
+    /**
+     * Whether the gap follows its author's last message, in which case a malicious member may have named a nonexistent
+     * parent.
+     */
     private static boolean isByBad(Gap gap, ChatMachine machine) {
         return machine.disk.load().feeds().stream()
                 .filter(feed -> feed.author().equals(gap.author()))
                 .anyMatch(feed -> gap.first() > feed.held().last());
     }
 
-    /** Something that another good machine has and would give, and this one would take. */
+    /** Finds a message that another honest machine could supply and this one would accept. */
     private Optional<String> missing(ChatMachine machine, ChatMachine other) {
         return StoreOracles.lacks(machine.chatId(), machine.disk.load(), other.disk.load(), this::writesOnce)
                 .map(missing -> "lacks " + missing + ", which " + other + " has");
     }
 
-    /** Whether it uses each number once: good, and never with an old disk. */
+    /** Whether the author uses each sequence number once: it is honest and has not forked after a disk restore. */
     private boolean writesOnce(NodeId author) {
         return world.machineOf(author).filter(of -> of.isBad || of.mayFork).isEmpty();
     }
@@ -132,7 +133,7 @@ final class ChatConvergence {
         return Optional.empty();
     }
 
-    /** Whatever happened to a machine: what it writes now reaches all, and each of them. */
+    /** Checks that every honest machine can still deliver group and direct messages, whatever faults it suffered. */
     void lastWords(ChatMachines machines) {
         for (ChatMachine machine : good) {
             machines.event(machine, () -> write(machine));
@@ -167,7 +168,7 @@ final class ChatConvergence {
         }
     }
 
-    /** When all is over. */
+    /** Runs the final checks. */
     void checkAtTheEnd() {
         List<String> first = null;
         for (ChatMachine machine : good) {
@@ -182,7 +183,7 @@ final class ChatConvergence {
         }
     }
 
-    /** What all of them keep of the group's conversation, in the order in which this one shows it. */
+    /** The group messages that all honest machines keep, in the order this machine shows them. */
     private List<String> order(ChatMachine machine) {
         return StoreOracles.order(
                 machine.disk,
@@ -194,7 +195,7 @@ final class ChatConvergence {
                                         .isPresent()));
     }
 
-    /** Whatever its sender's disk knows of was delivered, or was given up for a reason. */
+    /** Checks that every direct message on the sender's disk was delivered or abandoned with a reason. */
     private void checkDirects(ChatMachine machine) {
         for (ConversationItem item : machine.disk.all(Scope.ALL)) {
             if (item instanceof ConversationItem.Direct direct
@@ -211,7 +212,7 @@ final class ChatConvergence {
             }
         }
         for (StoredDirect message : world.truth.directs.values()) {
-            // What is old is dropped; who has an old disk has forgotten.
+            // Old messages may have been pruned, or lost in a disk restore.
             boolean isOwn = message.from().equals(machine.chatId()) && !machine.wasRestored && !world.plan.isShort();
             ChatOracles.require(
                     !isOwn || machine.disk.direct(message.id()).isPresent(),

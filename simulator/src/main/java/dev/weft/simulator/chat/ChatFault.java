@@ -2,11 +2,11 @@ package dev.weft.simulator.chat;
 
 import java.util.Locale;
 
-/** What may go wrong in a run of the chat's simulator. Each seed takes some of them. */
+/** The faults that the chat simulator can inject. Each seed uses a subset. */
 enum ChatFault {
-    /** The process dies; its host says so to whoever is connected. */
+    /** The process dies; its host notifies connected peers. */
     KILL(3),
-    /** The machine dies, and nobody is told. */
+    /** The machine dies without notifying its peers. */
     POWER_LOSS(2),
     MASS_RESTART(1),
     /** A connection breaks at one end, for no reason. */
@@ -17,18 +17,18 @@ enum ChatFault {
     CLOG(2),
     FLAP(2),
     PAUSE(2),
-    /** A clock is set by up to days. */
+    /** A clock jumps by up to a day. */
     CLOCK_STEP(2),
-    /** The disk takes nothing for a while. */
+    /** The disk rejects writes for a while. */
     FULL_DISK(2),
     /** A machine is restored from an old copy of its disk. */
     OLD_COPY(1),
-    /** A machine is installed anew: another key, an empty disk. */
+    /** A machine is reinstalled with a new key and an empty disk. */
     REINSTALL(1),
     LEAVE(1),
     /** The agent does not answer. */
     NO_AGENT(1),
-    /** One of the bad members does what it likes; nothing where there is none. */
+    /** The malicious members misbehave. Has no effect if there are none. */
     MALICE(8);
 
     final int weight;

@@ -6,7 +6,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Does harm, and later takes all of it back that can be taken back. */
+/** Injects faults, and later heals those that are reversible. */
 final class ChatFaults {
     private static final long DAY_MILLIS = 86_400_000;
 
@@ -102,7 +102,7 @@ final class ChatFaults {
             machine.wasRestored = true;
             long down = random.nextLong(1, 20_000);
             machines.restartIn(machine, down);
-            // Somebody writes there before all is told what is not on the disk any more.
+            // A user writes on the machine before it has learned what its disk has lost.
             for (int i = 0; i < 3; i++) {
                 world.schedule.in(down + random.nextLong(1, 4_000), () -> talk.write(machine, false));
             }

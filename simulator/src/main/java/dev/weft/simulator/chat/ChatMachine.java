@@ -17,11 +17,11 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One machine: keys, a disk, a clock, what its agent shows, and a core while its chat runs. */
+/** One machine: keys, a disk, a clock, its agent's view, and a core while its chat runs. */
 final class ChatMachine {
     final int index;
     final String name;
-    /** Its id in the mesh, which a new installation of the chat alone does not change. */
+    /** The machine's mesh id, which survives a reinstall of the chat. */
     final NodeId member;
 
     final boolean isBad;
@@ -33,44 +33,44 @@ final class ChatMachine {
     final List<MemoryChatStore> backups = new ArrayList<>();
 
     private @Nullable ChatCore core;
-    /** Tells its runs apart. */
+    /** Distinguishes successive runs of the process. */
     int run;
 
     long bootedAt;
     boolean hasPower = true;
     boolean hasLeft;
-    /** The process stands still until then. */
+    /** The process is paused until this time. */
     long pausedUntil;
 
-    /** The disk takes nothing until then. */
+    /** The disk rejects writes until this time. */
     long fullUntil;
 
     /** The agent does not answer until then. */
     long agentGoneUntil;
 
     long clockOffsetMillis;
-    /** Its disk was an old copy once: it may have written two messages with one number. */
+    /** The machine was once restored from an old disk, and may have reused a sequence number. */
     boolean mayFork;
 
     /** Its disk is an old copy. */
     boolean wasRestored;
 
-    /** Former chat ids of it, and the present one. */
+    /** The machine's current and former chat ids. */
     final Set<NodeId> lives = new HashSet<>();
 
-    /** When its agent heard from another machine last, and what that one announced. */
+    /** When the agent last heard from each machine, and the identity that machine announced. */
     final Map<Integer, Long> heardAt = new HashMap<>();
 
     final Map<Integer, ChatIdentity> announced = new HashMap<>();
     final Map<Integer, Long> dialAt = new HashMap<>();
     final Map<Integer, Long> dialBackoff = new HashMap<>();
 
-    /** Frames that a bad machine has seen and may send again. */
+    /** Frames that a malicious machine has seen and may replay. */
     final List<byte[]> overheard = new ArrayList<>();
 
     final List<SimulatedConnection.End> ends = new ArrayList<>();
     long lastConnection;
-    /** The core was given something of which no step was taken yet. */
+    /** The core has received input for which no step has been taken yet. */
     boolean hasGathered;
 
     long gatherToken;

@@ -5,7 +5,7 @@ import dev.weft.chat.core.step.ChatStep;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Runs the machines: boots their chats, wakes them, and carries out what they want done. */
+/** Runs the machines: boots their chats, wakes them, and executes their steps. */
 final class ChatMachines {
     private static final int STEPS_BETWEEN_DEATHS = 400;
     private static final int MAX_WAKES_AT_ONCE = 100;
@@ -54,9 +54,7 @@ final class ChatMachines {
         });
     }
 
-    /**
-     * Something happens at a machine that runs; what was gathered there is carried out first, and it may die of that.
-     */
+    /** Runs an event on a running machine. Any pending step is executed first, and the process may die during it. */
     void event(ChatMachine machine, Runnable event) {
         int run = machine.run;
         if (machine.hasGathered) {
@@ -68,7 +66,7 @@ final class ChatMachines {
         }
     }
 
-    /** A frame or a message comes. What comes soon after it may become part of the same step. */
+    /** Handles a frame or message. Input that follows shortly after may be batched into the same step. */
     void gather(ChatMachine machine, Runnable event) {
         event.run();
         if (!world.plan.gathers()) {
@@ -93,7 +91,7 @@ final class ChatMachines {
         });
     }
 
-    /** Stores, then sends, as the runtime does; during the harm the process may die at any place of it. */
+    /** Stores, then sends, as the runtime does. During the fault phase the process may die at any point in between. */
     void carryOut(ChatMachine machine) {
         machine.hasGathered = false;
         ChatCore core = machine.core();
@@ -103,7 +101,7 @@ final class ChatMachines {
         int place = dies ? world.random.nextInt(3) : 3;
         if (place > 0 && !step.writes().isEmpty()) {
             if (world.now() < machine.fullUntil) {
-                // What the runtime does: nothing of the step, and anew from what is stored.
+                // As the runtime does: discard the step and restart from the stored state.
                 world.report.diedInStep++;
                 kill(machine, false);
                 restartIn(machine, Math.max(1, machine.fullUntil - world.now()));

@@ -3,11 +3,11 @@ package dev.weft.simulator.chat;
 import dev.weft.chat.store.MemoryChatStore;
 import dev.weft.simulator.engine.CollectionSizes;
 
-/** Whatever happens, no map, list or queue of a core grows without end. Only the store may hold more. */
+/** Checks that no map, list or queue in a core grows without bound. Only the store is exempt. */
 final class ChatMemoryOracle {
     private static final long PERIOD_MILLIS = 7_000;
 
-    /** Far more than a run has open at one time, and far less than what it writes. */
+    /** Far more than a run has pending at once, and far less than it writes in total. */
     private static final int MOST = 400;
 
     private final ChatWorld world;

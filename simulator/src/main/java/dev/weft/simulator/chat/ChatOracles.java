@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What must hold whenever something is stored or shown at a good machine, whatever the others do. */
+/** Invariants that must hold whenever an honest machine stores or shows something, whatever the others do. */
 final class ChatOracles {
-    /** A peer that has been connected for so long, over a link that works, has said what it has. */
+    /** A peer connected this long over a working link has reported which messages it holds. */
     private static final long TOLD_MILLIS = 4_000;
 
     private static final int GAP_CHECK_PERIOD = 20;
@@ -36,7 +36,7 @@ final class ChatOracles {
         this.gaps = new GapOracle(world);
     }
 
-    /** After a transaction. */
+    /** Runs after each transaction. */
     void stored(ChatMachine machine, List<StoreWrite> writes) {
         for (StoreWrite write : writes) {
             if (write instanceof StoreWrite.ItemAdded added) {
@@ -78,7 +78,10 @@ final class ChatOracles {
         truth.wrote(entry);
     }
 
-    /** Whatever its author had seen of good ones stands before it; also what it does not name as a parent. */
+    /**
+     * Checks that a new message sorts after all honest messages its author had seen, even those it does not name as
+     * parents.
+     */
     private void standsLast(ChatMachine machine, ConversationItem.Group written) {
         if (machine.isBad) {
             return;
@@ -98,7 +101,7 @@ final class ChatOracles {
         }
     }
 
-    /** Whether a peer had it when the machine began to ask, and could be asked. */
+    /** Whether the peer held the entry when the machine began to sync, and was reachable. */
     private boolean hasToldOf(ChatMachine machine, ChatMachine peer, Entry entry) {
         boolean couldTell = !peer.isBad
                 && !peer.equals(machine)
@@ -202,7 +205,7 @@ final class ChatOracles {
         }
     }
 
-    /** After every step. */
+    /** Runs after each step. */
     void check(ChatMachine machine, ChatStep step) {
         Set<Class<?>> notices = step.notices().stream().map(Object::getClass).collect(Collectors.toSet());
         if (!machine.isBad
@@ -211,7 +214,7 @@ final class ChatOracles {
         }
     }
 
-    /** The parts of the message are put together only when it is needed. */
+    /** Asserts a condition, building the message only on failure. */
     static void require(boolean holds, ChatMachine machine, Object... message) {
         if (!holds) {
             throw new AssertionError("on " + machine + ": "

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What a seed draws once; everything else it draws on the way.
+ * The parameters drawn from a seed up front; everything else is drawn during the run.
  *
  * @param nodes how many machines there are
- * @param badNodes how many of them, the last ones, are bad
- * @param links what the network is like
- * @param messagePeriodMillis mean time between two messages of anybody
+ * @param badNodes how many machines are malicious; they come last
+ * @param links the network conditions
+ * @param messagePeriodMillis mean time between messages, across all machines
  * @param faultPeriodMillis mean time between two faults
- * @param harmMillis how long the first phase lasts
- * @param wrongClocks whether some machines start with a clock that is wrong by up to days
- * @param gathers whether what comes at nearly one time becomes one step
- * @param config how the chat behaves
- * @param isShort whether the past is dropped within the run
- * @param faults which faults there are, each as often as its weight
+ * @param harmMillis the duration of the fault phase
+ * @param wrongClocks whether some machines start with a clock that is off by up to a day
+ * @param gathers whether inputs that arrive close together are batched into one step
+ * @param config the chat's configuration
+ * @param isShort whether retention is short enough to prune messages during the run
+ * @param faults the enabled faults, each repeated according to its weight
  */
 record ChatPlan(
         int nodes,
@@ -76,7 +76,7 @@ record ChatPlan(
                 drawFaults(random));
     }
 
-    /** Some of the kinds, not all: where everything goes wrong at once, what one thing alone would do is never seen. */
+    /** Draws a subset of the fault kinds, because enabling all at once would mask the effects of each one alone. */
     private static List<ChatFault> drawFaults(RandomGenerator random) {
         List<ChatFault> drawn = new ArrayList<>();
         for (ChatFault fault : ChatFault.values()) {

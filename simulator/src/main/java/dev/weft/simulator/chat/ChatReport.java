@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What a run, or many of them, did. */
+/** Statistics of one or more runs. */
 public final class ChatReport implements RunReport<ChatReport> {
     long runs;
     long ranTwice;

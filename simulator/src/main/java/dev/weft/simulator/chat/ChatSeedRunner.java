@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs seeds one after the other; called by reflection in a class loader of its own. */
 public final class ChatSeedRunner {
-    /** Every so many seeds use real cryptography, which makes no difference but for the time it takes. */
+    /** Every nth seed uses real cryptography, which affects only the running time. */
     private static final int REAL_CRYPTO_PERIOD = 50;
 
-    /** And every so many run twice, and must do exactly the same. */
+    /** Every nth seed runs twice and must produce the same trace. */
     private static final int TWICE_PERIOD = 20;
 
     private ChatSeedRunner() {}
 
     /**
-     * Runs one seed as it is run everywhere.
+     * Runs one seed in the standard way.
      *
      * @throws AssertionError when an oracle does not hold; the message has the seed and the virtual time
      */
@@ -33,7 +33,7 @@ public final class ChatSeedRunner {
         return report;
     }
 
-    /** What went wrong in a seed in which anything did; null when nothing did. */
+    /** Returns the failure message of any failing seed, or null if all pass. */
     public static @Nullable String anyFinding(long firstSeed, int seeds) {
         return ManySeeds.anyFinding(firstSeed, seeds, seed -> {
             ChatReport unused = ChatSimulation.run(seed, new StandInCrypto());

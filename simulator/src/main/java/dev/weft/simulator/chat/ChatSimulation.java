@@ -3,8 +3,8 @@ package dev.weft.simulator.chat;
 import dev.weft.controlplane.identity.Crypto;
 
 /**
- * Many chats in one process and in virtual time, all drawn from one seed. First harm is done, and safety is checked
- * with everything that is stored or shown; then everything heals, and all must come to show the same within a bound.
+ * Runs many chats in one process in virtual time, driven by one seed. The first phase injects faults and checks safety
+ * whenever something is stored or shown. Then all faults heal, and the chats must converge within a bound.
  */
 final class ChatSimulation {
     private final ChatWorld world;

@@ -7,7 +7,7 @@ import dev.weft.controlplane.time.Moment;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** People who write. Every text is written once. */
+/** Simulates users who write messages. Every text is unique. */
 final class ChatTalk {
     private final ChatWorld world;
     private final ChatMachines machines;

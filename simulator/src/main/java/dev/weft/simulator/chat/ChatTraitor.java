@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** What a member with good keys may do to harm the others. Its own core runs on beside it. */
+/** The misbehaviour of a malicious member with valid keys. Its regular core keeps running alongside. */
 final class ChatTraitor {
     private static final int FLOOD = 150;
     private static final int TAMPER_PERIOD = 12;
@@ -37,7 +37,7 @@ final class ChatTraitor {
         this.random = world.random;
     }
 
-    /** Now and then an entry that it passes on, or its own, is altered on the way out. */
+    /** Occasionally alters an outgoing entry, whether forwarded or the traitor's own. */
     static byte[] tamper(ChatWorld world, byte[] frame) {
         if (!world.isHarmful() || world.random.nextInt(TAMPER_PERIOD) > 0) {
             return frame;
@@ -63,14 +63,14 @@ final class ChatTraitor {
         }
     }
 
-    /** Another text, and everything else as it was. */
+    /** Changes only the entry's text. */
     private static byte[] alter(byte[] wire, RandomGenerator random) {
         byte[] altered = wire.clone();
         altered[wire.length - TAIL_BYTES - 1 - random.nextInt(2)] ^= 1;
         return altered;
     }
 
-    /** The next message with the hash of the altered one in it, as its author would write it; but not signed by it. */
+    /** Rebuilds the next message to chain to the altered one's hash, but without its author's signature. */
     private static byte[] following(byte[] altered, byte[] next, ChatWorld world) throws MalformedException {
         Entry entry = Entry.decode(next, ChatLimits.MAX_ENTRY_BYTES);
         return Entry.sign(
@@ -85,7 +85,7 @@ final class ChatTraitor {
                 .wire();
     }
 
-    /** Does one of the things that it can. */
+    /** Performs a random malicious action. */
     void act(ChatMachine machine) {
         if (!machine.isRunning() || machine.ends.isEmpty()) {
             return;
@@ -168,7 +168,7 @@ final class ChatTraitor {
         send(end, new Frame.Live(forged.wire()));
     }
 
-    /** For what a good other side still wants receipts for, whoever is to give them. */
+    /** Forges receipts for all of an honest peer's pending messages, whoever their recipients are. */
     private void forgeReceipts(ChatMachine machine, SimulatedConnection.End end) {
         ChatMachine victim = end.other().machine;
         for (StoredDirect message :
@@ -192,7 +192,7 @@ final class ChatTraitor {
         send(end, new Frame.Have(random.nextBoolean(), held));
     }
 
-    /** Tells one something else than the others. */
+    /** Sends each peer a different entry with the same sequence number. */
     private void fork(ChatMachine machine) {
         for (SimulatedConnection.End end : List.copyOf(machine.ends)) {
             live(end, entry(machine, 1, soon(), List.of()));
@@ -231,7 +231,7 @@ final class ChatTraitor {
         }
     }
 
-    /** With an id of another one, or for somebody else. */
+    /** Sends a direct message that may reuse another message's id or be addressed to a different member. */
     private void direct(ChatMachine machine, SimulatedConnection.End end) {
         List<MessageId.Direct> ids = List.copyOf(world.truth.directs.keySet());
         MessageId.Direct id = ids.isEmpty() || random.nextBoolean()

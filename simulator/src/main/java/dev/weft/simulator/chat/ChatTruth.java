@@ -12,15 +12,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What really happened in a run, whoever knows of it. */
+/** The ground truth of a run, regardless of what any machine knows. */
 final class ChatTruth {
-    /** Entries that were written and stored, by their place. */
+    /** Entries that were written and stored, by author and sequence number. */
     final Map<EntryRef, Set<Entry>> written = new HashMap<>();
 
-    /** Direct messages that were written and stored by good senders. */
+    /** Direct messages that were written and stored by honest senders. */
     final Map<MessageId.Direct, StoredDirect> directs = new LinkedHashMap<>();
 
-    /** What ever was on whose disk, in this life of it, and since when. */
+    /** For each chat id, the entries that were ever on its disk and when they were stored. */
     private final Map<NodeId, Map<EntryRef, Long>> groupOnDisk = new HashMap<>();
 
     private final Map<NodeId, Set<MessageId.Direct>> directOnDisk = new HashMap<>();

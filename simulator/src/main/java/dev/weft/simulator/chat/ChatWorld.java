@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** What all parts of one run share. */
+/** The state shared by all parts of one run. */
 final class ChatWorld {
     private static final boolean VERBOSE = Boolean.getBoolean("simulator.verbose");
     private static final long START_WALL_MILLIS = 1_800_000_000_000L;
@@ -52,7 +52,7 @@ final class ChatWorld {
         return new Moment(now(), START_WALL_MILLIS + now() + machine.clockOffsetMillis);
     }
 
-    /** The machine that this chat id is or was of. */
+    /** Returns the machine that has or had this chat id. */
     Optional<ChatMachine> machineOf(NodeId chatId) {
         return machines.stream()
                 .filter(machine -> machine.lives.contains(chatId))

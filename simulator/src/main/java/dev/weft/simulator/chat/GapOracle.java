@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Every gap that is shown is real, and every real one is shown: counted anew from what is on the disk. */
+/** Checks, by recomputing gaps from the disk, that every gap shown is real and every real gap is shown. */
 final class GapOracle {
     private final ChatWorld world;
 
@@ -47,7 +47,7 @@ final class GapOracle {
                 machine,
                 "shows a gap where it has messages",
                 gap);
-        // What bad members build on need not exist.
+        // Parents named by malicious members need not exist.
         boolean isByOthers = gap.last() > feed.held().last();
         if (world.isGood(feed.author()) && !(hasBad && isByOthers)) {
             ChatOracles.require(

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** What of a disk outlasts a loss of power: all but the last steps that could wait. */
+/** Tracks which writes survive a power loss: all but the latest steps, whose sync could be deferred. */
 final class SimulatedChatDisk {
     private final MemoryChatStore synced;
     private final List<List<StoreWrite>> waiting = new ArrayList<>();
@@ -27,7 +27,7 @@ final class SimulatedChatDisk {
         }
     }
 
-    /** Some of what waited may have been written all the same. */
+    /** Returns the store after a power loss. Some unsynced writes may have survived. */
     MemoryChatStore left(RandomGenerator random) {
         waiting.subList(0, random.nextInt(waiting.size() + 1)).forEach(synced::write);
         return synced;

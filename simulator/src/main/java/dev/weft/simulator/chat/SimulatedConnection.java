@@ -3,7 +3,7 @@ package dev.weft.simulator.chat;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.TreeMap;
 
-/** A connection between two machines as the two see it: both ends are open or closed by themselves. */
+/** A connection between two machines. Each end opens and closes independently. */
 final class SimulatedConnection {
     final End dialling;
     final End dialled;
@@ -27,7 +27,7 @@ final class SimulatedConnection {
         long heardAt;
         long nextSend;
         long nextDelivery;
-        /** Frames that came before their turn; an empty one says that nothing follows. */
+        /** Frames that arrived out of order. An empty frame marks the end of the stream. */
         final TreeMap<Long, byte[]> early = new TreeMap<>();
 
         boolean drainPlanned;
@@ -45,7 +45,7 @@ final class SimulatedConnection {
             return equals(cable.dialling) ? cable.dialled : cable.dialling;
         }
 
-        /** Whether the process that it belongs to still runs. */
+        /** Whether the process that owns this end is still running. */
         boolean isAlive() {
             return machine.isRunning() && machine.run == run;
         }

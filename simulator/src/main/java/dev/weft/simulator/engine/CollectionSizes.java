@@ -15,8 +15,8 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much every map, list and queue holds that an object reaches through classes of Weft. They are found by
- * reflection, so a new one is looked at without being named.
+ * Reports the size of every map, list and queue reachable from an object through Weft's classes. Uses reflection, so
+ * new collections are covered automatically.
  */
 public final class CollectionSizes {
     private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
@@ -31,10 +31,10 @@ public final class CollectionSizes {
     }
 
     /**
-     * Looks at all once.
+     * Walks the object graph once.
      *
-     * @param unbounded the class that may hold more, which is not looked into
-     * @param seen is given the name and the size of each
+     * @param unbounded a class that is exempt and not inspected
+     * @param seen receives the name and size of each collection
      */
     public static void look(Object object, Class<?> unbounded, ObjIntConsumer<String> seen) {
         new CollectionSizes(unbounded, seen).look(object, object.getClass().getSimpleName());

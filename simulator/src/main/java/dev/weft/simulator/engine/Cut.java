@@ -3,10 +3,10 @@ package dev.weft.simulator.engine;
 import java.util.BitSet;
 
 /**
- * A partition. Several may hold at one time.
+ * A partition. Several may be active at once.
  *
  * @param side the nodes on one side
- * @param oneWay whether only what goes from that side to the other is cut
+ * @param oneWay whether only traffic from that side to the other is blocked
  * @param until when it ends
  */
 public record Cut(BitSet side, boolean oneWay, long until) {

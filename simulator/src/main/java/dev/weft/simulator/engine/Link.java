@@ -1,6 +1,6 @@
 package dev.weft.simulator.engine;
 
-/** What one directed link is like, and what befalls it. */
+/** One directed link: its loss, delay and current faults. */
 public final class Link {
     final double loss;
     final long delayMillis;
@@ -11,13 +11,13 @@ public final class Link {
     private long flapPhaseMillis;
     private long flapHalfPeriodMillis = 1;
 
-    /** What a clogged link does with what is sent over it. */
+    /** How a clogged link treats datagrams. */
     public enum Clog {
         /** Every datagram takes longer than the one before, up to seconds. */
         GROWS,
-        /** All wait until it is free again. */
+        /** Datagrams are held until the clog ends. */
         DRAINS,
-        /** None arrives. */
+        /** All datagrams are dropped. */
         DROPS
     }
 
@@ -55,7 +55,7 @@ public final class Link {
         return isOff(now) || (isClogged(now) && clog == Clog.DROPS);
     }
 
-    /** How much longer than usual a datagram takes that is sent now. */
+    /** The extra delay for a datagram sent now. */
     long clogDelayMillis(long now) {
         if (!isClogged(now)) {
             return 0;

@@ -1,11 +1,11 @@
 package dev.weft.simulator.engine;
 
 /**
- * What a network is like.
+ * The conditions of a simulated network.
  *
- * @param maxLoss each directed link loses between nothing and this share
+ * @param maxLoss each directed link has a loss rate between zero and this
  * @param maxDelayMillis each directed link takes between 1 ms and this long
- * @param jitterMillis and up to this much longer, so that datagrams overtake each other
+ * @param jitterMillis the maximum extra delay, which reorders datagrams
  * @param duplication share of datagrams that arrive twice, the second up to two seconds later
  * @param replay share of datagrams that arrive once more much later
  */

@@ -14,10 +14,10 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs many seeds of a simulator on all processors, and tells how far it is. {@code -Dsimulator.seed=N} repeats one,
- * {@code -Dsimulator.seeds=N} says how many, and {@code -Dsimulator.from=N} where a long run begins.
+ * Runs many seeds of a simulator on all processors and reports progress. {@code -Dsimulator.seed=N} repeats one seed,
+ * {@code -Dsimulator.seeds=N} sets the count, and {@code -Dsimulator.from=N} sets the first seed of a soak run.
  *
- * @param <R> what one run tells
+ * @param <R> the result of one run
  */
 public final class ManySeeds<R> {
     private static final int SEEDS_IN_CI = 300;
@@ -25,19 +25,19 @@ public final class ManySeeds<R> {
     private static final long FIRST_IN_SOAK = 100_000;
     private static final int SEEDS_BETWEEN_SIGNS_OF_LIFE = 200;
 
-    /** Failures that are told before a run of many seeds gives up. */
+    /** A run of many seeds stops after reporting this many failures. */
     private static final int MAX_FAILURES = 5;
 
     private final String simulator;
     private final LongFunction<R> oneRun;
 
-    /** @param oneRun throws an {@link AssertionError} that names its seed where something is wrong */
+    /** @param oneRun on failure, throws an {@link AssertionError} that names the seed */
     public ManySeeds(String simulator, LongFunction<R> oneRun) {
         this.simulator = simulator;
         this.oneRun = oneRun;
     }
 
-    /** Those of every build, or the one that was asked for. */
+    /** The seeds that every build runs, or the single requested seed. */
     public static long[] ofEveryBuild() {
         Long single = Long.getLong("simulator.seed");
         return single == null
@@ -46,7 +46,7 @@ public final class ManySeeds<R> {
                 : new long[] {single};
     }
 
-    /** Those of a long run. */
+    /** The seeds of a soak run. */
     public static long[] ofASoak() {
         long from = Long.getLong("simulator.from", FIRST_IN_SOAK);
         return LongStream.range(from, from + Integer.getInteger("simulator.seeds", SEEDS_IN_SOAK))
@@ -54,10 +54,10 @@ public final class ManySeeds<R> {
     }
 
     /**
-     * Looks for a seed in which anything goes wrong, on all processors; there is no need to know the smallest.
+     * Searches on all processors for any failing seed, not necessarily the smallest.
      *
-     * @param run throws an {@link AssertionError} where something is wrong
-     * @return what it said; null when nothing went wrong
+     * @param run throws an {@link AssertionError} on failure
+     * @return the failure message, or null if all seeds pass
      */
     public static @Nullable String anyFinding(long firstSeed, int seeds, LongConsumer run) {
         return LongStream.range(firstSeed, firstSeed + seeds)
@@ -78,9 +78,9 @@ public final class ManySeeds<R> {
     }
 
     /**
-     * Fails when a seed does.
+     * Runs the seeds and fails if any of them fails.
      *
-     * @param add is given what each good run tells, one after the other
+     * @param add receives the result of each successful run, in order
      */
     public void run(long[] seeds, Consumer<R> add) throws InterruptedException {
         ExecutorService workers =

@@ -2,7 +2,7 @@ package dev.weft.simulator.engine;
 
 import java.util.PriorityQueue;
 
-/** Virtual time, and what is to happen when. */
+/** A virtual clock and its event queue. */
 public final class Schedule {
     private final PriorityQueue<Planned> queue = new PriorityQueue<>();
     private final Trace trace;
@@ -10,7 +10,7 @@ public final class Schedule {
     private long planned;
     private long events;
 
-    /** Something that happens at a time; of two at one time the one that was planned first. */
+    /** A scheduled event. Simultaneous events run in the order they were scheduled. */
     private record Planned(long at, long order, Runnable action) implements Comparable<Planned> {
         @Override
         public int compareTo(Planned other) {

@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A node's store, as SQLite with a write-ahead log keeps it: a process that dies loses nothing that was committed; a
- * machine that dies loses the transactions after some point that lies behind the last sync. A transaction is there as a
- * whole or not at all.
+ * Models a node's store as SQLite with a write-ahead log. A process crash loses nothing that was committed; a power
+ * loss drops all transactions from some point after the last sync. Transactions are atomic.
  */
 public final class SimulatedDisk {
     private final List<Transaction> transactions = new ArrayList<>();
@@ -31,7 +30,7 @@ public final class SimulatedDisk {
         }
     }
 
-    /** The power goes; returns how many transactions are lost. */
+    /** Simulates a power loss and returns the number of transactions lost. */
     public int losePower(RandomGenerator random) {
         int before = transactions.size();
         int survive = synced + random.nextInt(before - synced + 1);
@@ -40,12 +39,12 @@ public final class SimulatedDisk {
         return before - survive;
     }
 
-    /** The power goes, and nothing is left but what was synced. */
+    /** Simulates a power loss that only synced transactions survive. */
     public void loseWhatIsNotSynced() {
         transactions.subList(synced, transactions.size()).clear();
     }
 
-    /** The disk is as some older copy of it; returns how many transactions are lost. */
+    /** Reverts the disk to a random earlier state and returns the number of transactions lost. */
     public int rollBack(RandomGenerator random) {
         int before = transactions.size();
         transactions.subList(1 + random.nextInt(before), before).clear();
@@ -60,7 +59,7 @@ public final class SimulatedDisk {
         return copy;
     }
 
-    /** As the store does it when it is opened: what is there now stays. */
+    /** Loads the entries and makes them durable, as the real store does when it is opened. */
     public List<Entry> open() {
         synced = transactions.size();
         return load();

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Every directed link between two nodes, and the partitions that hold. The chat's simulator runs over it too. */
+/** All directed links between nodes, and the active partitions. The chat simulator uses it too. */
 public final class SimulatedNetwork {
     /** Machines are numbered from 0 up to this limit, exclusive. */
     public static final int MAX_MACHINES = 64;
 
-    /** A replayed datagram comes up to this much later. */
+    /** The maximum extra delay of a replayed datagram. */
     private static final long MAX_REPLAY_MILLIS = 40_000;
 
     private final RandomGenerator random;
@@ -42,12 +42,12 @@ public final class SimulatedNetwork {
         }
     }
 
-    /** Whether anything is cut now. */
+    /** Whether any partition is active. */
     public boolean isCut(long now) {
         return cuts.stream().anyMatch(cut -> now < cut.until());
     }
 
-    /** Of all links that were used. */
+    /** The highest loss rate among the links used so far. */
     public double largestLoss() {
         return links.values().stream().mapToDouble(link -> link.loss).max().orElse(0);
     }
@@ -66,7 +66,7 @@ public final class SimulatedNetwork {
         troubledUntil.merge(pair(from, to), until, Math::max);
     }
 
-    /** Until when the two may not be able to talk with each other, the one way or the other. */
+    /** The time until which traffic between the two nodes may be disrupted in either direction. */
     public long troubledUntil(int a, int b) {
         return Math.max(troubledUntil.getOrDefault(pair(a, b), 0L), troubledUntil.getOrDefault(pair(b, a), 0L));
     }
@@ -83,7 +83,7 @@ public final class SimulatedNetwork {
         links.values().forEach(Link::heal);
     }
 
-    /** After how many milliseconds each copy of a datagram arrives; empty when it is lost. */
+    /** Returns the delay in milliseconds of each copy of a datagram; empty if it is lost. */
     public long[] deliveries(int from, int to, long now) {
         Link link = link(from, to);
         if (link.drops(now) || cuts.stream().anyMatch(cut -> cut.separates(from, to, now))) {

@@ -6,7 +6,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.nodeplane.step.Step;
 import java.util.Arrays;
 
-/** All that a run did, folded into one number: when, every byte of every datagram, and every view. */
+/** A hash of an entire run: event times, every byte of every datagram, and every view. */
 public final class Trace {
     private long value = 1;
 
@@ -25,7 +25,7 @@ public final class Trace {
         view.members().forEach(this::addMember);
     }
 
-    /** Not by its hash code: those of enum constants differ from one Java to the next. */
+    /** Avoids the member's hash code, because the hash codes of enum constants differ between JVMs. */
     private void addMember(Member member) {
         add(member.id().low());
         add(member.name().hashCode());

@@ -20,20 +20,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whether all is as it must be once everything has healed: one view everywhere, and it is true. */
+/** Checks that, after all faults have healed, every node has the same view and that view is correct. */
 final class Convergence {
-    /** After the last fault everything must be in order again within this time. */
+    /** The mesh must converge within this time after the last fault. */
     static final long LIMIT_MILLIS = 30_000;
 
-    /** And within this time all that is left to send must be what one sends at rest. */
+    /** Traffic must then fall to the idle level within this time. */
     static final long QUIET_LIMIT_MILLIS = 60_000;
 
     private static final long REST_MILLIS = 4_000;
     private static final long WINDOW_MILLIS = 2_000;
 
     /**
-     * What a node may send at rest: a probe and its answer, and to each address of one dead member an introduction and
-     * what it is accused of.
+     * A node's idle traffic budget: a probe and its response, plus an introduction and the accusation sent to each
+     * address of one dead member.
      */
     private static final long REST_BYTES_PER_SECOND = 6_000;
 
@@ -47,7 +47,7 @@ final class Convergence {
         this.joins = joins;
     }
 
-    /** Goes on until all agree, and returns after how long. */
+    /** Runs until all nodes agree, and returns how long that took. */
     long await() {
         long healedAt = world.now();
         while (!isReached()) {
@@ -61,8 +61,8 @@ final class Convergence {
     }
 
     /**
-     * It must last, and cost little: gossip goes on for a while about what is no news to anybody any more, and then
-     * only probes are left. Returns after how long that was so.
+     * Checks that agreement lasts and traffic dies down: redundant gossip continues for a while, then only probes
+     * remain. Returns how long that took.
      */
     long rest() {
         long agreedAt = world.now();
@@ -75,10 +75,10 @@ final class Convergence {
             machines.traffic.startWindow();
             world.schedule.runUntil(world.now() + WINDOW_MILLIS);
             long most = machines.traffic.mostInWindow(this::isLetIn) * 1_000 / WINDOW_MILLIS;
-            // The last words of a bad member may come late, as every datagram: others judge them once more. An old
-            // datagram may tell of somebody whom all that run had forgotten, or of a later life of one that is gone:
-            // then they find out what became of it. And whoever has heard its other self tells its own facts again,
-            // up to ten seconds later.
+            // A malicious member's last datagrams may arrive late, like any others, and be evaluated again. An old
+            // datagram may reveal a member that all running nodes had forgotten, or a later incarnation of one that is
+            // gone, whose status they must then determine. A node that has heard from its clone announces its own facts
+            // again, up to ten seconds later.
             boolean isDisturbed = (world.hasTraitor() || mostKnown() > known) && !isReached();
             if (!isDisturbed) {
                 known = mostKnown();
@@ -93,7 +93,7 @@ final class Convergence {
         return quietSince - agreedAt;
     }
 
-    /** How many members, and lives of those that are gone or run twice, the node knows that knows most. */
+    /** The highest count, over all nodes, of known members plus the incarnations of those that are gone or cloned. */
     private long mostKnown() {
         return world.nodes.stream()
                 .filter(node -> node.isRunning() && node.core().phase() != Phase.GONE)
@@ -138,8 +138,8 @@ final class Convergence {
     }
 
     /**
-     * Its invite has expired since or does not count any more, or more machines had it than it is for; or all whom it
-     * knows have lost their disks or gone bad; or who invited it is turned away itself.
+     * Whether the node may be refused: its invite has expired, is void or is overused; all its contacts have lost their
+     * disks or turned malicious; or its inviter was refused too.
      */
     private boolean mayBeTurnedAway(SimulatedNode node) {
         return node.token != null
@@ -156,7 +156,7 @@ final class Convergence {
         return mayBeTurnedAway(node) && isUnknown(node);
     }
 
-    /** Nobody that it was told of is there any more. */
+    /** Whether all of the token's contacts are gone. */
     private boolean hasNoContact(InviteToken token) {
         return token.contacts().stream()
                 .noneMatch(contact -> world.nodes.stream()
@@ -166,7 +166,7 @@ final class Convergence {
                                 && contact.endpoints().contains(Endpoint.of(node.address))));
     }
 
-    /** Nobody looks for who was thrown out, and it knows nobody's place, so nobody tells it. */
+    /** A revoked node that knows no peer's address never learns of its revocation, because no peer contacts it. */
     private boolean isThrownOutAndAlone(SimulatedNode node) {
         boolean isOut = world.nodes.stream()
                 .filter(other -> other.isAtWork() && other != node)
@@ -174,7 +174,9 @@ final class Convergence {
         return isOut && new Whereabouts(world).findsNobody(node);
     }
 
-    /** Somebody through whom it came in has forked too often, and all whom that one has invited are out with it. */
+    /**
+     * Whether a node in its chain of inviters has forked too often, which also excludes all of that node's invitees.
+     */
     private boolean isInvitedInVain(SimulatedNode node) {
         if (node.token == null) {
             return false;
@@ -184,15 +186,15 @@ final class Convergence {
                 || world.nodeOf(inviter).filter(this::isInvitedInVain).isPresent();
     }
 
-    /** Who was shut out and does not know it tries everybody for ever. */
+    /** A node that was shut out without knowing it retries all peers forever. */
     private boolean isLetIn(int index) {
         SimulatedNode node = world.nodes.get(index);
         return !isTurnedAway(node);
     }
 
     /**
-     * Nobody has let it in, or who had let it in lost power before its disk had it, or was turned away itself: the
-     * founder does not know either. Or all that is left of it is that it was let in, and nobody remembers where it is.
+     * Whether the node was never admitted, or the founder does not know of it because its admitter lost power before
+     * syncing or was refused too. Also true if only its admission survives, without an address.
      */
     private boolean isUnknown(SimulatedNode node) {
         return world.nodes.stream()
@@ -227,7 +229,7 @@ final class Convergence {
         });
     }
 
-    /** Whom those have revoked that are members, and run: they know what they have said. */
+    /** The nodes revoked by running members, which are sure to know their own revocations. */
     private Set<NodeId> thrownOut(View view) {
         return revocations(view).map(Revoked::target).collect(Collectors.toSet());
     }
@@ -238,7 +240,7 @@ final class Convergence {
                         EventCodec.decode(entry) instanceof Revoked revoked ? Stream.of(revoked) : Stream.empty());
     }
 
-    /** Nothing counts any more that somebody has written after the cut with which it was thrown out. */
+    /** Whether every node has discarded the entries that revoked members wrote after their cut. */
     private boolean isCutOff(View view, List<SimulatedNode> together) {
         return revocations(view)
                 .allMatch(revoked -> together.stream()
@@ -247,8 +249,8 @@ final class Convergence {
     }
 
     /**
-     * Whoever has written that it leaves has left. Whoever else runs is alive, unless it never was let in. Whoever does
-     * not run is dead, or nobody remembers it: the only one that knew it lost power before its disk had it.
+     * A node that wrote a leave entry must have left. Any other running node must be alive, unless it was never
+     * admitted. A stopped node must be dead, or unknown because the only node that knew it lost power before syncing.
      */
     private boolean isTrue(SimulatedNode node, Optional<Member> member) {
         if (member.isEmpty()) {
@@ -273,7 +275,7 @@ final class Convergence {
                 && (!isAlive || node.mayFork || isAsItSays(node, member.get()));
     }
 
-    /** Whether all know what the machine is like now. */
+    /** Whether the view has the machine's current facts. */
     private static boolean isAsItSays(SimulatedNode node, Member member) {
         LocalFacts facts = node.facts();
         return member.name().equals(facts.name())
@@ -282,7 +284,7 @@ final class Convergence {
                 && member.endpoints().containsAll(facts.endpoints());
     }
 
-    /** What those have written that are members, and run. */
+    /** The entries written by running members. */
     private Stream<Entry> wordOfMembers(View view) {
         return world.nodes.stream()
                 .filter(node -> node.isAtWork() && !node.isClone)
@@ -293,7 +295,7 @@ final class Convergence {
                         node.disk.load().stream().filter(entry -> entry.author().equals(node.id)));
     }
 
-    /** Whether its invite was taken back by a member that runs, and that did not know of it. */
+    /** Whether the node's invite was withdrawn by a running member that did not know of the node. */
     private boolean isShutOut(SimulatedNode node, View view) {
         if (node.token == null || !world.withdrawn.contains(node.token.invite().inviteKey())) {
             return false;

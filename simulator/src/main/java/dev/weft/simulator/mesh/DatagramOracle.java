@@ -8,9 +8,9 @@ import dev.weft.controlplane.time.Moment;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 
-/** A sealed datagram that one run of a node has taken is not taken by it a second time, and none of a revoked node. */
+/** Checks that a node never accepts a sealed datagram twice in one run, or from a revoked node. */
 final class DatagramOracle {
-    /** One datagram on its way; several copies may arrive. */
+    /** One datagram in flight; several copies may arrive. */
     static final class Delivery {
         private final Step.Send send;
         private final InetSocketAddress from;

@@ -2,9 +2,9 @@ package dev.weft.simulator.mesh;
 
 import java.util.Locale;
 
-/** What the kinds of {@link Fault} leave open: how exactly it went wrong. Each is counted. */
+/** Variants of the {@link Fault} kinds, each counted separately. */
 enum Detail {
-    /** The disk has what the process wrote, and was not told to keep it. */
+    /** The data was written but not synced. */
     DIED_BETWEEN_WRITE_AND_SYNC,
     DIED_BETWEEN_SYNC_AND_SENDING,
     DIED_WHILE_SENDING,
@@ -30,7 +30,7 @@ enum Detail {
     AMNESIA,
     ANTEDATING;
 
-    /** For the report. */
+    /** The name used in the report. */
     String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

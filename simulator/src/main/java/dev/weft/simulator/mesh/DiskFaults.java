@@ -1,6 +1,6 @@
 package dev.weft.simulator.mesh;
 
-/** What becomes of machines whose state is not what it was: old copies, no copy, and one copy too many. */
+/** Faults in a machine's stored state: a restored old copy, a lost disk, or a clone. */
 final class DiskFaults {
     private static final long MAX_DOWN_MILLIS = 15_000;
     private static final long MAX_CLONED_MILLIS = 20_000;

@@ -2,48 +2,48 @@ package dev.weft.simulator.mesh;
 
 import java.util.Locale;
 
-/** What may go wrong in a run. Each seed takes some of them, with weights of its own. */
+/** The faults that a run can inject. Each seed uses a subset, with its own weights. */
 enum Fault {
-    /** The process dies; its host stays up and what it has written stays. */
+    /** The process dies; its host stays up and its writes survive. */
     KILL(3),
-    /** The machine dies: of the transactions that were not synced a prefix stays. */
+    /** The machine dies; only a prefix of the unsynced transactions survives. */
     POWER_LOSS(3),
-    /** Everything goes down within a moment, and comes up in any order. */
+    /** All nodes go down at about the same time and restart in random order. */
     MASS_RESTART(1),
     /** Two halves cannot reach each other. */
     PARTITION(3),
-    /** One node cannot reach anybody. */
+    /** One node is cut off from all others. */
     ISOLATION(2),
-    /** Some hear others and are not heard by them. */
+    /** Traffic between two groups is blocked in one direction. */
     ONE_WAY(2),
-    /** A link delays more and more, then lets go of all or of nothing. */
+    /** A link increasingly delays, holds back or drops its datagrams for a while. */
     CLOG(3),
-    /** A link, or all of one node, is on and off by turns. */
+    /** One link, or every link of one node, goes up and down repeatedly. */
     FLAP(2),
-    /** A process stands still. */
+    /** A process is paused. */
     PAUSE(3),
-    /** A process needs long for each event. */
+    /** A process handles each event slowly. */
     SLOWNESS(2),
-    /** A clock is set, forward or back, by up to days. */
+    /** A clock jumps forward or back, possibly by days. */
     CLOCK_STEP(2),
-    /** A running machine gets another address, perhaps one that was another's. */
+    /** A running machine gets a new address, possibly another machine's old one. */
     MOVE(2),
-    /** Somebody on the way says that nobody listens where somebody does. */
+    /** An on-path attacker reports an open port as closed. */
     FORGED_REFUSALS(1),
-    /** A node says something new of itself. */
+    /** A node announces new facts about itself. */
     ANNOUNCEMENT(2),
     LEAVE(2),
-    /** An admin throws somebody out, perhaps from some earlier entry on. */
+    /** An admin revokes a member, possibly from an earlier entry on. */
     REVOCATION(1),
-    /** An admin takes back an invite that somebody may still have in hand. */
+    /** An admin withdraws an invite that a machine may still hold. */
     WITHDRAWAL(2),
     /** A machine is restored from an old copy of its disk. */
     OLD_COPY(2),
-    /** A machine loses its disk: it joins anew, as somebody else, and its former self never comes back. */
+    /** A machine loses its disk and rejoins with a new identity. The old identity never returns. */
     EMPTY_DISK(1),
     /** A machine is copied, keys and all, and both run for a while. */
     CLONE(1),
-    /** A member goes bad: it says with its good name whatever does harm. */
+    /** A member turns malicious and uses its valid identity to do harm. */
     BETRAYAL(2);
 
     final int weight;
@@ -52,7 +52,7 @@ enum Fault {
         this.weight = weight;
     }
 
-    /** For the report: {@code power-loss}. */
+    /** The name used in the report, such as {@code power-loss}. */
     String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

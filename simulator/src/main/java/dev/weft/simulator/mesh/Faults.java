@@ -9,7 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Does the harm. */
+/** Injects faults. */
 final class Faults {
     private static final long MAX_DOWN_MILLIS = 15_000;
     private static final long FLAP_MILLIS = 20_000;
@@ -31,7 +31,7 @@ final class Faults {
         this.disks = new DiskFaults(world, machines, joins);
     }
 
-    /** Plans the next fault, and so all that follow. */
+    /** Schedules the next fault, which in turn schedules the one after it. */
     void begin() {
         long wait = 1 + (long) (-Math.log(1 - random.nextDouble()) * world.plan.faultPeriodMillis());
         world.schedule.in(wait, () -> {
@@ -106,7 +106,7 @@ final class Faults {
         }
         boolean oneWay = fault == Fault.ONE_WAY;
         if (oneWay && random.nextBoolean()) {
-            // One node that is heard by nobody, or hears nobody.
+            // Block all traffic from one node, or all traffic to it.
             side.clear();
             side.set(node.index);
             if (random.nextBoolean()) {
@@ -175,7 +175,7 @@ final class Faults {
         world.schedule.in(until - world.now(), () -> {
             if (node.run == run) {
                 node.slowMillis = 0;
-                // What has piled up by then still has to be worked off.
+                // The node still has to process its backlog.
                 node.calmSince = Math.max(node.calmSince, world.now());
             }
         });
@@ -217,13 +217,13 @@ final class Faults {
         if (node.isAtWork()) {
             machines.command(node, core -> core.announce(node.facts(), world.clock(node)));
         } else if (node.isRunning() && node.core().phase() == Phase.RECOVERING) {
-            // It began with the former ones, and an agent looks at them again and again.
+            // The node started with the old facts. Retry, because a real agent polls them.
             world.schedule.in(LOOK_AGAIN_MILLIS, () -> announceFacts(node));
         }
     }
 
     private void leave(SimulatedNode node) {
-        // Most stay, so that there is something left to agree on; the founder is needed for invites.
+        // Most nodes stay, so that there is something left to agree on; the founder is needed for invites.
         boolean few = world.nodes.stream().filter(other -> other.leaving).count() < world.plan.nodes() / 4;
         if (few && !node.isClone && node.index > 0 && node.isAtWork()) {
             happened(Fault.LEAVE, node.index);
@@ -232,7 +232,7 @@ final class Faults {
         }
     }
 
-    /** All is well from now on; who is down comes up, but for some that are gone for good. */
+    /** Ends all faults and restarts the stopped nodes, except for some that stay down permanently. */
     void heal() {
         world.note("all heals");
         world.network.heal(world.now());
@@ -248,8 +248,8 @@ final class Faults {
                 node.isScrapped = true;
             }
             if (node.isRunning() && isLeavingOrGone(node)) {
-                // The agent of a machine that has left is started once more: it tells those who have not heard.
-                // One that has only just said its farewells, to a broken network, needs that as well.
+                // Restart the agent of a machine that has left, so that it notifies peers that missed the leave. A node
+                // that has only just announced its leave over a broken network needs this too.
                 machines.kill(node);
             }
             if (node.isRunning()) {
@@ -258,8 +258,8 @@ final class Faults {
             } else if (node.isScrapped) {
                 world.note("node" + node.index + " does not come back");
             } else if (node.leaving || node.index == 0 || random.nextInt(4) > 0) {
-                // Who crashed in the middle of leaving comes back to tell it, and the founder because others rest on
-                // it.
+                // A node that crashed while leaving returns to announce its leave. The founder returns because others
+                // depend on it.
                 machines.restart(node);
             } else {
                 world.note("node" + node.index + " is gone for good");

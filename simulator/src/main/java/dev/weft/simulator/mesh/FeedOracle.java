@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Feeds stay bounded: who runs has said lately which of its entries still matter, and nobody holds for longer than it
- * should what others have let go. Holds where clocks are right.
+ * Checks that feeds stay bounded: every running node has a recent checkpoint, and no node keeps released entries longer
+ * than it should. Applies only if clocks are correct.
  */
 final class FeedOracle {
     /** Clocks are off by a little when a machine starts. */
@@ -34,7 +34,7 @@ final class FeedOracle {
                 && !world.plan.faults().contains(Fault.CLOCK_STEP);
     }
 
-    /** By then everybody must have dropped what was let go before. */
+    /** The time within which all nodes must prune a released entry. */
     long settledAfterMillis() {
         return retention.retentionMillis() + 2 * retention.periodMillis() + SLACK_MILLIS;
     }
@@ -45,8 +45,8 @@ final class FeedOracle {
         }
         Ledger ledger = node.core().ledger();
         FeedSet feeds = ledger.feeds();
-        // What it has just written is for the next look: a datagram of somebody who is gone may have come again and
-        // told news.
+        // Recent entries are left for the next period: a replayed datagram from a departed node may just have brought
+        // news.
         long lastLook = world.trueWallMillis() - 2 * retention.periodMillis();
         long unmarked = feeds.range(node.id, Checkpoints.newest(feeds, node.id) + 1, Long.MAX_VALUE).stream()
                 .filter(entry -> HybridTime.wallMillis(entry.time()) < lastLook)
@@ -62,7 +62,7 @@ final class FeedOracle {
         }
     }
 
-    /** Whether anything is held that was let go so long ago that it must be gone. */
+    /** Whether the feed still holds an entry that was released long enough ago to have been pruned. */
     private boolean keepsTooMuch(FeedSet feeds, NodeId author) {
         long before = world.trueWallMillis() - settledAfterMillis();
         List<Entry> held = feeds.range(author, 1, Long.MAX_VALUE);

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Founds the network, and lets machines join it with the invites of whatever admin is there. */
+/** Founds the network and joins machines to it, using invites from any available admin. */
 final class Joins {
-    /** Then somebody comes with a token that was taken back; with one that has expired nobody even begins to join. */
+    /** A machine tries a withdrawn token within this time. With an expired token, a join would not even start. */
     private static final long TRY_WITHIN_MILLIS = 5_000;
 
     private static final long AGAIN_MILLIS = 500;
@@ -30,7 +30,7 @@ final class Joins {
 
     private final World world;
     private final Machines machines;
-    /** Tokens that somebody still has in hand. */
+    /** Issued tokens that may be reused. */
     private final List<InviteToken> tokens = new ArrayList<>();
 
     Joins(World world, Machines machines) {
@@ -38,7 +38,7 @@ final class Joins {
         this.machines = machines;
     }
 
-    /** The founder starts, the others come one by one: most soon, some in the middle of the harm. */
+    /** Starts the founder and schedules the other joins: most early, some in the middle of the fault phase. */
     void begin() {
         found();
         long harm = world.plan.harmMillis();
@@ -58,13 +58,13 @@ final class Joins {
         start(new SimulatedNode(0, world.crypto, keys, genesis, NetworkId.of(genesis.wire()), null));
     }
 
-    /** A machine that has lost everything joins anew, as somebody else, where it was before. */
+    /** Rejoins a machine that lost its state, with a new identity at its old address. */
     void joinAnew(InetSocketAddress address) {
         world.expectedNodes++;
         world.schedule.in(world.random.nextLong(500, 10_000), () -> join(address));
     }
 
-    /** Somebody comes soon with a token that was taken back. */
+    /** Schedules a join attempt with a withdrawn token. */
     void tryWith(InviteToken token) {
         boolean isGood = usesOf(token.invite()) < token.invite().uses()
                 && !token.invite().admin()
@@ -121,7 +121,7 @@ final class Joins {
         return world.random.nextLong(-most, most);
     }
 
-    /** One that was used before: perhaps by more machines than it is for. */
+    /** Picks a previously issued token, possibly one that has reached its use limit. */
     private @Nullable InviteToken fromHand() {
         InviteToken token = tokens.get(world.random.nextInt(tokens.size()));
         long used = usesOf(token.invite());
@@ -136,7 +136,7 @@ final class Joins {
                 .count();
     }
 
-    /** Some token that somebody still has in hand. */
+    /** Returns a random issued token. */
     Optional<InviteToken> anyToken() {
         return tokens.isEmpty() ? Optional.empty() : Optional.of(tokens.get(world.random.nextInt(tokens.size())));
     }

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** Runs the nodes: boots them, wakes them, carries out what they want done, and brings them what others sent. */
+/** Runs the nodes: boots them, wakes them, executes their steps, and delivers their datagrams. */
 final class Machines {
-    /** Datagrams that wait in a socket; more are lost. */
+    /** The number of datagrams that a socket buffers; any more are dropped. */
     private static final int SOCKET_BUFFER = 400;
 
-    /** Of one node within one moment, with nothing else in between that takes time. */
+    /** The limit on one node's wake-ups without virtual time advancing. */
     private static final int MAX_WAKES_AT_ONCE = 100;
 
     private static final int STEPS_BETWEEN_DEATHS = 300;
     private static final long REPLAY_CHECK_EVENTS = 2_000;
 
-    /** Where in a step a machine dies. */
+    /** The points in a step at which a machine can die. */
     private static final List<Detail> DEATHS = List.of(
             Detail.DIED_BETWEEN_WRITE_AND_SYNC, Detail.DIED_BETWEEN_SYNC_AND_SENDING, Detail.DIED_WHILE_SENDING);
 
@@ -90,7 +90,7 @@ final class Machines {
         stop(node);
     }
 
-    /** It ends, and nothing more is counted than what it has done. */
+    /** Stops the node and records its statistics, without counting a fault. */
     void stop(SimulatedNode node) {
         if (node.isRunning()) {
             world.report.ran(node, world.now());
@@ -108,7 +108,7 @@ final class Machines {
         world.schedule.in(world.random.nextLong(1, 15_000), () -> restart(node));
     }
 
-    /** The node is not kept busy any longer. */
+    /** Resumes a node that was paused or slow. */
     void goOn(SimulatedNode node) {
         node.drainPlanned = false;
         node.wakePlannedAt = Long.MAX_VALUE;
@@ -116,7 +116,7 @@ final class Machines {
         planDrain(node);
     }
 
-    /** What the core wants done is done now, or together with what its next event brings. */
+    /** Executes the core's step now, or defers it to be batched with the next event. */
     void settle(SimulatedNode node) {
         if (node.slowMillis > 0) {
             node.busyUntil = world.now() + node.slowMillis;
@@ -134,7 +134,10 @@ final class Machines {
         }
     }
 
-    /** Writes, syncs, then sends, as the runtime does; during the harm the machine may die at any place of it. */
+    /**
+     * Writes, syncs, then sends, as the runtime does. During the fault phase the machine may die at any point in
+     * between.
+     */
     private void carryOut(SimulatedNode node) {
         node.stepPending = false;
         Step step = node.core().takeStep();
@@ -174,7 +177,7 @@ final class Machines {
         transmit(from, send);
     }
 
-    /** Something goes onto the wire, whoever made it. */
+    /** Puts a datagram on the network, whether from a core or a traitor. */
     void transmit(SimulatedNode from, Step.Send send) {
         SimulatedNode to = world.holderOf(send.address());
         if (to == null) {
@@ -203,7 +206,7 @@ final class Machines {
         } else if (to.traitor != null) {
             to.traitor.receive(delivery.send().datagram());
         } else if (delivery.send().probe() != null && to.hostIsUp) {
-            // The process is gone: its host, when it is still up, says so.
+            // The process is gone but its host is up, so the host refuses the probe.
             refuse(from, to, delivery.send().probe());
         }
     }
@@ -286,7 +289,7 @@ final class Machines {
         }
     }
 
-    /** Something that a person or the agent does at a node that works. */
+    /** Runs a user or agent command on a running node. */
     void command(SimulatedNode node, Consumer<NodeCore> command) {
         command.accept(node.core());
         settle(node);

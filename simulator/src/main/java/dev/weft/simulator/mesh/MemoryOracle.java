@@ -4,8 +4,7 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.simulator.engine.CollectionSizes;
 
 /**
- * Whatever happens, no map, list or queue of a core grows without end. Only the ledger may hold more: all entries there
- * are.
+ * Checks that no map, list or queue in a core grows without bound. Only the ledger, which holds all entries, is exempt.
  */
 final class MemoryOracle {
     private static final long PERIOD_MILLIS = 10_000;
@@ -13,7 +12,7 @@ final class MemoryOracle {
     /** The largest named limit of a collection in a core (of the gossip queue, and of the relays). */
     private static final int MOST = 256;
 
-    /** Some collections hold something for each node that was ever heard of. */
+    /** Some collections hold elements for every node ever seen. */
     private static final int MOST_PER_NODE = 4;
 
     private final World world;

@@ -30,7 +30,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What must hold whenever one looks. */
+/** Invariants that must hold at all times. */
 final class Oracles {
     private final Crypto crypto;
     private final World world;
@@ -48,8 +48,8 @@ final class Oracles {
     }
 
     /**
-     * A node lost what it had not synced: what it has seen before does not count any more. But of its own entries it
-     * has all that anybody may have seen.
+     * Forgets a restarted node's earlier views, because it may have lost unsynced data. Checks that it still has all of
+     * its own entries that a peer may have seen.
      */
     void restarted(SimulatedNode node) {
         lastSeen.remove(node.index);
@@ -60,7 +60,7 @@ final class Oracles {
                 .mapToLong(Entry::sequence)
                 .max()
                 .orElse(0);
-        // Where another machine writes with the same key, what that one has sent is not told apart.
+        // If another machine writes with the same key, the entries that each has sent cannot be told apart.
         require(
                 node.mayFork || stored >= node.sentSequence,
                 node,
@@ -69,13 +69,13 @@ final class Oracles {
                 "that it has sent");
     }
 
-    /** A datagram of the node goes out. */
+    /** Records that the node is sending a datagram. */
     void sent(SimulatedNode node) {
         node.sentSequence =
                 Math.max(node.sentSequence, node.core().ledger().feeds().headSequence(node.id));
     }
 
-    /** After every event of a node. */
+    /** Runs after each of a node's events. */
     @SuppressWarnings("ReferenceEquality") // the same object is the same view, and most events change nothing
     void check(SimulatedNode node) {
         View view = node.core().ledgerView();
@@ -96,20 +96,18 @@ final class Oracles {
         before.keySet().forEach(id -> checkPresence(node, view, id));
         if (node.isAtWork()) {
             MemberStatus own = view.member(node.id).map(Member::status).orElse(MemberStatus.ALIVE);
-            // Who was cloned first gathers what its other self has written.
+            // A cloned node first collects the entries that its clone wrote.
             require(own == MemberStatus.ALIVE || node.mayFork, node, "runs and does not refute that it is", own);
         }
     }
 
-    /** Whoever was a member once is shown for good, whatever became of it; unless it should never have been let in. */
+    /** Checks that a member stays in the view permanently, whatever its status, unless its admission was void. */
     private static void checkPresence(SimulatedNode node, View view, NodeId id) {
         Ledger ledger = node.core().ledger();
         require(view.member(id).isPresent() || ledger.overruledBy(id).isPresent(), node, id, "is not shown any more");
     }
 
-    /**
-     * Whether the node's newest word of itself is another one than before: a copy of a machine may use the same number.
-     */
+    /** Whether a possibly forked member's incarnation has changed. A copy of a machine may reuse the same number. */
     private boolean isOtherLife(SimulatedNode node, Member member) {
         Incarnation life =
                 node.core().ledger().record(member.id()).orElseThrow().incarnation();
@@ -148,18 +146,17 @@ final class Oracles {
             return;
         }
         if (world.nodeOf(member.id()).filter(of -> of.isTraitor).isPresent()) {
-            // Whatever it says of itself.
+            // A traitor may claim anything about itself.
             return;
         }
         if (earlier.status() == MemberStatus.REVOKED) {
-            // No checkpoint lets go of a revocation.
+            // No checkpoint releases a revocation.
             require(isOut(view, earlier.cause().author()), node, member, "is back after it was revoked");
             return;
         }
         boolean isOverruled = isOverruled(node, view, earlier);
-        // One of two machines with one key has left: that is its last word, whatever number the other one has come to.
-        // A
-        // checkpoint of the other one may have let go of what would show the fork.
+        // If one of two machines with the same key leaves, that is final, whatever number the other has reached. The
+        // other's checkpoint may have released the entries that would reveal the fork.
         boolean hasLeftInAFork = member.status() == MemberStatus.LEFT && mayHaveForked(member);
         require(hasLeftInAFork || member.incarnation() >= earlier.incarnation(), node, member, "incarnation went back");
         boolean wasLeft = earlier.status() == MemberStatus.LEFT;
@@ -191,8 +188,8 @@ final class Oracles {
     }
 
     /**
-     * Whether it has the address now that it would have alone: whoever had that is gone, and its former one is free for
-     * others.
+     * Whether the member now has the address it would get if it were alone: the previous holder is gone, and the
+     * member's old address is free for others.
      */
     private static boolean isFirstChoice(View view, Member member) {
         return MeshAddresses.assign(view.ipv4Range(), List.of(new MeshAddresses.Claim(member.id(), 0)))
@@ -205,15 +202,14 @@ final class Oracles {
     }
 
     /**
-     * Whether what it was accused of was said by somebody who is thrown out by now, or has let go of it: that one knew
-     * a newer incarnation. Of two machines with one key the one may let go of the suspicion that the other's verdict
-     * rests on.
+     * Whether the accuser has since been revoked, or has released the accusation because it knew a newer incarnation.
+     * Of two machines with the same key, one may release the suspicion that the other's verdict is based on.
      */
     private boolean isOverruled(SimulatedNode node, View view, Member accused) {
         NodeId author = accused.cause().author();
         Ledger ledger = node.core().ledger();
         long base = ledger.feeds().base(author);
-        // With the same number it is on the other side of a fork.
+        // If the numbers are equal, the accusation is on the other branch of a fork.
         if (base >= accused.cause().sequence()) {
             return true;
         }
@@ -248,7 +244,7 @@ final class Oracles {
     }
 
     /**
-     * When all is over. Unless somebody is bad nothing may have been unreadable, and nobody has contradicted itself.
+     * Runs the final checks. Unless there was a traitor, no node may have seen malformed input or an unexpected fork.
      */
     void checkAtTheEnd(SimulatedNode node) {
         checkReplay(node);
@@ -268,7 +264,10 @@ final class Oracles {
         node.core().counters().forEach((name, count) -> require(!never.contains(name), node, name, count));
     }
 
-    /** Now and then, because it costs: the live view is what replay makes of the entries, in whatever order. */
+    /**
+     * Checks that replaying the entries in random order yields the live view. This is expensive, so it runs only
+     * occasionally.
+     */
     void checkReplay(SimulatedNode node) {
         Ledger ledger = node.core().ledger();
         List<Entry> entries = new ArrayList<>(ledger.feeds().entries());
@@ -288,7 +287,7 @@ final class Oracles {
         }
     }
 
-    /** The parts of the message are put together only when it is needed: that costs more than the check. */
+    /** Builds the message only on failure, because that costs more than the check. */
     private static void require(boolean holds, SimulatedNode node, Object... message) {
         if (!holds) {
             throw new AssertionError("on node" + node.index + ": "

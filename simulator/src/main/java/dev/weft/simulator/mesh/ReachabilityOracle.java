@@ -11,18 +11,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A verdict that comes from behind a partition does not bury whom this node could reach all the time: at the moment in
- * which a node begins to show another one as dead, the two were not able to reach each other a while ago. Holds where
- * nothing is lost by chance.
+ * Checks that a verdict from behind a partition does not make a node show a continuously reachable peer as dead. When a
+ * node starts to show another as dead, the two must recently have been unable to communicate. Applies only without
+ * random loss.
  */
 final class ReachabilityOracle {
-    /** Longer than it takes to come to a verdict. */
+    /** Longer than it takes to reach a verdict. */
     private static final long CALM_MILLIS = 10_000;
 
     private final SimulatedNetwork network;
     private final Map<Integer, View> lastShown = new HashMap<>();
     private final Set<Long> shownDead = new HashSet<>();
-    /** Since when the one has heard of the other. */
+    /** For each pair of nodes, when the first learned of the second. */
     private final Map<Long, Long> metAt = new HashMap<>();
 
     ReachabilityOracle(SimulatedNetwork network) {
@@ -56,9 +56,9 @@ final class ReachabilityOracle {
                         .mapToLong(Long::longValue)
                         .max()
                         .orElse(now);
-                // Whoever has not heard of the other for as long did not answer it, and cannot be asked where it is not
-                // known. Where both have moved neither finds the other. And nobody answers who was thrown out, whether
-                // that one knows it or not.
+                // A node that only recently learned of the other was not responding to it, and a node with no known
+                // address cannot be probed. If both have moved, neither finds the other. A revoked node gets no
+                // responses, whether or not it knows of its revocation.
                 boolean acquainted = target.core().ledger().record(observer.id).isPresent()
                         && target.core().ledger().overruledBy(observer.id).isEmpty()
                         && !observer.mayFork

@@ -31,51 +31,51 @@ public final class SimulatedNode {
     final String name;
     public final NodeId id;
     public final SimulatedDisk disk;
-    /** What it joined with; null for the founder. */
+    /** The token that the node joined with; null for the founder. */
     final @Nullable InviteToken token;
 
     public InetSocketAddress address;
-    /** Another control plane leads it from its start on. */
+    /** Whether another control plane leads from the start. */
     public boolean startsPassive;
 
-    /** It was told to leave. */
+    /** Whether the node was told to leave. */
     boolean leaving;
-    /** It will not come back. */
+    /** Whether the node is permanently down. */
     boolean isScrapped;
 
-    /** It is a copy of another one, which is the one that stays. */
+    /** Whether this is a temporary copy of another node. */
     final boolean isClone;
 
-    /** Its disk was an old copy once, or it was copied: it may have written two entries with one number. */
+    /** The node was restored from an old disk or cloned, so it may have reused a sequence number. */
     boolean mayFork;
 
-    /** It has gone bad once. */
+    /** Whether the node has ever turned malicious. */
     boolean isTraitor;
 
-    /** Who acts in its name, from then on until everything heals. */
+    /** Acts in the node's name from its betrayal until the faults heal. */
     @Nullable
     Traitor traitor;
 
-    /** What it announces, when that is not to change by itself. */
+    /** Fixed services to announce instead of the generated ones. */
     public List<Service> services = List.of();
 
     /** Whether the host answers for a process that is gone. */
     public boolean hostIsUp = true;
-    /** What its disk is like when it comes up. */
+    /** The state of the disk at the next restart. */
     Detail lastLoss = Detail.RESTART_WITH_INTACT_DISK;
-    /** Somebody on the way says until then that nobody listens here. */
+    /** Until this time, an on-path attacker reports the node's port as closed. */
     long deniedUntil;
 
     /** How far its clock is off. */
     public long clockOffsetMillis;
 
-    /** Until then the process stands still, or is busy: what arrives waits. */
+    /** Until this time the process is paused or busy, and input is queued. */
     long busyUntil;
 
-    /** How long it needs for each event. */
+    /** The processing time per event. */
     long slowMillis;
 
-    /** What waits in the socket. */
+    /** Input queued in the socket. */
     final Queue<Runnable> waiting = new ArrayDeque<>();
 
     boolean drainPlanned;
@@ -83,19 +83,19 @@ public final class SimulatedNode {
 
     long bootedAt;
 
-    /** When it last came up, moved, or went on after it stood still. */
+    /** When the node last started, moved, or resumed after a pause. */
     long calmSince;
 
-    /** When it will next be looked at whether the core wants to be woken. */
+    /** The time of the next check on whether the core is due to be woken. */
     long wakePlannedAt = Long.MAX_VALUE;
 
     long lastWakeAt;
     int wakesAtOnce;
 
-    /** Voids wake-ups that were planned for an earlier run or an earlier plan. */
+    /** Invalidates wake-ups that belong to an earlier run or have been rescheduled. */
     public long wakeToken;
 
-    /** Tells its runs apart. */
+    /** Distinguishes successive runs of the process. */
     int run;
 
     /** The last of its own entries that a datagram may have carried. */
@@ -151,7 +151,7 @@ public final class SimulatedNode {
         return core != null;
     }
 
-    /** Runs, and is neither starting nor leaving. */
+    /** Whether the node is running, and neither starting nor leaving. */
     boolean isAtWork() {
         return core != null && core.phase() == Phase.RUNNING;
     }
@@ -195,7 +195,7 @@ public final class SimulatedNode {
         stepPending = false;
     }
 
-    /** The next facts are others than the last ones. */
+    /** Makes the next facts differ from the previous ones. */
     public void changeFacts() {
         announcements++;
     }

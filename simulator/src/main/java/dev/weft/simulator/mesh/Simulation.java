@@ -3,8 +3,8 @@ package dev.weft.simulator.mesh;
 import dev.weft.controlplane.identity.Crypto;
 
 /**
- * Many nodes in one process and in virtual time, all drawn from one seed. First harm is done, and safety is checked
- * after every event; then everything heals, and all must come to the same view within a bound.
+ * Runs many nodes in one process in virtual time, driven by one seed. The first phase injects faults and checks safety
+ * after every event. Then all faults heal, and the views must converge within a bound.
  */
 final class Simulation {
     private final World world;

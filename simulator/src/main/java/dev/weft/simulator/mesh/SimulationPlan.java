@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What a seed draws once; everything else it draws on the way.
+ * The parameters drawn from a seed up front; everything else is drawn during the run.
  *
  * @param nodes how many nodes there will be
- * @param maxLoss each directed link loses between nothing and this share
+ * @param maxLoss each directed link has a loss rate between zero and this
  * @param maxDelayMillis each directed link takes between 1 ms and this long
- * @param jitterMillis and up to this much longer, so that datagrams overtake each other
+ * @param jitterMillis the maximum extra delay, which reorders datagrams
  * @param duplication share of datagrams that arrive twice, the second up to two seconds later
  * @param replay share of datagrams that arrive once more much later
  * @param faultPeriodMillis mean time between two faults
- * @param harmMillis how long the first phase lasts
- * @param batching whether what a node wants done is sometimes carried out only after its next event, as when its loop
- *     takes several datagrams in one turn
+ * @param harmMillis the duration of the fault phase
+ * @param batching whether a step is sometimes deferred until after the node's next event, as when its loop reads
+ *     several datagrams in one iteration
  * @param wrongClocks whether some machines start with a clock that is wrong by hours
- * @param retention how long the past is kept: often for so short a time that much is gone before the end
- * @param faults which faults there are, each as often as its weight
+ * @param retention how long entries are kept; often so briefly that many are pruned during the run
+ * @param faults the enabled faults, each repeated according to its weight
  */
 record SimulationPlan(
         int nodes,
@@ -40,7 +40,7 @@ record SimulationPlan(
     static final int MIN_NODES = 3;
     static final int MAX_NODES = 24;
 
-    /** With those that come in the place of others, and with clones. */
+    /** Includes replacement nodes and clones. */
     static final int MAX_MACHINES = SimulatedNetwork.MAX_MACHINES;
 
     private static final int USUAL_NODES = 12;
@@ -82,8 +82,8 @@ record SimulationPlan(
     }
 
     /**
-     * Some of the kinds, not all: where everything goes wrong at once, what one thing alone would do is never seen
-     * (swarm testing, Groce et al., 2012).
+     * Draws a subset of the fault kinds, because enabling all at once would mask the effects of each one alone (swarm
+     * testing, Groce et al., 2012).
      */
     private static List<Fault> drawFaults(RandomGenerator random) {
         List<Fault> drawn = new ArrayList<>();

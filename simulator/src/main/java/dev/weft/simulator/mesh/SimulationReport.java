@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a run, or many of them, did. */
+/** Statistics of one or more runs. */
 public final class SimulationReport implements RunReport<SimulationReport> {
     long runs;
     long ranTwice;
@@ -41,7 +41,7 @@ public final class SimulationReport implements RunReport<SimulationReport> {
     private final Map<Fault, Long> faults = new EnumMap<>(Fault.class);
     private final Map<Detail, Long> details = new EnumMap<>(Detail.class);
 
-    /** How long a run of a node lasted, and what it has counted by the end of it. */
+    /** Records the duration and final counters of one run of a node. */
     void ran(SimulatedNode node, long now) {
         nodeMillis += now - node.bootedAt;
         Map<String, Long> counters = node.core().counters();
@@ -58,7 +58,7 @@ public final class SimulationReport implements RunReport<SimulationReport> {
         details.merge(detail, 1L, Long::sum);
     }
 
-    /** What has not gone wrong once; of a few seeds that says nothing. */
+    /** The faults and variants that never occurred. Meaningful only over many seeds. */
     List<String> neverHappened() {
         Stream<String> never = Arrays.stream(Fault.values())
                 .filter(fault -> !faults.containsKey(fault))

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntPredicate;
 
-/** What each node sends, which must not grow without end whatever happens, and must be little at rest. */
+/** Tracks each node's outgoing traffic, which must always be bounded, and low when idle. */
 final class Traffic {
-    /** Of one node in any one second: what it has to tell to each other one, and some more. */
+    /** A node's budget for any one second: this much per node in the mesh, plus {@code MAX_BYTES}. */
     private static final long MAX_BYTES_PER_NODE = 60_000;
 
     private static final long MAX_BYTES = 500_000;
@@ -41,7 +41,7 @@ final class Traffic {
         inWindow.clear();
     }
 
-    /** What the busiest of those with these numbers has sent since then. */
+    /** The most bytes that any matching node has sent in the current window. */
     long mostInWindow(IntPredicate counts) {
         return inWindow.entrySet().stream()
                 .filter(node -> counts.test(node.getKey()))

@@ -35,8 +35,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
 /**
- * A member gone bad: it has the keys and the ledger of one that was good, and says whatever does harm, well sealed and
- * signed. It answers probes, so that it is not taken for dead, and gives nobody what it is asked for.
+ * A malicious member. It uses the keys and ledger of a formerly honest node to send harmful messages, properly sealed
+ * and signed. It responds to probes so that it is not declared dead, but serves no requested entries.
  */
 final class Traitor {
     private static final int MAX_BRANCHES = 12;
@@ -55,25 +55,25 @@ final class Traitor {
     private Entry head;
     private int branches;
 
-    /** {@link Detail} has them by the same names, among others. Here they stand alone: the switch leaves none out. */
+    /** {@link Detail} includes constants with the same names. A separate enum keeps the switch exhaustive. */
     private enum Vice {
-        /** Accuses who lives, of this life and of lives to come. */
+        /** Accuses live members, in their current and future incarnations. */
         SLANDER,
-        /** Says one thing to some and another thing to others, with one number. */
+        /** Sends different entries with the same sequence number to different peers. */
         EQUIVOCATION,
-        /** Keeps back what its next entry builds on. */
+        /** Withholds the entry that its next one builds on. */
         WITHHOLDING,
-        /** Says of itself what is not so. */
+        /** Announces false facts about itself. */
         IMPOSTURE,
-        /** Revokes whom it may not, and takes back invites of others. */
+        /** Revokes members without authority, and withdraws other members' invites. */
         PRESUMPTION,
-        /** Entries that nobody can read, or that are not signed by whom they name. */
+        /** Sends entries that are unreadable or not signed by their claimed author. */
         FORGERY,
-        /** So many datagrams that others might suffer. */
+        /** Floods a peer with datagrams. */
         FLOOD,
-        /** Lets go what still counts, and keeps what never was. */
+        /** Writes a checkpoint that releases entries that still count and keeps entries that never existed. */
         AMNESIA,
-        /** Rewrites its past: an entry with an old number and an old time, as a thief would who has its key. */
+        /** Rewrites its history with a backdated entry under an old sequence number, as a key thief would. */
         ANTEDATING
     }
 
@@ -144,7 +144,7 @@ final class Traitor {
                 like.name(), like.wireguardKey(), List.of(), List.of(Endpoint.of(node.address)), List.of());
     }
 
-    /** Whom it has invited itself, directly or not, it may throw out, bad as it is. */
+    /** Even a traitor may validly revoke the members it invited, directly or indirectly. */
     private Event presumption(NodeRecord victim) {
         Invite invite = victim.invite();
         if (invite == null || random.nextBoolean()) {
@@ -253,7 +253,7 @@ final class Traitor {
                 .ifPresent(datagram -> machines.transmit(node, new Step.Send(receiver.address, datagram, null)));
     }
 
-    /** Takes what it hears, and answers what it must. */
+    /** Stores the received entries and responds to probes. */
     void receive(byte[] datagram) {
         if (datagram[1] != SealedDatagrams.SEALED) {
             return;

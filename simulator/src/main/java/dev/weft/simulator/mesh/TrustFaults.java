@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** What admins take back, and who is not to be trusted any more. */
+/** Injects revocations, invite withdrawals and betrayals. */
 final class TrustFaults {
     private final World world;
     private final Machines machines;
@@ -25,10 +25,10 @@ final class TrustFaults {
         this.random = world.random;
     }
 
-    /** Somebody who may do so throws out somebody else, mostly from now on, sometimes from an earlier entry on. */
+    /** Has an authorised admin revoke a member, usually from now on, sometimes from an earlier entry. */
     void revoke() {
         SimulatedNode node = anyAdmin().orElse(null);
-        // Most stay, so that there is something left to agree on.
+        // Most nodes stay, so that there is something left to agree on.
         if (node == null || world.condemned.size() >= Math.max(1, world.plan.nodes() / 5)) {
             return;
         }
@@ -80,7 +80,7 @@ final class TrustFaults {
         return admins.isEmpty() ? Optional.empty() : Optional.of(admins.get(random.nextInt(admins.size())));
     }
 
-    /** Whether it was allowed; the node settles in any case. */
+    /** Runs the command and returns whether it was allowed. The node settles either way. */
     private boolean isDone(SimulatedNode node, Consumer<NodeCore> command) {
         boolean[] done = new boolean[1];
         machines.command(node, core -> {

@@ -4,7 +4,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import java.util.List;
 
-/** What every node believes, for the message of a failure. */
+/** Formats every node's view for a failure message. */
 final class Views {
     private Views() {}
 

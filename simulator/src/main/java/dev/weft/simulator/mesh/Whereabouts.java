@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Who knows where whom is to be found. Machines that have all moved while they could not tell each other are lost to
- * each other; then somebody gives one of them its old address back, besides the new one.
+ * Tracks which nodes know each other's addresses. Machines that all moved while out of contact cannot find each other
+ * again, so one of them gets its old address back in addition to the new one.
  */
 final class Whereabouts {
     private final World world;
@@ -28,7 +28,7 @@ final class Whereabouts {
         this.world = world;
     }
 
-    /** Gives back addresses until all that run can find each other, over others if need be. */
+    /** Restores old addresses until all running nodes can find each other, directly or indirectly. */
     void mend() {
         List<SimulatedNode> running =
                 world.nodes.stream().filter(SimulatedNode::isRunning).toList();
@@ -42,7 +42,10 @@ final class Whereabouts {
         }
     }
 
-    /** Whom the node finds, or is found by, or so on through those; who leaves or is gone is of no use to others. */
+    /**
+     * The nodes that {@code start} finds or is found by, transitively. Nodes that are leaving or gone do not connect
+     * others.
+     */
     private Set<SimulatedNode> foundFrom(SimulatedNode start, List<SimulatedNode> running) {
         Set<SimulatedNode> found = new LinkedHashSet<>(List.of(start));
         Deque<SimulatedNode> left = new ArrayDeque<>(found);
@@ -60,7 +63,7 @@ final class Whereabouts {
         return found;
     }
 
-    /** Whether nobody is where the node would look for somebody. */
+    /** Whether no running peer is at an address that the node knows for it. */
     boolean findsNobody(SimulatedNode seeker) {
         return world.nodes.stream().noneMatch(other -> other != seeker && other.isAtWork() && finds(seeker, other));
     }
@@ -85,7 +88,7 @@ final class Whereabouts {
         return false;
     }
 
-    /** Whether the one looks for the other there. */
+    /** Whether {@code seeker} would try this address to reach {@code sought}. */
     static boolean isSoughtAt(SimulatedNode sought, InetSocketAddress place, SimulatedNode seeker) {
         return placesOf(sought, seeker).contains(place);
     }
@@ -99,7 +102,7 @@ final class Whereabouts {
         return places;
     }
 
-    /** Nobody looks for whom it does not listen to, or for who has left. */
+    /** A node does not try to reach members that it ignores or that have left. */
     private static Stream<Endpoint> announced(NodeId node, NodeCore seeker) {
         boolean isSought = seeker.ledgerView()
                 .member(node)

@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What all parts of one run share. */
+/** The state shared by all parts of one run. */
 final class World {
     private static final boolean VERBOSE = Boolean.getBoolean("simulator.verbose");
     private static final long START_WALL_MILLIS = 1_800_000_000_000L;
@@ -34,13 +34,16 @@ final class World {
     final SimulationReport report = new SimulationReport();
     final List<SimulatedNode> nodes = new ArrayList<>();
     private final Map<InetSocketAddress, SimulatedNode> holders = new HashMap<>();
-    /** Where tokens say that their issuers are: nobody else gets these addresses, so that they can be given back. */
+    /** Issuer addresses named in tokens. They are never reassigned, so that they can be restored. */
     final Set<InetSocketAddress> promised = new HashSet<>();
 
     private final List<Integer> freeAddresses = new ArrayList<>();
     private int nextAddress = 1_000;
 
-    /** Whom an admin wanted to throw out, and which invites one wanted back; perhaps nobody ever heard of it. */
+    /**
+     * The members that an admin tried to revoke and, below, the invites withdrawn. Other nodes may never have learned
+     * of these.
+     */
     final Set<NodeId> condemned = new HashSet<>();
 
     final Set<PublicKey32> withdrawn = new HashSet<>();
@@ -88,7 +91,7 @@ final class World {
         return holder == null || holder.isScrapped;
     }
 
-    /** Gives the node an address that nobody has; perhaps one that somebody had. */
+    /** Moves the node to a free address, possibly one that was used before. */
     void move(SimulatedNode node) {
         InetSocketAddress fresh = freeAddress();
         byte[] old = node.address.getAddress().getAddress();
@@ -100,7 +103,7 @@ final class World {
         holders.put(node.address, node);
     }
 
-    /** The machine can be reached there, too, as where it was before: both are its own. */
+    /** Gives the machine an additional address. */
     void addAddress(SimulatedNode node, InetSocketAddress address) {
         holders.put(address, node);
     }
@@ -112,7 +115,7 @@ final class World {
         return SimulatedNode.addressOf(number);
     }
 
-    /** The machine with that identity; of several the one that stays. */
+    /** Returns the machine with this identity; the original, if it has clones. */
     Optional<SimulatedNode> nodeOf(NodeId id) {
         return nodes.stream().filter(node -> node.id.equals(id)).findFirst();
     }
@@ -122,8 +125,8 @@ final class World {
     }
 
     /**
-     * Whether somebody may have made its admission void: the invite was taken back, or the inviter or somebody above it
-     * was thrown out.
+     * Whether the node's admission may be void: its invite was withdrawn, or a node in its chain of inviters was
+     * revoked.
      */
     boolean isDoomed(SimulatedNode node) {
         return node.token != null && isDoomed(node.token.invite());

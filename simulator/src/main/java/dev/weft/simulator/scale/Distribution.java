@@ -3,7 +3,7 @@ package dev.weft.simulator.scale;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Many times, in milliseconds, and how many never came about: those count as longer than any other. */
+/** A distribution of durations in milliseconds. Events that never happened count as longer than any duration. */
 public final class Distribution {
     public static final double MEDIAN = 0.5;
     public static final double NINETY_NINE = 0.99;
@@ -40,7 +40,7 @@ public final class Distribution {
         return never;
     }
 
-    /** The least value that is not below this share of all; {@link Long#MAX_VALUE} when that one never came about. */
+    /** Returns the nearest-rank quantile, or {@link Long#MAX_VALUE} if it falls on an event that never happened. */
     public long quantileMillis(double share) {
         if (!sorted) {
             Arrays.sort(values, 0, count);
@@ -55,7 +55,7 @@ public final class Distribution {
         return text(NINETY_NINE);
     }
 
-    /** The same with another share than the 99th percentile. */
+    /** Formats the median and the given quantile, in seconds. */
     public String text(double share) {
         return count() == 0 ? "-" : seconds(MEDIAN) + " / " + seconds(share);
     }

@@ -1,18 +1,20 @@
 package dev.weft.simulator.scale;
 
 /**
- * One run in which members stand still or are slow, one after the other.
+ * A run in which members are paused or slowed, one after the other.
  *
- * @param kind what befalls them
- * @param times how many, one at a time
- * @param stillMillis how long each stands still; a slow one at the most, again and again
+ * @param kind the type of fault
+ * @param times how many members are affected, one at a time
+ * @param stillMillis the length of the pause; for a slow member, the maximum length of each repeated pause
  */
 public record PausePlan(RuleSet rules, int nodes, int lossPercent, Kind kind, int times, long stillMillis, long seed) {
-    /** What befalls a member. */
+    /** The fault applied to a member. */
     public enum Kind {
-        /** It stands still once. */
+        /** The member pauses once. */
         STILL("still for 2 s"),
-        /** For 30 s it stands still for up to so long and runs for as long on average, in turn. */
+        /**
+         * For 30 s, the member alternately pauses for up to {@code stillMillis} and runs for equally long on average.
+         */
         SLOW("half of the time, for 30 s");
 
         public final String words;

@@ -5,8 +5,8 @@ import dev.weft.simulator.scale.network.Mesh;
 import java.util.SplittableRandom;
 
 /**
- * Members that stand still or are slow, one after the other: each is suspected at most, and all show it as alive again
- * soon after it goes on.
+ * Pauses or slows members one after the other. Each should at worst be suspected, and all nodes should show it as alive
+ * soon after it resumes.
  */
 public final class PauseRun {
     private static final long BETWEEN_MILLIS = 20_000;
@@ -19,12 +19,13 @@ public final class PauseRun {
     private final SplittableRandom random;
 
     /**
-     * What became of them.
+     * The results of a run.
      *
-     * @param falseVerdicts how many lives were pronounced dead
-     * @param shownDead how often one node came to show one of them as dead
-     * @param shownSuspect how many came to be shown as anything but alive by anybody after the harm was over
-     * @param back from the moment when it goes on until all show it as alive; 0 of one that nobody doubted is left out
+     * @param falseVerdicts how many incarnations were declared dead
+     * @param shownDead how often a node started to show a member as dead
+     * @param shownSuspect how many members any node showed as not alive after their fault had ended
+     * @param back the time from resuming until all nodes show the member as alive; omits members that were not
+     *     suspected
      */
     public record Outcome(PausePlan plan, long falseVerdicts, long shownDead, int shownSuspect, Distribution back) {}
 
@@ -44,7 +45,7 @@ public final class PauseRun {
         mesh.runUntil(mesh.now() + plan.stillMillis());
     }
 
-    /** What else runs on its machine leaves it only part of the time. */
+    /** Simulates other load on the machine, which lets the member run only part of the time. */
     private void slowDown(int member) {
         long end = mesh.now() + SLOW_MILLIS;
         while (mesh.now() < end) {

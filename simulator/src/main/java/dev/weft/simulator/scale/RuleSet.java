@@ -11,7 +11,7 @@ import dev.weft.simulator.scale.weft.WeftPeer;
 import java.util.Locale;
 import java.util.SplittableRandom;
 
-/** Whose rules the nodes follow. */
+/** The protocol that the nodes follow. */
 public enum RuleSet {
     WEFT,
     SWIM,
@@ -21,7 +21,7 @@ public enum RuleSet {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** A mesh of such nodes, not started yet. */
+    /** Creates a mesh that follows these rules, without starting it. */
     Mesh mesh(int nodes, LinkConditions weather, long seed) {
         return switch (this) {
             case WEFT -> {

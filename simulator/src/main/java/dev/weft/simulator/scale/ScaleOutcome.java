@@ -1,19 +1,19 @@
 package dev.weft.simulator.scale;
 
 /**
- * What one run has shown.
+ * The results of one run.
  *
- * @param nodeSeconds of the quiet time
- * @param bytesPerNodeSecond in the quiet time, with headers
- * @param datagramsPerNodeSecond in the quiet time
- * @param falseSuspicions lives of running nodes that were accused in the quiet time
- * @param falseVerdicts lives of running nodes that were pronounced dead in the quiet time
- * @param falseDeadShown how often one node came to show a running one as dead in the quiet time
- * @param toVerdict from each crash to the first verdict of anybody
- * @param toSurvivor from each crash to each survivor that shows it
- * @param spread from the first verdict to each survivor that shows it
- * @param events simulated
- * @param trace equal for equal runs
+ * @param nodeSeconds the length of the idle phase times the number of nodes
+ * @param bytesPerNodeSecond in the idle phase, including headers
+ * @param datagramsPerNodeSecond in the idle phase
+ * @param falseSuspicions incarnations of running nodes that were suspected in the idle phase
+ * @param falseVerdicts incarnations of running nodes that were declared dead in the idle phase
+ * @param falseDeadShown how often a node started to show a running node as dead in the idle phase
+ * @param toVerdict the time from each crash to the first verdict
+ * @param toSurvivor the time from each crash until each survivor shows it
+ * @param spread the time from the first verdict until each survivor shows it
+ * @param events the number of simulated events
+ * @param trace a hash that is equal for identical runs
  */
 public record ScaleOutcome(
         ScalePlan plan,

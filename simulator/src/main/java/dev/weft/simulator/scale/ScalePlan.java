@@ -3,24 +3,24 @@ package dev.weft.simulator.scale;
 import dev.weft.simulator.scale.weft.Population;
 
 /**
- * One run: all nodes start, it is quiet for a while, then some crash one after the other.
+ * One run: all nodes start and idle for a while, then some crash one after the other.
  *
- * @param rules whose
- * @param nodes how many
- * @param lossPercent of every directed link
- * @param restSeconds how long it is quiet; traffic and false verdicts are counted then
- * @param kills how many crash after that, their hosts falling silent too
- * @param killGapMillis from one to the next
- * @param seed draws everything
+ * @param rules the protocol
+ * @param nodes the size of the mesh
+ * @param lossPercent the loss on every directed link
+ * @param restSeconds the length of the idle phase, in which traffic and false verdicts are counted
+ * @param kills how many nodes then crash, with their hosts falling silent too
+ * @param killGapMillis the time between crashes
+ * @param seed the source of all randomness
  */
 public record ScalePlan(
         RuleSet rules, int nodes, int lossPercent, int restSeconds, int kills, int killGapMillis, long seed) {
-    /** Before that nothing is counted. */
+    /** Nothing is counted during the warm-up. */
     static final long WARM_UP_MILLIS = 10_000;
 
     public static final int MIN_NODES = 3;
 
-    /** About so many seconds of all nodes together are quiet. */
+    /** The approximate length of the idle phase, summed over all nodes. */
     private static final int REST_NODE_SECONDS = 100_000;
 
     private static final int KILLS = 20;
@@ -35,7 +35,7 @@ public record ScalePlan(
         return of(rules, nodes, lossPercent, Math.max(1, REST_NODE_SECONDS / nodes), seed);
     }
 
-    /** A tenth of the nodes crashes, twenty at the most; in a small mesh with more time in between. */
+    /** Crashes a tenth of the nodes, at most twenty, with longer gaps in a small mesh. */
     public static ScalePlan of(RuleSet rules, int nodes, int lossPercent, int restSeconds, long seed) {
         int kills = Math.max(1, Math.min(KILLS, nodes / 10));
         return new ScalePlan(rules, nodes, lossPercent, restSeconds, kills, nodes <= 100 ? 10_000 : 2_000, seed);

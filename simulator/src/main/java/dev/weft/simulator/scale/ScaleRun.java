@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /** Carries out one {@link ScalePlan}. */
 public final class ScaleRun {
-    /** Who has not heard of a crash this long after the last one will not. */
+    /** A node that has not learned of a crash this long after the last one is assumed never to learn of it. */
     private static final long PATIENCE_MILLIS = 200_000;
 
     private static final long STEP_MILLIS = 1_000;
@@ -84,7 +84,7 @@ public final class ScaleRun {
         }
     }
 
-    /** Somebody whom nobody doubts just now, so that only this crash is measured. */
+    /** Crashes a node that is not currently suspected, so that only this crash is measured. */
     private void kill() {
         for (int tries = 0; tries < VICTIM_TRIES; tries++) {
             int victim = random.nextInt(plan.nodes());

@@ -4,7 +4,7 @@ import dev.weft.agent.lab.network.Faults;
 import dev.weft.agent.lab.network.LabState;
 import java.util.List;
 
-/** What is done to nodes in more than one scenario, and what has to follow from it everywhere. */
+/** Steps that several scenarios share, each with the state that the nodes must reach afterwards. */
 final class Actions {
     static final List<Integer> ALL = List.of(1, 2, 3);
     static final List<Integer> PAIR = List.of(1, 2);

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Programs that end, in good order or not, and what they find when they are back. */
+/** Scenarios in which programs stop or crash, and then recover. */
 final class Crashes {
     private static final Duration KILL_IS_NOTICED = Duration.ofSeconds(1);
     private static final Duration CONNECTS = Duration.ofSeconds(30);
@@ -128,7 +128,7 @@ final class Crashes {
         Stream.of(node.chat(), node.agent())
                 .filter(process -> process != null)
                 .forEach(process -> ProcessTable.end(process, true));
-        // The start may have been cut short by that.
+        // The kill may have aborted the start.
         boolean unused = starting.handle((done, cutShort) -> cutShort == null).join();
     }
 }

@@ -32,7 +32,7 @@ final class Joining {
                     lab.start(List.of(2));
                 },
                 () -> stage.mesh().allAlive(PAIR));
-        // Whom a token names as contacts are those who are members when it is issued.
+        // A token's contacts are the nodes that are members when it is issued.
         String token = invite(lab);
         stage.step(
                 "The agent of node1 stops",

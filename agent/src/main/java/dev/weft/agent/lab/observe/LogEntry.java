@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One line of a node's log, of its agent or its chat.
+ * One line from a node's agent log or chat log.
  *
  * @param at by the machine's clock, which all nodes of a lab share
- * @param node its name
+ * @param node the node's name
  * @param event what happened
- * @param fields all that the line says, {@code ts} and {@code event} included
+ * @param fields all fields of the line, including {@code ts} and {@code event}
  */
 record LogEntry(Instant at, String node, String event, Map<String, String> fields) {
-    /** Empty for a line that is none of the log's, as the chat prints one for people. */
+    /** Returns empty for a line that is not a log record, such as the one that the chat prints for the user. */
     static Optional<LogEntry> parse(String node, String line) {
         return LogfmtPairs.of(line)
                 .filter(fields -> fields.containsKey("ts") && fields.containsKey("event"))

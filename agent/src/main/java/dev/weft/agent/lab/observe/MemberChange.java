@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * From when on a node showed another one in a new state.
+ * A change in the status that one node shows for another.
  *
- * @param observer who showed it
- * @param subject whom
+ * @param observer the node that showed the status
+ * @param subject the node whose status changed
  * @param status {@code alive}, {@code dead}, {@code left} or {@code revoked}
- * @param at when
+ * @param at the time of the change
  */
 record MemberChange(String observer, String subject, String status, Instant at) {
     private static final Map<String, String> STATUS_BY_EVENT = Map.of(
@@ -24,11 +24,11 @@ record MemberChange(String observer, String subject, String status, Instant at) 
             "member-revoked", "revoked");
 
     /**
-     * The changes that a log tells, by observer and subject. Suspicions are left out, and so is what was the same
-     * before them: who suspects whom on the way, and whether it is shown for a moment, is up to chance. So is how much
-     * an agent still has to learn when it has just started.
+     * Extracts the changes from a log, sorted by observer and subject. Omits suspicions and the return to the previous
+     * status after one, because it is random which node suspects which, and whether that is briefly shown. How much a
+     * freshly started agent has to catch up on is random too.
      *
-     * @param names the nodes by the beginnings of their ids: a newcomer has no name yet when it is first shown
+     * @param names node names by id prefix, because a new member has no name yet when it is first shown
      */
     static List<MemberChange> in(List<LogEntry> entries, Map<String, String> names) {
         Map<String, String> last = new HashMap<>();

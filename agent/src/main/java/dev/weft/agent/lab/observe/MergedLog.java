@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The lines of all nodes' logs that tell who found out what, with the nodes' names instead of their ids. */
+/** Selects the log lines that show which node learned what, and replaces node ids with names. */
 final class MergedLog {
-    /** What is shown of which event. */
+    /** The fields to show for each event. */
     private static final Map<String, List<String>> FIELDS = Map.ofEntries(
             Map.entry("starting", List.of()),
             Map.entry("node.started", List.of("incarnation")),

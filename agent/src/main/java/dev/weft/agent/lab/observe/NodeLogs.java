@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** What all nodes of a lab have logged, merged into one time line. */
+/** The logs of all nodes in a lab, merged into one timeline. */
 final class NodeLogs {
     private final LabFolder folder;
     private final List<String> nodes;
@@ -24,7 +24,7 @@ final class NodeLogs {
         this.nodes = List.copyOf(nodes);
     }
 
-    /** From a moment on, in the order of their times. */
+    /** Returns the entries from {@code begin} on, sorted by time. */
     List<LogEntry> since(Instant begin) {
         for (String node : nodes) {
             NodeFolder own = folder.node(node);

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that was seen; {@code --json} prints it.
+ * The results of all scenarios, as printed by {@code --json}.
  *
- * @param command that makes it again
- * @param version of Weft
- * @param machine what it ran on
- * @param tookMillis in all
- * @param scenarios in their order
+ * @param command the command that repeats the run
+ * @param version the Weft version
+ * @param machine describes the host
+ * @param tookMillis the total duration
+ * @param scenarios in the order they ran
  */
 public record Observation(
         String command, String version, String machine, long tookMillis, List<ScenarioReport> scenarios) {
@@ -18,11 +18,11 @@ public record Observation(
      * One scenario.
      *
      * @param title a heading
-     * @param text what is tried, in a sentence or two
-     * @param steps what was done, and what each node showed then
-     * @param messages what was written in the chat meanwhile, and what became of it
-     * @param findings what the manual promises of it, beside what was seen
-     * @param log the lines of all nodes' logs that tell the story, by time
+     * @param text describes the scenario in a sentence or two
+     * @param steps each action, and the nodes' views after it
+     * @param messages the chat messages sent during the scenario, and their outcomes
+     * @param findings the documented guarantees, compared with the observed behaviour
+     * @param log the relevant log lines of all nodes, sorted by time
      */
     public record ScenarioReport(
             String title,
@@ -35,13 +35,13 @@ public record Observation(
     /**
      * One step.
      *
-     * @param what was done
-     * @param label the same in few words, for the diagram
-     * @param nodes to whom
-     * @param tookMillis until all nodes showed what follows from it
-     * @param changes what nodes showed in a new way meanwhile
-     * @param views by node: whom it showed as what at the end; without nodes whose agent did not run
-     * @param restarted whose agent started meanwhile
+     * @param what describes the action
+     * @param label a short description for the diagram
+     * @param nodes the nodes acted on
+     * @param tookMillis the time until all nodes showed the expected result
+     * @param changes the status changes during the step
+     * @param views each node's view of the others at the end; omits nodes whose agent was not running
+     * @param restarted the nodes whose agent started during the step
      */
     public record StepReport(
             String what,
@@ -52,27 +52,27 @@ public record Observation(
             Map<String, Map<String, String>> views,
             List<String> restarted) {}
 
-    /** From when on, counted from the step's beginning, a node showed another one so. */
+    /** A change in the status that one node shows for another, timed from the start of the step. */
     public record Change(String observer, String subject, String status, long afterMillis) {}
 
     /**
-     * One message of the chat.
+     * One chat message.
      *
      * @param from its author
      * @param to {@code all} or one node
-     * @param step after which step it was written, from 0 on
-     * @param first what its author knew of it then
-     * @param last what became of it in the end
+     * @param step the zero-based index of the step after which it was written
+     * @param first its initial state, as seen by its author
+     * @param last its final state
      */
     public record MessageReport(String from, String to, int step, String first, String last) {}
 
-    /** One promise, in the manual's words, and what was seen of it. */
+    /** One guarantee, quoted from the manual, and the observed behaviour. */
     public record Finding(String promise, String seen, boolean kept) {}
 
-    /** One line of a node's log, counted from the scenario's beginning. */
+    /** One line of a node's log, timed from the start of the scenario. */
     public record LogLine(long afterMillis, String node, String text) {}
 
-    /** What was not as promised. */
+    /** Returns the findings that contradict a guarantee. */
     public List<Finding> differences() {
         return scenarios.stream()
                 .flatMap(scenario -> scenario.findings().stream())

@@ -8,7 +8,7 @@ import dev.weft.agent.lab.observe.Observation.StepReport;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** {@code docs/observed.md}: the observation in words, tables and diagrams. */
+/** Renders an observation as {@code docs/observed.md}, with text, tables and diagrams. */
 public final class ObservedPage {
     private static final Pattern LOG = Pattern.compile("<details>.*?</details>\n", Pattern.DOTALL);
     private static final Pattern ORIGIN = Pattern.compile("^`.*` wrote this page .*\n(.+\n)*", Pattern.MULTILINE);
@@ -16,7 +16,7 @@ public final class ObservedPage {
 
     private final Observation observation;
     private final List<String> nodes;
-    /** What was seen in each scenario alike, and so is told once. */
+    /** Findings that are the same in every scenario, and so are listed only once. */
     private final List<Finding> common;
 
     private final StringBuilder page = new StringBuilder();
@@ -52,10 +52,7 @@ public final class ObservedPage {
         return written.page.toString();
     }
 
-    /**
-     * What is the same each time that all goes well: the page without its times and logs, which tell how it came to it
-     * this time.
-     */
+    /** Returns the part of the page that is the same in every successful run, without timings and logs. */
     public static String story(String page) {
         String without = LOG.matcher(page).replaceAll("");
         return TIME.matcher(ORIGIN.matcher(without).replaceAll("")).replaceAll("… s");
@@ -150,7 +147,7 @@ public final class ObservedPage {
                 .append(" |\n");
     }
 
-    /** What a failure says may have several lines. */
+    /** A failure message may span several lines. */
     private static String cell(String text) {
         return text.replace("|", "\\|").replaceAll("\\s*\n\\s*", " ");
     }

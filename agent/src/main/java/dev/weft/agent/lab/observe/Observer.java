@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Plays all scenarios, one after the other, in one lab. */
+/** Runs all scenarios in sequence in one lab. */
 public final class Observer {
     private static final int NODES = 3;
 
@@ -39,10 +39,10 @@ public final class Observer {
     }
 
     /**
-     * Leaves the lab up.
+     * Runs the scenarios and leaves the lab up.
      *
-     * @param command how a person makes the same again
-     * @param progress is told each step
+     * @param command the command with which a user can repeat the run
+     * @param progress receives a line for each step
      */
     public static Observation observe(LabFolder folder, String command, Consumer<String> progress) {
         Deadline clock = Deadline.unlimited();
@@ -76,7 +76,7 @@ public final class Observer {
         }
     }
 
-    /** The next scenario needs a mesh that is well. */
+    /** The next scenario needs a healthy mesh. */
     private void startAnew() {
         LabDown.run(folder);
         lab = LabUp.run(folder, NODES, true, line -> {});

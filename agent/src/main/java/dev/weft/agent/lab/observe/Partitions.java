@@ -6,7 +6,7 @@ import static dev.weft.agent.lab.observe.Actions.PAIR;
 import java.time.Duration;
 import java.util.List;
 
-/** A network in two parts, and what happens in them. */
+/** Scenarios that split the network in two. */
 final class Partitions {
     private static final Duration SILENCE_IS_NOTICED = Duration.ofSeconds(3);
 

@@ -1,6 +1,6 @@
 package dev.weft.agent.lab.observe;
 
-/** What {@code docs/guarantees.md} promises, in its own words, and the scenarios can show. */
+/** The guarantees that the scenarios can demonstrate, quoted from {@code docs/guarantees.md}. */
 enum Promise {
     ANY_MEMBER_ADMITS("Any member is enough to join through"),
     ONE_VIEW("All machines come to the same view"),
@@ -16,7 +16,10 @@ enum Promise {
     ONE_ORDER("All machines show the same order"),
     PARTITIONS_CLOSE("After a partition everybody gets all messages that anybody reachable still keeps");
 
-    /** The promise says "about", and all machines of a lab share one machine's processors. */
+    /**
+     * Factor by which a promised time may be exceeded: the guarantee says "about", and all lab nodes share one
+     * machine's processors.
+     */
     static final int TOLERANCE = 2;
 
     private final String words;

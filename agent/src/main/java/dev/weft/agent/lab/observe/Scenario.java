@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * What is done to three machines of one network, with a chat each.
+ * A scenario for a network of three machines, each running a chat.
  *
  * @param title a heading
- * @param text what is tried, in a sentence or two
- * @param play does it; in the end all nodes have to be up again and see each other
+ * @param text describes the scenario in a sentence or two
+ * @param play runs the scenario; must leave all nodes up and seeing each other
  */
 record Scenario(String title, String text, Consumer<Stage> play) {
     /** Builds the network, so it comes first. */

@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What is written in the chat during a scenario, and what becomes of it. */
+/** Sends chat messages during a scenario and tracks their delivery. */
 final class ScenarioMessages {
     private static final Duration SETTLED_WITHIN = Duration.ofSeconds(60);
     private static final int ALL = 0;
@@ -24,10 +24,10 @@ final class ScenarioMessages {
     private final Set<Letter> forgotten = new HashSet<>();
     private final List<Promise> ofArrival = new ArrayList<>(List.of(Promise.NOTHING_IS_LOST));
 
-    /** A message; one to all has no receiver. */
+    /** A chat message; a group message has no receiver. */
     private record Letter(String id, int author, int receiver, int step, String first) {}
 
-    /** Takes what was seen of a promise. */
+    /** Receives the observed result for a guarantee. */
     interface Findings {
         void found(Promise promise, String seen, boolean kept);
     }
@@ -36,13 +36,13 @@ final class ScenarioMessages {
         this.chat = new ChatLines(lab);
     }
 
-    /** To one that cannot be reached. */
+    /** Sends a direct message to an unreachable node. */
     void write(int author, int receiver, int step) {
         String id = chat.direct(author, receiver, text(step));
         letters.add(new Letter(id, author, receiver, step, state(author, id)));
     }
 
-    /** To one that can be reached; returns when it has the message. */
+    /** Sends a direct message to a reachable node and waits for delivery. */
     void deliver(int author, int receiver, int step) {
         String id = chat.direct(author, receiver, text(step));
         if (!Deadline.of(SETTLED_WITHIN).until(() -> state(author, id).equals(DELIVERED))) {
@@ -64,22 +64,24 @@ final class ScenarioMessages {
         return state(chat.shown(author), id);
     }
 
-    /** Many at once, so that whoever missed them is busy for a moment; they are not listed. */
+    /**
+     * Sends many messages at once, so that a node that missed them needs a moment to catch up. The report omits them.
+     */
     void writeMuch(int author) {
         String unused = chat.send(author, "much to catch up with\n".repeat(2_500));
     }
 
-    /** What a node has been told so far will be gone with its disk. */
+    /** Notes that the direct messages sent to this node so far will be lost with its disk. */
     void forget(int receiver) {
         letters.stream().filter(letter -> letter.receiver() == receiver).forEach(forgotten::add);
     }
 
-    /** One more promise is kept when all arrives. */
+    /** Adds a guarantee that counts as kept if all messages arrive. */
     void alsoShow(Promise promise) {
         ofArrival.add(promise);
     }
 
-    /** Waits until nothing is under way any more, and judges what all show then. */
+    /** Waits until no message is in flight, then checks the transcripts of all nodes. */
     List<MessageReport> settle(List<Integer> nodes, Findings findings) {
         List<ChatTranscript> last = new ArrayList<>();
         boolean settled = Deadline.of(SETTLED_WITHIN).until(() -> {

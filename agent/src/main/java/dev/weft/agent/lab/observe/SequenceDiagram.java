@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A scenario as Mermaid draws it: what was done to whom, who then showed whom as what, and the direct messages. */
+/** Renders a scenario as a Mermaid diagram of its actions, status changes and direct messages. */
 final class SequenceDiagram {
     private final List<String> nodes;
     private final List<String> lines = new ArrayList<>();
@@ -41,7 +41,7 @@ final class SequenceDiagram {
         return String.join("\n", diagram.lines);
     }
 
-    /** Whether its receiver could not be reached when it was written. */
+    /** Whether the receiver was unreachable when the message was written. */
     private static boolean isWaiting(MessageReport message) {
         return message.first().equals("queued");
     }
@@ -63,7 +63,10 @@ final class SequenceDiagram {
         observers.forEach((shown, who) -> note(List.copyOf(who), shown));
     }
 
-    /** One note for neighbours; others stand between those who are none. */
+    /**
+     * Adjacent nodes share one note. Otherwise each gets its own, because a shared note would cover the nodes in
+     * between.
+     */
     private void note(List<String> who, String text) {
         int first = nodes.indexOf(who.get(0));
         int last = nodes.indexOf(who.get(who.size() - 1));

@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Lets things happen in a lab, one step after the other, and keeps what its nodes make of them. */
+/** Runs a scenario's steps in a lab and records how the nodes react. */
 final class Stage {
     private static final Duration SOON = Duration.ofSeconds(30);
 
@@ -60,9 +60,9 @@ final class Stage {
     }
 
     /**
-     * Does something to some nodes, and waits until all show what follows from it and nobody is in doubt any more.
+     * Runs an action on some nodes, then waits until {@code settled} holds and no node is suspected.
      *
-     * @param label what is done, in few words
+     * @param label a short description of the action
      */
     void step(String what, String label, List<Integer> nodes, Runnable action, BooleanSupplier settled) {
         progress.accept(what);
@@ -78,7 +78,7 @@ final class Stage {
         return views().values().stream().noneMatch(shown -> shown.containsValue("suspect"));
     }
 
-    /** Whether a node has logged such a thing since the last step ended. */
+    /** Whether the node has logged this event since the last step ended. */
     boolean hasLogged(int node, String event) {
         Instant since = steps.isEmpty() ? begin : steps.get(steps.size() - 1).end();
         String name = LabState.nameOf(node);
@@ -86,7 +86,7 @@ final class Stage {
                 since, entry -> entry.node().equals(name) && entry.event().equals(event));
     }
 
-    /** When the chat of a node knows that another one is gone, it writes to that one and to all. */
+    /** Waits until the author's chat knows that {@code absent} is down, then writes to that node and to the group. */
     void writeToAbsent(int author, int absent) {
         awaitInChat(author, "member-failed", absent);
         int step = steps.size() - 1;
@@ -94,7 +94,7 @@ final class Stage {
         letters.writeToAll(author, step);
     }
 
-    /** When the chat of a node is connected to that of another one, it writes to that one and to all. */
+    /** Waits until the author's chat is connected to {@code present}, then writes to that node and to the group. */
     void writeToPresent(int author, int present) {
         awaitInChat(author, "connected", present);
         int step = steps.size() - 1;
@@ -119,7 +119,7 @@ final class Stage {
         return letters;
     }
 
-    /** Of a node's newest entry about itself, as node1 knows it. */
+    /** Returns the node's latest incarnation, as known to node1. */
     long incarnation(int node) {
         return members(1)
                 .filter(member -> member.name().equals(LabState.nameOf(node)))
@@ -128,7 +128,7 @@ final class Stage {
                 .orElse(0);
     }
 
-    /** Whether anybody has seen that a node signed two entries with one number. */
+    /** Whether any node has seen this one sign two entries with the same sequence number. */
     boolean isForked(int node) {
         return lab.state().nodes().stream()
                 .flatMap(observer -> members(observer.number()))
@@ -143,7 +143,7 @@ final class Stage {
         findings.add(new Finding(promise.words(), seen, kept));
     }
 
-    /** Judges how long it took in the last step until these showed that one as dead. */
+    /** Checks how long the observers took in the last step to show the subject as dead. */
     void foundNoticed(Promise promise, Duration promised, List<Integer> observers, int subject) {
         StepReport last = reports().get(steps.size() - 1);
         long slowest = last.changes().stream()
@@ -160,7 +160,7 @@ final class Stage {
                 slowest <= promised.toMillis() * Promise.TOLERANCE);
     }
 
-    /** All is well again: judges the view of all nodes and what became of the messages. */
+    /** Ends the scenario after recovery: checks the views of all nodes and the delivery of the messages. */
     ScenarioReport end(String title, String text, List<Integer> nodes) {
         progress.accept("the chat settles");
         found(
@@ -170,7 +170,7 @@ final class Stage {
         return report(title, text, letters.settle(nodes, this::found));
     }
 
-    /** Something could not go on. */
+    /** Ends a scenario that could not continue. */
     ScenarioReport endEarly(String title, String text, Finding why) {
         findings.add(why);
         return report(title, text, List.of());
@@ -216,7 +216,7 @@ final class Stage {
         return !at.isBefore(step.begin()) && !at.isAfter(step.end());
     }
 
-    /** The nodes by the beginnings of their ids. */
+    /** Node names by id prefix. */
     private Map<String, String> names() {
         Map<String, String> names = new TreeMap<>();
         logs.since(Instant.EPOCH).stream()

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What one node showed at the end of a step, in words: only what was new, or not well. */
+/** Describes one node's view at the end of a step, listing only members that changed or are not alive. */
 final class ViewText {
     private ViewText() {}
 

@@ -3,7 +3,7 @@ package dev.weft.agent.lab.observe;
 import dev.weft.agent.lab.network.LabState;
 import java.util.List;
 
-/** How the page puts nodes and times. */
+/** Formats node lists and durations for the page. */
 final class Words {
     private Words() {}
 

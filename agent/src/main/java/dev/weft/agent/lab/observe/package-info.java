@@ -1,4 +1,4 @@
-/** What {@code ./run observe} does with a small mesh, what it sees, and how it writes that down. */
+/** {@code ./run observe}: runs scenarios on a small mesh and reports the observed behaviour. */
 @NullMarked
 package dev.weft.agent.lab.observe;
 

@@ -1,11 +1,11 @@
 package dev.weft.simulator.scale.network;
 
 /**
- * One datagram on its way.
+ * One datagram in flight.
  *
- * @param payloadBytes without the headers of UDP and IP
- * @param probeId of a probe whose sender wants to know when the target's host refuses it; else 0
- * @param content what the rules of sender and receiver understand
+ * @param payloadBytes excluding UDP and IP headers
+ * @param probeId the probe's id if the sender wants to learn of a refusal by the target's host; otherwise 0
+ * @param content the protocol-specific message
  */
 public record Datagram(int from, int to, int payloadBytes, long probeId, Object content) {
     /** UDP and IPv4. */

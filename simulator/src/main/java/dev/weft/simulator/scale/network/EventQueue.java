@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * What happens when, in virtual milliseconds: a wheel with a slot a millisecond, so that planning and taking cost the
- * same however much is planned. Of two events in one millisecond the one planned first comes first.
+ * A timing wheel with one slot per virtual millisecond, so that scheduling and dequeuing take constant time. Events in
+ * the same millisecond run in the order they were scheduled.
  */
 public final class EventQueue {
-    /** How far ahead the wheel reaches; what is later waits in a queue. */
+    /** How far ahead the wheel reaches; later events wait in a queue. */
     private static final int SLOTS = 1 << 13;
 
     private final List<List<Event>> slots = new ArrayList<>(SLOTS);
@@ -18,7 +18,7 @@ public final class EventQueue {
     private long lateOrder;
     private long happened;
 
-    /** Something that happens. */
+    /** A scheduled action. */
     interface Event {
         void happen(long now);
     }
@@ -57,11 +57,11 @@ public final class EventQueue {
         }
     }
 
-    /** Lets everything happen that is planned for up to this time, itself included. */
+    /** Runs all events scheduled up to and including {@code end}. */
     void runUntil(long end) {
         while (now <= end) {
             List<Event> due = slot(now);
-            // What happens may plan more for this very millisecond.
+            // An event may schedule more events for the same millisecond.
             for (int i = 0; i < due.size(); i++) {
                 due.get(i).happen(now);
             }

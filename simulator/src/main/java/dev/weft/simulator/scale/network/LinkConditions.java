@@ -3,15 +3,15 @@ package dev.weft.simulator.scale.network;
 import java.util.random.RandomGenerator;
 
 /**
- * What all links do to datagrams. Each directed link has a delay of its own, and every datagram some more.
+ * The loss and delay on all links. Each directed link has its own delay, and each datagram gets extra jitter.
  *
- * @param lossPercent of the datagrams of every directed link
- * @param minDelayMillis the quickest link's
- * @param maxDelayMillis the slowest link's
- * @param jitterMillis the most that is added to a single datagram
+ * @param lossPercent the share of datagrams lost on every directed link
+ * @param minDelayMillis the delay of the fastest link
+ * @param maxDelayMillis the delay of the slowest link
+ * @param jitterMillis the maximum extra delay per datagram
  */
 public record LinkConditions(int lossPercent, int minDelayMillis, int maxDelayMillis, int jitterMillis) {
-    /** One to ten milliseconds, up to three more now and then. */
+    /** Uses delays of 1 to 10 ms, plus up to 3 ms of jitter. */
     public static LinkConditions withLoss(int percent) {
         return new LinkConditions(percent, 1, 10, 3);
     }

@@ -5,11 +5,11 @@ import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
-/** All nodes and what lies between them, in virtual time. One seed gives one run. */
+/** All nodes and the network between them, in virtual time. The seed determines the run. */
 public final class Mesh {
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** Clocks of machines that keep time over the network differ by about so much. */
+    /** The typical skew between network-synchronised clocks. */
     private static final int CLOCK_SPREAD_MILLIS = 20;
 
     private static final long WALL_START_MILLIS = 1_800_000_000_000L;
@@ -26,7 +26,7 @@ public final class Mesh {
     private final int[] clockOffset;
     private long trace;
 
-    /** Makes the nodes of one kind of rules. */
+    /** Creates the nodes for one protocol. */
     public interface Maker {
         Peer make(int index, Mesh mesh, RandomGenerator random);
     }
@@ -82,17 +82,17 @@ public final class Mesh {
         return agenda.now();
     }
 
-    /** What the node's own clock says. */
+    /** The time on the node's own clock. */
     public long wallMillis(int index) {
         return WALL_START_MILLIS + agenda.now() + clockOffset[index];
     }
 
-    /** Equal for two runs that went the same way. */
+    /** A hash that is equal for identical runs. */
     public long trace() {
         return trace;
     }
 
-    /** Starts all, each at its own moment within the time. */
+    /** Starts each node at a random time within the given period. */
     public void startAll(long withinMillis) {
         for (int i = 0; i < peers.length; i++) {
             int index = i;
@@ -103,7 +103,7 @@ public final class Mesh {
         }
     }
 
-    /** Lets a node do something of its own accord, now. */
+    /** Schedules a local action on a node for the current time. */
     public void let(int index, LongConsumer action) {
         agenda.at(now(), time -> {
             action.accept(time);
@@ -124,7 +124,7 @@ public final class Mesh {
         agenda.at(now() + delay, time -> arrive(datagram, time));
     }
 
-    /** Whether so many datagrams in a row would all get through. */
+    /** Draws whether this many consecutive datagrams would all get through. */
     public boolean getThrough(int datagrams) {
         for (int i = 0; i < datagrams; i++) {
             if (weather.loses(random)) {
@@ -134,7 +134,7 @@ public final class Mesh {
         return true;
     }
 
-    /** Carries something by a connection that repeats what is lost; if the receiver runs, it gets it. */
+    /** Sends over a reliable connection, so a running receiver always gets the message. */
     public void sendReliably(Datagram datagram) {
         tally.sent(datagram);
         long delay = 3 * weather.delayMillis(datagram.from(), datagram.to(), random);
@@ -179,7 +179,7 @@ public final class Mesh {
         return crashedAt[index] > now();
     }
 
-    /** Whether it runs and does not stand still. */
+    /** Whether the node is running and not paused. */
     public boolean isAwake(int index) {
         return isUp(index) && now() >= pausedUntil[index];
     }
@@ -189,16 +189,16 @@ public final class Mesh {
     }
 
     /**
-     * The process is gone from now on.
+     * Crashes the node's process.
      *
-     * @param answers whether its host is still there and refuses what is sent to it
+     * @param answers whether its host stays up and refuses probes
      */
     public void crash(int index, boolean answers) {
         crashedAt[index] = now();
         hostAnswers[index] = answers;
     }
 
-    /** The process stands still; what is sent to it waits. */
+    /** Pauses the node's process; incoming datagrams are queued. */
     public void pause(int index, long millis) {
         pausedUntil[index] = Math.max(pausedUntil[index], now() + millis);
     }

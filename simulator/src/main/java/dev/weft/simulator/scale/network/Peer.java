@@ -1,15 +1,15 @@
 package dev.weft.simulator.scale.network;
 
-/** One node, by whatever rules. It sends by way of the {@link Mesh} that it was made with. */
+/** A node of any protocol. It sends through the {@link Mesh} that it was created with. */
 public interface Peer {
     void start(long now);
 
     void receive(Datagram datagram, long now);
 
-    /** The host of a probe's target has answered that nobody listens there. */
+    /** Called when the host of a probe's target reports the port as closed. */
     default void refused(int target, long probeId, long now) {}
 
-    /** When {@link #wake} has something to do; {@link Long#MAX_VALUE} when never. */
+    /** When {@link #wake} is next due; {@link Long#MAX_VALUE} if never. */
     long nextWakeMillis();
 
     void wake(long now);

@@ -1,12 +1,12 @@
 package dev.weft.simulator.scale.network;
 
-/** What a node shows of another one. */
+/** The status that one node shows for another. */
 public enum Shown {
     ALIVE(0),
     SUSPECT(1),
     DEAD(2);
 
-    /** For arrays of bytes. */
+    /** The encoding used in byte arrays. */
     public final byte code;
 
     Shown(int code) {

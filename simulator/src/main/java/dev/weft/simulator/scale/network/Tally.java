@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Counts what is sent, who accuses whom, and when whom is shown as what. */
+/** Records traffic, accusations and status changes. */
 public final class Tally {
     private final Mesh mesh;
     private final int nodes;
@@ -18,12 +18,12 @@ public final class Tally {
     private long datagrams;
     private long falseDeadShown;
 
-    /** What became known of one crash. */
+    /** The detection times of one crash. */
     public static final class Crash {
         public final long at;
         long suspectedAt = Long.MAX_VALUE;
         public long condemnedAt = Long.MAX_VALUE;
-        /** For each node; 0 while it does not show it. */
+        /** When each node showed the crashed one as dead; 0 until it does. */
         public final long[] shownDeadAt;
 
         Crash(long at, int nodes) {
@@ -44,12 +44,12 @@ public final class Tally {
         wireBytes += datagram.wireBytes();
     }
 
-    /** Something besides datagrams was carried. */
+    /** Counts bytes sent outside of datagrams. */
     public void carried(long bytes) {
         wireBytes += bytes;
     }
 
-    /** A node accuses another one, in its present life, on its own evidence. */
+    /** Records that a node suspects the target's current incarnation, on its own evidence. */
     public void suspects(int target, int life) {
         if (mesh.isUp(target)) {
             falselySuspected.add(((long) target << 32) + life);
@@ -59,7 +59,7 @@ public final class Tally {
         }
     }
 
-    /** A node pronounces another one dead, in its present life. */
+    /** Records that a node declares the target's current incarnation dead. */
     public void condemns(int target, int life) {
         if (mesh.isUp(target)) {
             falselyDead.add(((long) target << 32) + life);
@@ -89,17 +89,17 @@ public final class Tally {
         return crashes.computeIfAbsent(target, index -> new Crash(mesh.crashedAt(index), nodes));
     }
 
-    /** All crashes that anybody has noticed. */
+    /** All crashes that any node has noticed. */
     public Map<Integer, Crash> crashes() {
         return crashes;
     }
 
-    /** How many nodes show it as anything but alive. */
+    /** How many nodes show the target as anything but alive. */
     public int notShownAlive(int target) {
         return notShownAlive[target];
     }
 
-    /** How many nodes show it as dead. */
+    /** How many nodes show the target as dead. */
     int shownDead(int target) {
         return shownDead[target];
     }
@@ -112,22 +112,22 @@ public final class Tally {
         return datagrams;
     }
 
-    /** Lives of running nodes that somebody has accused. */
+    /** How many incarnations of running nodes were suspected. */
     public long falseSuspicions() {
         return falselySuspected.size();
     }
 
-    /** Lives of running nodes that somebody pronounced dead. */
+    /** How many incarnations of running nodes were declared dead. */
     public long falseVerdicts() {
         return falselyDead.size();
     }
 
-    /** How often a node that runs came to be shown as dead by one node. */
+    /** How often a node started to show a running node as dead. */
     public long falseDeadShown() {
         return falseDeadShown;
     }
 
-    /** Forgets all counts, not who shows whom as what. */
+    /** Resets the counters but keeps the statuses that nodes show. */
     public void reset() {
         wireBytes = 0;
         datagrams = 0;

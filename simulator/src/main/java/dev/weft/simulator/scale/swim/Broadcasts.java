@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates that are to be sent on: what was sent least first, of those the longer ones, of those the newest. A newer
- * update about a node takes the place of an older one.
+ * The queue of updates to forward: least sent first, then longest, then newest. A newer update about a node replaces an
+ * older one.
  */
 final class Broadcasts {
     private static final int SMALLEST_BYTES = 46;
@@ -39,7 +39,7 @@ final class Broadcasts {
         return tiers.get(index);
     }
 
-    /** Takes what fits. */
+    /** Takes the updates that fit the budget. */
     @SuppressWarnings("ReferenceEquality") // an update that was replaced by an equal one is out of date, too
     List<Update> take(int budgetBytes, int sendLimit) {
         if (live == 0) {

@@ -46,7 +46,7 @@ final class SwimMembers {
         final long minMillis;
         final long maxMillis;
         final int possible;
-        /** Few, and there are millions of suspicions in a large mesh that loses much. */
+        /** An array, because accusers are few and a large, lossy mesh has millions of suspicions. */
         private final int[] accusers;
 
         private int accuserCount;
@@ -60,7 +60,7 @@ final class SwimMembers {
             this.accusers = new int[possible + 1];
         }
 
-        /** Whether another accuser would change nothing, or this one is none. */
+        /** Whether there are already enough accusers, or this one is already known. */
         boolean isNoNews(int accuser) {
             return accuserCount > possible
                     || Arrays.stream(accusers, 0, accuserCount).anyMatch(known -> known == accuser);
@@ -101,7 +101,7 @@ final class SwimMembers {
         return incarnations[node];
     }
 
-    /** How many are not dead, this node included. */
+    /** How many members are not dead, including this node. */
     int present() {
         return present;
     }
@@ -118,7 +118,7 @@ final class SwimMembers {
     void merge(SwimMessage.State theirs, int from) {
         for (int node = 0; node < states.length; node++) {
             if (theirs.incarnations()[node] != incarnations[node] || theirs.states()[node] != states[node]) {
-                // Another one's verdict is taken as a suspicion only.
+                // Another node's verdict counts only as a suspicion.
                 Shown state = theirs.states()[node] == Shown.ALIVE.code ? Shown.ALIVE : Shown.SUSPECT;
                 hear(new Update(state, node, theirs.incarnations()[node], from));
             }

@@ -2,7 +2,7 @@ package dev.weft.simulator.scale.swim;
 
 import java.util.List;
 
-/** What one datagram between nodes with SWIM's rules says, besides the updates that ride on it. */
+/** The message in a SWIM datagram, excluding piggybacked updates. */
 sealed interface SwimMessage {
     record Gossip() implements SwimMessage {}
 
@@ -17,10 +17,10 @@ sealed interface SwimMessage {
     /**
      * The sender's whole state.
      *
-     * @param answer whether it answers the receiver's own
+     * @param answer whether this is a response to the receiver's state
      */
     record State(byte[] states, char[] incarnations, boolean answer) implements SwimMessage {}
 
-    /** A message and what rides on it. */
+    /** A message and its piggybacked updates. */
     record Packet(SwimMessage message, List<Update> updates) {}
 }

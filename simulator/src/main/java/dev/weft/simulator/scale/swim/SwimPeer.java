@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * defaults.
  */
 public final class SwimPeer implements Peer {
-    /** memberlist's default size of a datagram's content, and what its messages take without updates. */
+    /** memberlist's default payload limit, followed by the sizes of its messages without updates. */
     private static final int MAX_PACKET_BYTES = 1_400;
 
     private static final int PING_BYTES = 76;
@@ -32,7 +32,7 @@ public final class SwimPeer implements Peer {
     /** Compressed, as is the default: about what Serf's agents were measured to exchange at 50 to 100 members. */
     private static final int STATE_BYTES_PER_MEMBER = 25;
 
-    /** Opening a connection, a ping and its answer: so many packets, and about so many bytes. */
+    /** The packet count and approximate size of a TCP handshake, a ping and its response. */
     private static final int TCP_PACKETS = 4;
 
     private static final int TCP_BYTES = 4 * 52 + PING_BYTES + ACK_BYTES;
@@ -125,7 +125,7 @@ public final class SwimPeer implements Peer {
             continueProbe(current, now);
         }
         if (now >= nextProbeAt) {
-            // The next probe begins a period after this one, or later when this node distrusts itself.
+            // The next probe starts one period after this one, or later if local health is poor.
             nextProbeAt = now + (long) rules.periodMillis() * (score + 1);
             beginProbe(now);
         }
@@ -169,7 +169,7 @@ public final class SwimPeer implements Peer {
         }
     }
 
-    /** Whether what is lost is repeated in time is left out: a first repetition would come after a second. */
+    /** Ignores retransmissions, because the first would come only after a second. */
     private void pingByConnection(Probe current) {
         mesh.tally.carried(TCP_BYTES);
         if (mesh.getThrough(TCP_PACKETS) && mesh.isAwake(current.target)) {
@@ -201,7 +201,7 @@ public final class SwimPeer implements Peer {
         }
     }
 
-    /** All in turn, in an order of this round's own: i → i · factor + shift, which meets every number once. */
+    /** Picks targets round-robin, with a new permutation each round: i → i · factor + shift. */
     private int nextTarget() {
         for (int tries = 0; tries < mesh.size(); tries++) {
             int target = (int) (((long) roundAt * roundFactor + roundShift) % mesh.size());

@@ -3,14 +3,12 @@ package dev.weft.simulator.scale.swim;
 import dev.weft.simulator.scale.network.Shown;
 
 /**
- * One piece of news between nodes with SWIM's rules.
+ * One SWIM membership update.
  *
- * @param from who says so
+ * @param from the node that reported it
  */
 record Update(Shown state, int node, int incarnation, int from) {
-    /**
-     * About what memberlist's messages of these kinds take with names of 9 characters, and their place in a compound.
-     */
+    /** The approximate size of memberlist's equivalent message with 9-character names, including compound framing. */
     int bytes() {
         return state == Shown.ALIVE ? 66 : 46;
     }

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one node holds: the length of each feed, and the accusations that are open. Follows the rules of the real
- * ledger: a feed is taken in order; an accusation counts against exactly the life that it names, and is forgotten once
- * a newer one is known; a verdict rests on its author's own suspicion, which comes before it in the same feed.
+ * One node's ledger, reduced to feed lengths and open accusations. Follows the real ledger's rules: feeds are accepted
+ * in order; an accusation counts only against the incarnation it names, and is dropped once a newer one is known; a
+ * verdict is based on its author's own suspicion, which precedes it in the same feed.
  */
 final class CompactLedger {
-    /** The digest of everything falls apart into so many. */
+    /** The number of buckets into which the ledger digest is split. */
     static final int BUCKETS = 64;
 
     private final Feeds feeds;
@@ -23,11 +23,11 @@ final class CompactLedger {
     private final Map<Integer, List<Statement>> accusations = new HashMap<>();
     private long digest;
 
-    /** What became of an entry. */
+    /** The result of offering an entry. */
     enum Taken {
         ACCEPTED,
         DUPLICATE,
-        /** One that comes before it is missing. */
+        /** An earlier entry is missing. */
         GAP
     }
 
@@ -47,7 +47,7 @@ final class CompactLedger {
             return Taken.GAP;
         }
         heads[author] = (char) statement.sequence();
-        // A digest of heads: the new one takes the place of the one before.
+        // The digest covers feed heads, so the new head replaces the previous one.
         long change = statement.hash() ^ feeds.at(author, head).hash();
         digest ^= change;
         bucketDigests[bucketOf(author)] ^= change;
@@ -78,7 +78,7 @@ final class CompactLedger {
         return heads[author];
     }
 
-    /** The number of the node's newest entry about itself. */
+    /** The node's incarnation: the sequence number of its newest entry about itself. */
     int life(int node) {
         return feeds.at(node, heads[node]).ownLife();
     }
@@ -101,7 +101,7 @@ final class CompactLedger {
         return status;
     }
 
-    /** The suspicions against the node's present life, in the order of their accusers' ids. */
+    /** The suspicions against the node's current incarnation, sorted by accuser id. */
     List<Statement> suspicions(int node) {
         List<Statement> open = accusations.get(node);
         if (open == null) {
@@ -131,7 +131,7 @@ final class CompactLedger {
         return (int) ((long) author * BUCKETS / feeds.size());
     }
 
-    /** The first author of a bucket; of the one after the last, how many authors there are. */
+    /** The first author in a bucket, or the number of authors for the bucket after the last. */
     int firstOf(int bucket) {
         return (int) (((long) bucket * feeds.size() + BUCKETS - 1) / BUCKETS);
     }

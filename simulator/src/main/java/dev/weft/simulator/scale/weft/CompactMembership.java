@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers the real detector's questions from a {@link CompactLedger}. */
+/** Serves the real detector's membership queries from a {@link CompactLedger}. */
 final class CompactMembership implements Membership {
     private final Population population;
     private final CompactLedger ledger;
@@ -21,7 +21,7 @@ final class CompactMembership implements Membership {
         this.present = new PresentList(population, new int[] {self});
     }
 
-    /** The node's state may have changed. */
+    /** Called when the node's status may have changed. */
     void changed(int node) {
         boolean isDead = ledger.status(node) == MemberStatus.DEAD;
         NodeId id = population.id(node);

@@ -5,9 +5,9 @@ import dev.weft.simulator.scale.weft.Statement.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Every entry that anybody has written. What a single node holds of it, it knows by the length of each feed. */
+/** All entries written by any node. Each node tracks its own subset as a length per feed. */
 public final class Feeds {
-    /** Each feed begins with an announcement that everybody holds. */
+    /** Each feed begins with an announcement that all nodes hold. */
     static final int FIRST = 1;
 
     private static final int MAX_LENGTH = Character.MAX_VALUE;
@@ -36,7 +36,7 @@ public final class Feeds {
         return feeds.get(author).get(sequence - 1);
     }
 
-    /** What the author has written after {@code sequence}, up to {@code last}. */
+    /** The author's entries after {@code sequence}, up to {@code last}. */
     List<Statement> range(int author, int sequence, int last) {
         return feeds.get(author).subList(Math.min(sequence, last), last);
     }
@@ -46,7 +46,7 @@ public final class Feeds {
         return write(author, Kind.ANNOUNCED, author, sequence, false, sequence, ProductionSizes.ANNOUNCED);
     }
 
-    /** Access rules, or a part of them, of so many bytes. */
+    /** Writes an entry of the given size that holds access rules, or part of them. */
     Statement rules(int author, int bytes) {
         List<Statement> feed = feeds.get(author);
         int life = feed.get(feed.size() - 1).ownLife();
@@ -57,7 +57,7 @@ public final class Feeds {
         return accuse(author, Kind.SUSPECTED, target, life, refused, ProductionSizes.SUSPECTED);
     }
 
-    /** A verdict that cites so many suspicions. */
+    /** Writes a verdict that cites the given number of suspicions. */
     Statement declareDead(int author, int target, int life, int suspicions) {
         return accuse(author, Kind.DEAD, target, life, false, ProductionSizes.dead(suspicions));
     }

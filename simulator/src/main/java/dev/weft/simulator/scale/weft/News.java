@@ -9,26 +9,26 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * The rules of the real gossip queue: what was sent least goes first and of that the latest, each so often, and only so
- * much is kept; interest also goes when others pass an entry on, and when peers turn out to hold everything.
+ * Models the real gossip queue: least sent first, then newest, with limits on sends per entry and on queue size. An
+ * entry also loses priority when others forward it, and when peers turn out to be up to date.
  */
 final class News {
-    /** How much of the interest in an entry a peer takes that holds everything already. */
+    /** An up-to-date peer counts as this many sends of each entry. */
     private static final int SATED = 2;
 
     private static final Comparator<Statement> LATEST =
             Comparator.comparingLong(Statement::order).reversed();
 
-    /** By how often it was sent. */
+    /** Entries grouped by send count. */
     private final List<TreeSet<Statement>> bySent = new ArrayList<>();
-    /** For each entry its place there, less what was put in front since. */
+    /** Each entry's index in {@code bySent}, minus {@code putInFront}. */
     private final Map<Long, Integer> places = new HashMap<>();
 
     private List<Statement> own = new ArrayList<>();
     private int putInFront;
     private boolean urgent;
 
-    /** An entry of this node, which tells it to everybody. */
+    /** Adds one of this node's own entries, which it sends directly to all peers. */
     void addOwn(Statement statement) {
         add(statement, true);
         own.add(statement);
@@ -40,7 +40,7 @@ final class News {
         return taken;
     }
 
-    /** News; of others, unless it is told to everybody by its author. */
+    /** Queues an entry. It is urgent unless its author sends it directly to all peers. */
     void add(Statement statement, boolean told) {
         urgent |= !told;
         if (places.size() >= ProductionSizes.MAX_NEWS) {
@@ -77,7 +77,7 @@ final class News {
         return places.isEmpty();
     }
 
-    /** Somebody else passes it on, too. */
+    /** Records that another node is forwarding the entry too. */
     void heardAgain(Statement statement) {
         Integer place = places.get(statement.order());
         if (place != null) {
@@ -87,7 +87,7 @@ final class News {
         }
     }
 
-    /** A peer holds everything that is held here. */
+    /** Records that a peer already has all of this node's entries. */
     void peerIsSated() {
         if (!isEmpty()) {
             for (int i = 0; i < SATED; i++) {
@@ -97,14 +97,14 @@ final class News {
         }
     }
 
-    /** What was sent so often, or is of no interest any more. */
+    /** Drops entries whose send count has reached the limit. */
     void forget(int sendLimit) {
         while (bySent.size() > sendLimit) {
             bySent.remove(bySent.size() - 1).forEach(statement -> places.remove(statement.order()));
         }
     }
 
-    /** Takes what fits, and counts it as sent once. */
+    /** Takes the entries that fit the budget, and counts one send for each. */
     List<Statement> take(int budgetBytes, int sendLimit) {
         forget(sendLimit);
         if (isEmpty()) {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Ids for many nodes: random, but in the order of their numbers, and the number can be read from the id. */
+/** Random node ids that sort in index order and encode their index. */
 public final class Population {
     public static final int MAX_NODES = 1 << 16;
 

@@ -11,9 +11,9 @@ final class PresentList extends AbstractList<NodeId> implements RandomAccess {
     private final int[] absent;
 
     /**
-     * A list.
+     * Creates the list.
      *
-     * @param absent in rising order
+     * @param absent the excluded node indexes, ascending
      */
     PresentList(Population population, int[] absent) {
         this.population = population;
@@ -39,7 +39,7 @@ final class PresentList extends AbstractList<NodeId> implements RandomAccess {
 
     @Override
     public NodeId get(int index) {
-        // The i-th absent node stands before the (absent[i] − i)-th present one.
+        // The i-th absent node precedes the (absent[i] − i)-th present one.
         int low = 0;
         int high = absent.length;
         while (low < high) {

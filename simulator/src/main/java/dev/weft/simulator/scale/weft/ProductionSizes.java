@@ -31,11 +31,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * How long the real messages and entries are, and the real limits: measured on what the real code writes, so that a
- * simulation without bytes counts the bytes of today's code.
+ * The real limits and the sizes of real messages and entries. Sizes are measured from the production encoders, so that
+ * a simulation that encodes nothing still counts bytes as the current code would.
  */
 public final class ProductionSizes {
-    /** Numbers in feeds and probes are about as long as this one. */
+    /** A number of typical encoded length for feeds and probes. */
     private static final long SOME_NUMBER = 200;
 
     public static final int MAX_PACKET = SealedDatagrams.MAX_PACKET_BYTES;
@@ -47,18 +47,18 @@ public final class ProductionSizes {
     public static final long NACK_MILLIS = DetectorConfig.NACK_MILLIS;
     public static final long RELAY_MILLIS = DetectorConfig.RELAY_MILLIS;
 
-    /** What an entry needs in a packet besides its own bytes. */
+    /** The framing overhead per entry in a packet. */
     public static final int ENTRY_FRAME = 3;
 
-    /** What sealing adds to a packet. */
+    /** The sealing overhead per packet. */
     public static final int SEAL = SealedDatagrams.SEALED_HEADER_BYTES + Crypto.TAG_BYTES;
 
     public static final int GOSSIP = message(new Gossip(-1));
 
-    /** A ping, and its answer. */
+    /** The size of a ping or its ack. */
     public static final int PING = message(new Ping(Long.MAX_VALUE, -1));
 
-    /** A request to ping, a relayed answer, and the word that there was none. */
+    /** The size of a ping request, a relayed ack or a nack. */
     public static final int RELAY = message(new Nack(Long.MAX_VALUE, new NodeId(-1, -1)));
 
     public static final int INTRODUCED = message(new Introduced(SOME_NUMBER, -1));
@@ -66,7 +66,7 @@ public final class ProductionSizes {
     public static final int SUSPECTED;
     public static final int ANNOUNCED;
 
-    /** The whole datagram. */
+    /** The size of the whole datagram. */
     public static final int INTRODUCTION;
 
     private static final int[] DEAD = new int[9];
@@ -105,7 +105,7 @@ public final class ProductionSizes {
 
     private ProductionSizes() {}
 
-    /** A verdict that cites so many suspicions. */
+    /** The size of a verdict that cites the given number of suspicions. */
     public static int dead(int suspicions) {
         return DEAD[Math.min(Math.max(suspicions, 1), DEAD.length - 1)];
     }

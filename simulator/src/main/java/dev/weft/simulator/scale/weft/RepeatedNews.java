@@ -3,7 +3,7 @@ package dev.weft.simulator.scale.weft;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The rule by which a refutation is told again: see the real node's insistence. */
+/** Resends a refutation on the real node's {@code RepeatSchedule}. */
 final class RepeatedNews {
     private @Nullable Statement subject;
     private long toldAt;

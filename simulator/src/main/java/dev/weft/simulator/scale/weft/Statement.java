@@ -1,14 +1,14 @@
 package dev.weft.simulator.scale.weft;
 
 /**
- * One entry of a feed, without keys and signatures. All nodes share the one object.
+ * One feed entry, without keys or signatures. All nodes share the same object.
  *
- * @param order the number of the entry among all entries of the run: its time
- * @param target whom an accusation is about; else the author
- * @param life which entry of the target about itself is accused
- * @param ownLife the author's newest entry about itself, up to and including this one
- * @param hash what it contributes to digests
- * @param bytes in wire form
+ * @param order the entry's position among all entries of the run; serves as its time
+ * @param target the accused node, or the author if this is not an accusation
+ * @param life the accused incarnation of the target
+ * @param ownLife the author's incarnation as of this entry
+ * @param hash the entry's contribution to digests
+ * @param bytes the size on the wire
  */
 record Statement(
         long order,
@@ -21,12 +21,12 @@ record Statement(
         int ownLife,
         long hash,
         int bytes) {
-    /** What it says. */
+    /** The type of entry. */
     enum Kind {
         ANNOUNCED,
         SUSPECTED,
         DEAD,
-        /** A part of access rules; says nothing about anybody's state. */
+        /** Part of the access rules; does not affect any member's status. */
         RULES
     }
 

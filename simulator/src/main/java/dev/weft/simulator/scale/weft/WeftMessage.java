@@ -2,7 +2,7 @@ package dev.weft.simulator.scale.weft;
 
 import java.util.List;
 
-/** What one datagram between nodes with Weft's rules says, besides the entries that ride on it. */
+/** The message in a Weft datagram, excluding piggybacked entries. */
 sealed interface WeftMessage {
     record Gossip(long digest) implements WeftMessage {}
 
@@ -20,10 +20,10 @@ sealed interface WeftMessage {
 
     record Introduced(long digest) implements WeftMessage {}
 
-    /** The digests of all parts of the sender's ledger: asks for the heads of those parts that differ. */
+    /** The digests of all buckets of the sender's ledger. Requests the heads in the buckets that differ. */
     record Buckets(long[] digests) implements WeftMessage {}
 
-    /** The sender's heads of the authors from {@code first} on: asks for what is beyond them. */
+    /** The sender's heads for the authors from {@code first} on. Requests any later entries. */
     record Heads(int first, char[] heads) implements WeftMessage {}
 
     /** Asks for an author's entries after {@code sequence}. */
@@ -32,10 +32,10 @@ sealed interface WeftMessage {
     /** Entries that were asked for. */
     record SyncEntries(long digest) implements WeftMessage {}
 
-    /** A message and what rides on it. */
+    /** A message and its piggybacked entries. */
     record Packet(WeftMessage message, List<Statement> entries) {}
 
-    /** What a gossip, a ping or an answer says of the sender's ledger; 0 for all others. */
+    /** Returns the ledger digest in a gossip, ping or ack message; 0 for other messages. */
     static long digestOf(WeftMessage message) {
         if (message instanceof Gossip gossip) {
             return gossip.digest();

@@ -61,8 +61,7 @@ public final class WeftPeer implements Peer, DetectorActions {
         this.members = new CompactMembership(feeds.population, ledger, self);
         this.detector = new FailureDetector(feeds.population.id(self), config.detector(), members, this, random);
         this.sync = new WeftSync(config, feeds, ledger, this::sendExactly);
-        // All have run for long, as the other rules' nodes have, too: in the first n seconds each probe costs
-        // introductions.
+        // Assume a long-running mesh, as the other models do: in the first n seconds each probe costs introductions.
         this.heard.set(0, feeds.size());
     }
 
@@ -105,7 +104,7 @@ public final class WeftPeer implements Peer, DetectorActions {
         nextGossipAt = news.isEmpty() ? Long.MAX_VALUE : now + config.gossipPeriodMillis();
     }
 
-    /** Own entries are told to all, when those are not too many; the rest spreads by rounds. */
+    /** Sends own entries directly to all peers, up to a limit; gossip rounds spread the rest. */
     private void gossipSoon(long now) {
         for (Statement own : news.takeOwn()) {
             tell(own, somePeers(ProductionSizes.MAX_TOLD));
@@ -145,7 +144,7 @@ public final class WeftPeer implements Peer, DetectorActions {
         bytes.forEach(each -> publish(feeds.rules(self, each), now));
     }
 
-    /** How many entries of that author it has. */
+    /** How many of the author's entries this node has. */
     public int head(int author) {
         return ledger.head(author);
     }
@@ -300,7 +299,7 @@ public final class WeftPeer implements Peer, DetectorActions {
         }
     }
 
-    /** Sends with as much news as fits, and to the accused what it is accused of. */
+    /** Sends a message with the accusations against its receiver and as much gossip as fits. */
     private void send(int to, WeftMessage message, int bytes, long probeId) {
         if (!heard.get(to)) {
             introduce(to);

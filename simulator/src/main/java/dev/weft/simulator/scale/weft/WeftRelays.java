@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Pings that a node sends for others, by the rules of the real relays. */
+/** Indirect pings that a node sends for others, modelled on the real relays. */
 final class WeftRelays {
     private final Map<Long, Relay> open = new HashMap<>();
     private final Deque<Relay> notNacked = new ArrayDeque<>();
     private final Deque<Relay> byAge = new ArrayDeque<>();
 
-    /** Whom to tell when the target answers, or does not. */
+    /** A pending indirect ping, and the requester to notify of its outcome. */
     record Relay(int requester, long probeId, int target, long ownProbeId, long startedAt) {}
 
     boolean add(Relay relay, long now) {

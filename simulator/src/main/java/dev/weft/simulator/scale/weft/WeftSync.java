@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How two ledgers become equal: who sees a digest that differs from its own sends the digests of 64 parts of its
- * ledger; the other one answers with its heads in the parts that differ; then entries go both ways. A small ledger's
- * heads are sent at once. When a sync starts is the real engine's rule; its messages are modelled after it.
+ * Synchronises two ledgers. A node that sees a different digest sends the digests of its 64 buckets; the peer responds
+ * with its heads in the buckets that differ; then entries flow both ways. A small ledger sends its heads directly.
+ * Syncs start by the real engine's rule, and the messages are modelled on the real ones.
  */
 final class WeftSync {
     private static final int MAX_HEADS = 44;
@@ -23,7 +23,7 @@ final class WeftSync {
     private static final int DIGEST_BYTES = 9;
     private static final int MESSAGE_BYTES = 40;
 
-    /** Parts that one answer goes into; what differs in others is found by the next sync. */
+    /** The maximum buckets per response; the next sync finds any remaining differences. */
     private static final int MAX_PARTS = 8;
 
     private final CoreConfig config;
@@ -50,7 +50,7 @@ final class WeftSync {
         lastChangeAt = now;
     }
 
-    /** A peer has told its digest. */
+    /** Handles a digest reported by a peer. */
     void compare(int peer, long digest, long now) {
         if (digest == ledger.digest()) {
             differsSince = Long.MAX_VALUE;
