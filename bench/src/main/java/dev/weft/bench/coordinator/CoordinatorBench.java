@@ -117,6 +117,9 @@ final class CoordinatorBench {
         if (sizes.stream().anyMatch(size -> size < 2 || size > 10_000) || kills < 0 || seconds < 1) {
             throw new IllegalArgumentException("2 to 10,000 machines, and no negative numbers");
         }
+        if (sizes.stream().anyMatch(size -> size <= kills)) {
+            throw new IllegalArgumentException("--kills must be less than --machines, so that one survives");
+        }
     }
 
     private Figures measure(int size, Path folder) throws Exception {
@@ -146,7 +149,7 @@ final class CoordinatorBench {
             CoordinatorProcess.Use after = process.use();
             List<Long> dead = new ArrayList<>();
             for (int i = 0; i < kills; i++) {
-                dead.add(kill(machines, machines.machines.get(size / 3 + 7 * i)));
+                dead.add(kill(machines, machines.machines.get(size - 1 - i)));
             }
             System.err.println(size + " machines: killed ones dead everywhere after " + dead + " ms");
             double lasted = (after.nanos() - before.nanos()) / 1e9;

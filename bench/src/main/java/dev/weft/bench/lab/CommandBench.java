@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ./run bench commands}: runs inside namespaces created by {@code ./run}. */
 @Command(
         name = "./run bench commands",
-        description = "Measures how soon commands have answered, beside wg show, serf members and Java's own hello.",
+        description = "Measures how soon commands have answered, beside wg show and Java's own hello.",
         sortOptions = false)
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs the command
 final class CommandBench extends BenchCommand {
