@@ -16,8 +16,6 @@ import picocli.CommandLine;
 
 /** Runs commands against a complete daemon on the first machine of a fake mesh. */
 final class Shell implements AutoCloseable {
-    /** The result of a command. */
-    record Outcome(int exitCode, String output, String errors) {}
 
     final TestDaemon daemon;
     private final Path state;

@@ -49,7 +49,7 @@ class WhoIsMeantTest {
         String one = "vm-" + first.member().shortText();
         String other = "vm-" + second.member().shortText();
         for (String[] command : new String[][] {{"dm", "vm", "psst"}, {"log", "--with", "vm"}}) {
-            Shell.Outcome outcome = alpha.run(command);
+            Outcome outcome = alpha.run(command);
             assertThat(outcome.exitCode()).isEqualTo(1);
             assertThat(outcome.errors()).contains("2 machines are called 'vm': which one?", one, other);
         }
@@ -67,7 +67,7 @@ class WhoIsMeantTest {
         Await.until("it is known", () -> alpha.done("members").contains("revoked"));
         alpha.done("dm", "vm", "to who is left");
         second.awaitTexts("to who is left");
-        Shell.Outcome outcome = alpha.run("dm", "vm-" + first.member().shortText(), "in vain");
+        Outcome outcome = alpha.run("dm", "vm-" + first.member().shortText(), "in vain");
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.errors()).contains("nothing can be delivered to vm", "removed from the network");
     }
@@ -93,7 +93,7 @@ class WhoIsMeantTest {
                 () -> alpha.done("status").contains("This machine left the network."));
         for (String[] command :
                 new String[][] {{"send", "hello"}, {"dm", "vm-" + first.member().shortText(), "hello"}}) {
-            Shell.Outcome outcome = alpha.run(command);
+            Outcome outcome = alpha.run(command);
             assertThat(outcome.exitCode()).isEqualTo(1);
             assertThat(outcome.errors()).contains("this machine left the network, so nothing that is written here");
         }

@@ -9,7 +9,6 @@ import dev.weft.chat.conversation.Preferences;
 import dev.weft.chat.conversation.Ranges;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.conversation.StoredDirect;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
@@ -375,13 +374,6 @@ public final class MemoryChatStore implements ChatStore {
     /** The author's messages below this sequence number were pruned. */
     public long base(NodeId author) {
         return bases.getOrDefault(author, 1L);
-    }
-
-    /** Counts the members with a status, for tests. */
-    long members(MemberStatus status) {
-        return members.values().stream()
-                .filter(member -> member.status() == status)
-                .count();
     }
 
     @Override

@@ -22,26 +22,26 @@ public enum RuleSet {
     }
 
     /** Creates a mesh that follows these rules, without starting it. */
-    Mesh mesh(int nodes, LinkConditions weather, long seed) {
+    Mesh mesh(int nodes, LinkConditions conditions, long seed) {
         return switch (this) {
             case WEFT -> {
                 Feeds feeds = new Feeds(new Population(nodes, new SplittableRandom(seed)));
                 yield new Mesh(
                         nodes,
-                        weather,
+                        conditions,
                         seed,
                         (index, mesh, random) -> new WeftPeer(index, CoreConfig.DEFAULT, mesh, feeds, random));
             }
             case SWIM ->
                 new Mesh(
                         nodes,
-                        weather,
+                        conditions,
                         seed,
                         (index, mesh, random) -> new SwimPeer(index, SwimRules.PLAIN, mesh, random));
             case MEMBERLIST ->
                 new Mesh(
                         nodes,
-                        weather,
+                        conditions,
                         seed,
                         (index, mesh, random) -> new SwimPeer(index, SwimRules.MEMBERLIST, mesh, random));
         };

@@ -16,7 +16,7 @@ public final class Mesh {
 
     public final EventQueue agenda = new EventQueue();
     public final Tally tally;
-    private final LinkConditions weather;
+    private final LinkConditions conditions;
     private final RandomGenerator random;
     private final Peer[] peers;
     private final Wake[] wakes;
@@ -56,8 +56,8 @@ public final class Mesh {
         }
     }
 
-    public Mesh(int nodes, LinkConditions weather, long seed, Maker maker) {
-        this.weather = weather;
+    public Mesh(int nodes, LinkConditions conditions, long seed, Maker maker) {
+        this.conditions = conditions;
         this.random = new SplittableRandom(seed);
         this.peers = new Peer[nodes];
         this.wakes = new Wake[nodes];
@@ -117,17 +117,17 @@ public final class Mesh {
 
     public void send(Datagram datagram) {
         tally.sent(datagram);
-        if (weather.loses(random)) {
+        if (conditions.loses(random)) {
             return;
         }
-        long delay = weather.delayMillis(datagram.from(), datagram.to(), random);
+        long delay = conditions.delayMillis(datagram.from(), datagram.to(), random);
         agenda.at(now() + delay, time -> arrive(datagram, time));
     }
 
     /** Draws whether this many consecutive datagrams would all get through. */
     public boolean getThrough(int datagrams) {
         for (int i = 0; i < datagrams; i++) {
-            if (weather.loses(random)) {
+            if (conditions.loses(random)) {
                 return false;
             }
         }
@@ -137,7 +137,7 @@ public final class Mesh {
     /** Sends over a reliable connection, so a running receiver always gets the message. */
     public void sendReliably(Datagram datagram) {
         tally.sent(datagram);
-        long delay = 3 * weather.delayMillis(datagram.from(), datagram.to(), random);
+        long delay = 3 * conditions.delayMillis(datagram.from(), datagram.to(), random);
         agenda.at(now() + delay, time -> arrive(datagram, time));
     }
 
@@ -156,10 +156,10 @@ public final class Mesh {
 
     private void refuse(Datagram probe, long now) {
         int prober = probe.from();
-        if (probe.probeId() == 0 || !hostAnswers[probe.to()] || weather.loses(random)) {
+        if (probe.probeId() == 0 || !hostAnswers[probe.to()] || conditions.loses(random)) {
             return;
         }
-        agenda.at(now + weather.delayMillis(probe.to(), prober, random), time -> {
+        agenda.at(now + conditions.delayMillis(probe.to(), prober, random), time -> {
             if (isUp(prober)) {
                 peers[prober].refused(probe.to(), probe.probeId(), time);
                 planWake(prober, time);

@@ -21,7 +21,7 @@ public final class Tally {
     /** The detection times of one crash. */
     public static final class Crash {
         public final long at;
-        long suspectedAt = Long.MAX_VALUE;
+
         public long condemnedAt = Long.MAX_VALUE;
         /** When each node showed the crashed one as dead; 0 until it does. */
         public final long[] shownDeadAt;
@@ -54,8 +54,8 @@ public final class Tally {
         if (mesh.isUp(target)) {
             falselySuspected.add(((long) target << 32) + life);
         } else {
-            Crash crash = crash(target);
-            crash.suspectedAt = Math.min(crash.suspectedAt, mesh.now());
+            // A suspicion is enough for the crash to count as noticed.
+            Crash unused = crash(target);
         }
     }
 

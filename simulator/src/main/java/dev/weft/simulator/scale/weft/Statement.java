@@ -29,8 +29,4 @@ record Statement(
         /** Part of the access rules; does not affect any member's status. */
         RULES
     }
-
-    boolean isAbout(int node, int itsLife) {
-        return target == node && life == itsLife;
-    }
 }
