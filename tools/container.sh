@@ -23,6 +23,9 @@ container() { # nothing, or --from and a weft_….deb to upgrade from
         as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout "$container_seconds" \
         agent/src/test/systemd/check "$base" "${launcher%/*}" "$packages/upgrades" "$work"
     say "$(grep -c '^ok' "$logs/container.log") checks passed."
+    step "Typing the README's commands on two machines" readme "fix the README, or the command that failed" \
+        as_root unshare --net --mount --pid --fork --kill-child --mount-proc timeout "$container_seconds" \
+        packaging/test/readme "$base" "$packages" "$work"
 }
 
 upgrades() { # the package to begin with, or nothing: what the container installs one after the other
