@@ -71,7 +71,7 @@ class FullDiskLabTest {
         fill();
         letNode3FailAndComeBack();
         assertThat(hasReserve()).isFalse();
-        await("a warning", () -> warnings().contains("make room"));
+        await("a warning", () -> warnings().contains("free some space"));
         assertThat(inNode("weft", "status")).contains("left on the disk of " + STATE);
         makeRoom();
         await("the reserve is held again", FullDiskLabTest::hasReserve);

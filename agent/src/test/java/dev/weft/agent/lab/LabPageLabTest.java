@@ -85,7 +85,7 @@ class LabPageLabTest {
 
         press("heal");
         browser.awaitText("#headline", "everybody is alive");
-        browser.awaitText("#story li.chapter:first-child", "contradicts: it is alive");
+        browser.awaitText("#story li.chapter:first-child", "refutes it: it is alive");
 
         press("kill", 2);
         browser.awaitText("#views", "its agent does not run");

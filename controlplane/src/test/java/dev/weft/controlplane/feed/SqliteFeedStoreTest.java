@@ -179,7 +179,7 @@ class SqliteFeedStoreTest {
             store.append(chain.entries, true);
         }
         sql("UPDATE entry SET sequence = 9 WHERE sequence = 2");
-        assertRefused(file, "wrong place");
+        assertRefused(file, "wrong key");
         Entry forged = Entry.sign(
                 Chain.CRYPTO,
                 new Chain(random).key,

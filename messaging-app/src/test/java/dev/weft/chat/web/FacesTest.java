@@ -111,7 +111,8 @@ class FacesTest extends TwoDaemons {
         ArrayNode texts = tooMany.putArray("texts");
         IntStream.rangeClosed(0, Routes.MAX_TEXTS).forEach(number -> texts.add("text " + number));
         ObjectNode both = three.deepCopy().put("text", "four");
-        for (ObjectNode refused : List.of(withEmpty, tooMany, both)) {
+        assertThatThrownBy(() -> face.post("/v1/messages", withEmpty)).hasMessageContaining("empty message");
+        for (ObjectNode refused : List.of(tooMany, both)) {
             assertThatThrownBy(() -> face.post("/v1/messages", refused)).hasMessageContaining("text");
         }
         assertThat(alpha.texts()).containsExactly("one", "two", "three");
