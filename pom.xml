@@ -24,6 +24,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The lab has an execution of its own in agent/pom.xml; long simulations run by ./run soak. -->
     <excludedGroups>lab,soak</excludedGroups>
+    <test.javaOptions/>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 
@@ -241,7 +242,7 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <!-- sqlite-jdbc loads a native library, which JDK 24 and newer warn about unless it is allowed. -->
-            <argLine>-Dfile.encoding=UTF-8 -XX:+UseSerialGC -Xmx2g --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>-Dfile.encoding=UTF-8 -XX:+UseSerialGC -Xmx2g --enable-native-access=ALL-UNNAMED ${test.javaOptions}</argLine>
             <properties>
               <!-- One class after the other, but for those that say something else. Java's fork-join pool, which is the default, starts
                    further ones where a test waits. -->

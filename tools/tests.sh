@@ -34,8 +34,9 @@ run_tests() { # mark, options of Maven
 quick_tests() {
     local code=0 started=$SECONDS
     require_build_tools
+    # The optimising compiler costs more than it saves in so short a run.
     locked maven -ntp -T 2 "${quiet[@]}" -DexcludedGroups=lab,soak,slow -Dspotless.check.skip=true \
-        -Dsimulator.seeds=15 "$@" test </dev/null || code=$?
+        -Dtest.javaOptions=-XX:TieredStopAtLevel=1 -Dsimulator.seeds=15 "$@" test </dev/null || code=$?
     ((code == 0)) || fail "tests failed after $((SECONDS - started)) s (Maven's exit code $code)" \
         "the report of each test is in */target/surefire-reports"
     say "The quick tests passed in $((SECONDS - started)) s; ./run test runs all."
