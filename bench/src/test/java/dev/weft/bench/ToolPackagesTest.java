@@ -7,9 +7,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.weft.house.PackageOrder;
 import dev.weft.simulator.engine.Schedule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the package order of the simulator and the benches, which the agent's house rules cannot see. */
+@Tag("slow")
 class ToolPackagesTest {
     @Test
     void packagesDependOnlyOnThoseAboveThem() {

@@ -13,12 +13,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The alerts and the dashboard that come with the package. */
 @Timeout(60)
+@Tag("slow")
 class AlertRulesTest {
     private static final Path RULES = Path.of("src/main/dist/prometheus/weft-alerts.yml");
     private static final Path DASHBOARD = Path.of("src/main/dist/grafana/weft-dashboard.json");

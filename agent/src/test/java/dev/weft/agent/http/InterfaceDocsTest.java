@@ -28,12 +28,14 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page about the interface: it has every route, what it shows exists, and its examples run. */
 @Timeout(120)
+@Tag("slow")
 class InterfaceDocsTest {
     private static final Path PAGE = Path.of("../docs/interface.md");
 

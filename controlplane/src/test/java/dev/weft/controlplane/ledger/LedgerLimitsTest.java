@@ -14,9 +14,11 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How much a ledger takes: of one author without a checkpoint, and of how many authors. */
+@Tag("slow")
 class LedgerLimitsTest extends LedgerStory {
     private static final int SOME_KIND = 4_711;
 

@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * After a checkpoint an entry need not follow one that is held. So a bad member can sign many with one number, each as
  * if after another one. All nodes come to the same, whatever reached them first.
  */
+@Tag("slow")
 class SameNumberTest extends LedgerStory {
     private static final int SOME_KIND = 4_711;
     private static final int SEEDS = 100;

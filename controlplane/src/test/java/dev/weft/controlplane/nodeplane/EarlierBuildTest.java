@@ -19,11 +19,13 @@ import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.time.Moment;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent whose feed was written when nobody had to write checkpoints. */
+@Tag("slow")
 class EarlierBuildTest {
     private static final long SEED = 12;
     private static final int SOME_KIND = 4_711;

@@ -10,9 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What holds for all trees of admissions and all rules. */
+@Tag("slow")
 class RulebookPropertyTest {
     private static final int WORLDS = 300;
     private static final int MEMBERS = 9;

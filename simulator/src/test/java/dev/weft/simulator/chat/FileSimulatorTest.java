@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Files between chats whose connections break, whose disks fill, and of which one gives what is not the file. */
+@Tag("slow")
 class FileSimulatorTest {
     private static final int SEEDS = 50;
     private static final int MAX_BYTES = 400_000;

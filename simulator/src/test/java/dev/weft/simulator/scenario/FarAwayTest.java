@@ -2,10 +2,12 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member whose answers take long, as over a satellite: that is found out, and then they are waited for. */
+@Tag("slow")
 class FarAwayTest {
     private static final int NODES = 10;
     /** Of the schedule, for so many nodes. */

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.simulator.mesh.SimulatedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How fast news goes round in fifty nodes, and how soon they are silent again. */
+@Tag("slow")
 class SpreadTest {
     private static final int NODES = 50;
     private static final long SETTLED_MILLIS = 10_000;

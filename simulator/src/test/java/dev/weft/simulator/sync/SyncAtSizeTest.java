@@ -10,12 +10,14 @@ import dev.weft.controlplane.nodeplane.replication.SyncStarts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What sync costs when there is much: datagrams, duplicates, memory, time. */
+@Tag("slow")
 class SyncAtSizeTest {
     private static final long SEED = 4;
     private final Random random = new Random(SEED);
