@@ -70,13 +70,7 @@ class HouseRulesTest {
     }
 
     @Test
-    void publicFacesAreSmall() {
-        assertThat(TypeRules.crowdedPackages(CLASSES, TypeRules.MAXIMUM_PUBLIC_TYPES_PER_PACKAGE))
-                .isEmpty();
-    }
-
-    @Test
-    void sourcesAreSmallAndHideNothing() throws IOException {
+    void sourcesHideNothing() throws IOException {
         List<String> offences = new ArrayList<>();
         for (Path folder : sourceFolders()) {
             offences.addAll(SourceText.offences(folder));

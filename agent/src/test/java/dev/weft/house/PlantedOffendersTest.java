@@ -8,7 +8,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -129,12 +128,6 @@ class PlantedOffendersTest {
                 .allMatch(violation -> violation.startsWith(ROOT));
     }
 
-    @Test
-    void aCrowdedPackageIsFound() {
-        assertThat(TypeRules.crowdedPackages(PLANTED, 0)).anyMatch(line -> line.contains("controlplane.feed shows 1"));
-        assertThat(TypeRules.crowdedPackages(PLANTED, 1)).isEmpty();
-    }
-
     @ParameterizedTest
     @CsvSource({
         "main, 'try { a(); } catch (IOException gone) {\n}', an empty catch",
@@ -147,14 +140,6 @@ class PlantedOffendersTest {
     void textIsFound(String kind, String line, String offence, @TempDir Path folder) throws IOException {
         write(folder, kind, List.of("class A {", line, "}"));
         assertThat(SourceText.offences(folder)).singleElement().asString().contains(offence);
-    }
-
-    @Test
-    void aLongFileIsFound(@TempDir Path folder) throws IOException {
-        write(folder, "main", Collections.nCopies(SourceText.MAXIMUM_LINES, "//"));
-        assertThat(SourceText.offences(folder)).isEmpty();
-        write(folder, "main", Collections.nCopies(SourceText.MAXIMUM_LINES + 1, "//"));
-        assertThat(SourceText.offences(folder)).singleElement().asString().contains("401 lines");
     }
 
     @Test

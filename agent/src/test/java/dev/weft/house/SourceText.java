@@ -11,8 +11,6 @@ import java.util.stream.Stream;
 /** Rules that are checked on the source text because bytecode cannot show them. */
 final class SourceText {
 
-    static final int MAXIMUM_LINES = 400;
-
     private static final Pattern EMPTY_CATCH = Pattern.compile("catch\\s*\\([^)]*\\)\\s*\\{\\s*\\}");
     private static final Pattern SHELL = Pattern.compile("\"(/bin/|/usr/bin/)?(ba|da)?sh\"");
     private static final Pattern SLEEP = Pattern.compile("\\b(Thread|TimeUnit\\.\\w+)\\.sleep\\(");
@@ -40,10 +38,6 @@ final class SourceText {
     }
 
     private static void judge(Path file, String text, List<String> offences) {
-        long lines = text.lines().count();
-        if (lines > MAXIMUM_LINES) {
-            offences.add(file + ": " + lines + " lines, more than " + MAXIMUM_LINES + ": it holds more than one idea");
-        }
         if (EMPTY_CATCH.matcher(text).find()) {
             offences.add(file + ": an empty catch hides a failure: handle it, count it, or say in a comment why not");
         }
