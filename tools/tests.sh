@@ -23,6 +23,23 @@ left_over() { # mark, the labs' folders of before
     done < <(lab_folders)
 }
 
+needs_old_versions() { # options of Maven; a pattern may select any class
+    [[ "$*" != *-Dtest=* || "$*" == *MixedVersions* || "$*" == *-Dtest=*[*?!%]* ]]
+}
+
+build_for_tests() { # options of Maven
+    if ! needs_old_versions "$@"; then
+        build_jar
+        return
+    fi
+    tool versions 2>"$logs/versions.log" &
+    local builder=$! code=0
+    build_jar
+    wait "$builder" || code=$?
+    cat "$logs/versions.log" >&2
+    return "$code"
+}
+
 run_tests() { # mark, options of Maven
     local mark=$1 code=0
     shift
@@ -59,8 +76,7 @@ tests() {
     require_browser
     require_test_programs
     trap give_back EXIT
-    locked build_jar
-    [[ "$*" == *-Dtest=* && "$*" != *MixedVersionsLabTest* ]] || locked tool version01 "$root/target/version-0.1"
+    locked build_for_tests "$@"
     say "Testing with $("$JAVA_HOME/bin/java" -version 2>&1 | head -n 1)"
     before=$(lab_folders)
     locked run_tests "$mark" "$@" || code=$?
