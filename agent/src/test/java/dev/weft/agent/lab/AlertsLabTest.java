@@ -28,12 +28,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Each alert of the package fires for a real fault, and ends after it. All faults are there at once, to save time. */
 @Tag("lab")
-@Execution(ExecutionMode.CONCURRENT)
 @Timeout(300)
 class AlertsLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
@@ -215,11 +212,13 @@ class AlertsLabTest {
         run(2, "mount", "-t", "tmpfs", "weft-lab", "/dev/shm");
         run(2, "mkdir", "/run/jdk");
         run(2, "mount", "--bind", home.toString(), "/run/jdk");
+        // LD_PRELOAD cannot name a path that has a blank in it.
+        run(2, "cp", fakeClock().orElseThrow().toString(), "/run/libfaketime.so");
         Path wrapper = FOLDER.node("node2").run().resolve("java");
         Files.writeString(
                 wrapper,
-                "#!/bin/sh\nLD_PRELOAD=%s FAKETIME=+30s DONT_FAKE_MONOTONIC=1 exec /run/jdk/bin/java \"$@\"\n"
-                        .formatted(fakeClock().orElseThrow()));
+                "#!/bin/sh\nLD_PRELOAD=/run/libfaketime.so FAKETIME=+30s DONT_FAKE_MONOTONIC=1"
+                        + " exec /run/jdk/bin/java \"$@\"\n");
         Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
         return "/run/java";
     }

@@ -31,9 +31,8 @@ class OwnMachineLabTest {
     @Test
     void theAgentComesBackWithAllThatItHad() throws IOException {
         lab.end(List.of(2), false);
-        for (String folder : TEMPORARY) {
-            run("mount", "-t", "tmpfs", "-o", "noexec,mode=1777", "weft-lab", folder);
-        }
+        forbidProgramsInTemporaryFolders();
+        List<String> temporaryFiles = temporaryFiles();
         run("sed", "-i", "/weft/d", "/etc/hosts");
         run("touch", "-d", "+3 years", "/etc/.hosts.weft");
         Path settings = lab.folder().node("node2").config().resolve("weft.toml");
@@ -45,10 +44,26 @@ class OwnMachineLabTest {
         LabWait.await(lab, 2, "the name of node1 works", () -> isDone("ping", "-c1", "-W1", "node1.weft"));
         assertThat(isDone("ip", "link", "show", "mesh7")).isTrue();
         LabWait.await(lab, 2, "the former interface is gone", () -> !isDone("ip", "link", "show", "wg0"));
-        for (String folder : TEMPORARY) {
-            assertThat(lab.attempt(2, List.of("ls", "-A", folder)).output()).isEmpty();
-        }
+        assertThat(temporaryFiles()).isEqualTo(temporaryFiles);
         assertThat(Files.readString(lab.folder().node("node2").agentLog())).doesNotContain("UnsatisfiedLinkError");
+    }
+
+    /** The clone, which holds the agent's program, may itself be under /tmp: it is mounted again where it was. */
+    private static void forbidProgramsInTemporaryFolders() throws IOException {
+        String clone = Path.of("..").toRealPath().toString();
+        run("mkdir", "/run/clone");
+        run("mount", "--rbind", clone, "/run/clone");
+        for (String folder : TEMPORARY) {
+            run("mount", "-t", "tmpfs", "-o", "noexec,mode=1777", "weft-lab", folder);
+        }
+        run("mkdir", "-p", clone);
+        run("mount", "--rbind", "/run/clone", clone);
+    }
+
+    private static List<String> temporaryFiles() {
+        return TEMPORARY.stream()
+                .map(folder -> lab.attempt(2, List.of("ls", "-A", folder)).output())
+                .toList();
     }
 
     private static boolean isDone(String... command) {
