@@ -21,21 +21,17 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * The agent of node4 is killed and does not come back for minutes ({@code -Dlab.absenceSeconds=300}), while pings go to
- * and from its machine. As that is mostly waiting, this class runs beside the others of the lab; its own tests run one
- * after the other.
+ * The agent of node4 is killed and stays away, while pings go to and from its machine. {@code ./run check} keeps it
+ * away for longer than a WireGuard session lasts: {@code -Dlab.absenceSeconds=300}.
  */
 @Tag("lab")
-@Execution(ExecutionMode.CONCURRENT)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AgentDownLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
     private static final List<Integer> OTHERS = List.of(1, 2, 3);
-    private static final Duration ABSENCE = Duration.ofSeconds(Integer.getInteger("lab.absenceSeconds", 300));
+    private static final Duration ABSENCE = Duration.ofSeconds(Integer.getInteger("lab.absenceSeconds", 30));
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int PING_EVERY_MILLIS = 200;
     /** A verdict, an answer that is waited for, a handshake, and the passes between them. */
@@ -70,7 +66,6 @@ class AgentDownLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(1)
     void peopleAreToldThatTheAgentIsDownAndTheTunnelUp() {
         awaitTrue(
@@ -84,7 +79,6 @@ class AgentDownLabTest {
 
     /** To the one that starts, node4 is dead from the first view on. */
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(2)
     void anAgentThatStartsMeanwhileTakesOverTheTunnel() {
         lab.end(List.of(2), true);
@@ -94,7 +88,6 @@ class AgentDownLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(3)
     void aMachineWithoutPowerIsGivenUpSoonAndReachedAtOnceWhenItIsBack() {
         PublicKey32 key = mesh.key(3);
@@ -120,7 +113,6 @@ class AgentDownLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(4)
     void noPingIsLostHoweverLongTheAgentIsGone() {
         boolean unused = absence.until(absence::isOver);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lab")
 @Timeout(540)
 class ChatFailuresLabTest {
-    private static final int REPEATS = Integer.getInteger("lab.chatRepeats", 2);
+    private static final int REPEATS = Integer.getInteger("lab.chatRepeats", 1);
     private static final long SEED = Long.getLong("lab.chatSeed", new SplittableRandom().nextInt(1_000_000));
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -26,8 +26,6 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Real chats over real tunnels: what is said of a message is true, also when a chat is killed while messages flow. */
 @WithLab(nodes = 3, chats = true)
@@ -80,7 +78,6 @@ class ChatLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(1)
     void runsWithoutPrivileges() throws IOException {
         ProcessMark chat = Objects.requireNonNull(lab.node(1).chat());
@@ -91,7 +88,6 @@ class ChatLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(2)
     void aMessageToAllArrivesWithItsAuthorAndNumber() throws IOException {
         String id = chat(2, "send", "hello");
@@ -119,7 +115,6 @@ class ChatLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(3)
     void aDirectMessageIsDeliveredWithAReceiptAndNobodyElseSeesIt() {
         String id = chat(1, "dm", "node3", "for your eyes");
@@ -133,7 +128,6 @@ class ChatLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(3)
     void aRoomIsForThoseWhoAreInIt() {
         String room =
@@ -154,7 +148,6 @@ class ChatLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(4)
     void whatIsSaidToBeDeliveredIsThereWheneverTheReceiverIsKilled() {
         List<String> ids = new ArrayList<>();
@@ -197,7 +190,6 @@ class ChatLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(5)
     void aSenderThatIsKilledGoesOnWithTheSameMessages() {
         lab.endChats(List.of(2), true);
@@ -213,7 +205,6 @@ class ChatLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(6)
     void whoeverWasInstalledAnewIsSomebodyElseAndOldMessagesSaySo() throws IOException {
         lab.endChats(List.of(3), true);
@@ -244,7 +235,6 @@ class ChatLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(7)
     void whatIsTypedOrPipedArrivesAsItIs() {
         String typed = chat(1, "send", "hi", "@/etc/hostname", "- milk");
@@ -270,7 +260,6 @@ class ChatLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(8)
     void whatCanNeverArriveIsRefusedAtOnce() {
         assertThat(lab.attempt(1, List.of("weft", "revoke", "node3")).exitCode())

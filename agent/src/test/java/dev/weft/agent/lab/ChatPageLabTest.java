@@ -19,12 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Two people with browsers on two machines, and a third machine: the chat's page over a real mesh. */
 @Tag("lab")
-@Execution(ExecutionMode.CONCURRENT)
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ChatPageLabTest {
@@ -83,7 +80,6 @@ class ChatPageLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(1)
     void aMessageGoesEachWayAndItsMarkChanges() throws IOException {
         lab.breakUp(faults -> faults.withGroups(new NodeNames(3).groups("1/2,3")));
@@ -101,7 +97,6 @@ class ChatPageLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(2)
     void whatSomebodyWroteIsTextOnTheOtherMachine() {
         second.type(SCRIPT + Browser.ENTER);
@@ -111,7 +106,6 @@ class ChatPageLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(3)
     void aDirectMessageIsConfirmedAndNobodyElseHasIt() {
         first.click("button.entry[data-whose]:not([data-whose=group])");
@@ -125,7 +119,6 @@ class ChatPageLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(4)
     void aGapIsShownAndFills() throws IOException {
         first.click("[data-whose=group]");
@@ -150,7 +143,6 @@ class ChatPageLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(5)
     void aForeignPageNeitherReadsNorSends() throws IOException {
         String chat = firstChat.url();

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * Five real agents with five real WireGuard interfaces. Each test finds the mesh settled; the last one ends a member.
  */
 @Tag("lab")
+@Tag("timing")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MeshLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);

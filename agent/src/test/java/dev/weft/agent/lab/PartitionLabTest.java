@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
  * -Dlab.partitionRounds=5}.
  */
 @WithLab(nodes = 10)
+@Tag("timing")
 @Timeout(480)
 class PartitionLabTest {
     private static final List<Integer> ALL =

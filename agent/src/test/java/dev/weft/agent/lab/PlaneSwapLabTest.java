@@ -20,12 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The control plane of a whole mesh is exchanged, again and again, while traffic runs between all its nodes. */
 @Tag("lab")
-@Execution(ExecutionMode.CONCURRENT)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PlaneSwapLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
@@ -84,7 +81,6 @@ class PlaneSwapLabTest {
     }
 
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(1)
     void nothingIsLostWhenTheControlPlaneChanges() throws IOException {
         LabTool.Outcome members = lab.attempt(1, List.of("weft", "export"));
@@ -107,7 +103,6 @@ class PlaneSwapLabTest {
 
     /** One machine is off while the others change, and the coordinator dies before all have changed back. */
     @Test
-    @Execution(ExecutionMode.SAME_THREAD)
     @Order(2)
     void whoWasOffFollowsAndADyingCoordinatorHoldsNobodyBack() {
         RunningTraffic traffic = startTraffic();

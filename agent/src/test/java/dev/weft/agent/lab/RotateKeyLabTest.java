@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One of three changes its WireGuard key: under traffic, and killed at any moment of it. */
 @WithLab(nodes = 3)
+@Tag("timing")
 class RotateKeyLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);

@@ -20,15 +20,13 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * A transfer between two nodes goes on, whatever becomes of others and of the agents: the same connection all the time,
  * and no longer silence than WireGuard itself shows while nothing happens.
  */
 @Tag("lab")
-@Execution(ExecutionMode.CONCURRENT)
+@Tag("timing")
 class SessionLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);

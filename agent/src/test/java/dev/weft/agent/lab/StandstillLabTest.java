@@ -14,11 +14,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Who stands still, or gets too little of its processor, is suspected at most. */
 @WithLab(nodes = 5)
+@Tag("timing")
 @Timeout(120)
 class StandstillLabTest {
     private static final List<Integer> ALL = IntStream.rangeClosed(1, 5).boxed().toList();

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * admin, node4; node4 invites node5. Each test goes on where the one before it ended.
  */
 @Tag("lab")
+@Tag("timing")
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TrustLabTest {

@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /** What somebody changes by hand is repaired within two seconds and told in the log, with the poll that agents have. */
 @Tag("lab")
+@Tag("timing")
 @Timeout(120)
 class DriftNamespaceTest extends NamespaceMesh {
     private static final long REPAIRED_WITHIN_MILLIS = 2_000;

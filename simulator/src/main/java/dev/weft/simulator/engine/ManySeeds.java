@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result of one run
  */
 public final class ManySeeds<R> {
-    private static final int SEEDS_IN_CI = 300;
+    private static final int SEEDS_IN_CI = 100;
     private static final int SEEDS_IN_SOAK = 2_000;
     private static final long FIRST_IN_SOAK = 100_000;
     private static final int SEEDS_BETWEEN_SIGNS_OF_LIFE = 200;

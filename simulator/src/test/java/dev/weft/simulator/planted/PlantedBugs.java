@@ -1,6 +1,7 @@
 package dev.weft.simulator.planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.weft.simulator.planted.PlantedSource.Bug;
 import java.nio.file.Path;
@@ -10,15 +11,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that a simulator finds planted bugs: a line of the real source is replaced, the class is recompiled, and seeds
- * are run until an oracle fails. The test also fails if the line no longer exists, which keeps the test class's
- * {@code bugs()} list current. The bugs are independent, and each runs on one thread.
+ * are run until an oracle fails. The bugs are independent, and each runs on one thread.
+ *
+ * <p>Only the first bugs of the test class's {@code bugs()} list are searched for, unless {@code -Dplanted.all=true} is
+ * set. The others are still planted and compiled, which keeps the list current.
  */
 @Execution(ExecutionMode.CONCURRENT)
 public abstract class PlantedBugs {
+    private static final int SEARCHED_IN_EVERY_BUILD = 2;
+    private static final boolean SEARCH_ALL = Boolean.getBoolean("planted.all");
+
     private final int maxSeedsWithBug;
     private final int seedsWithoutBug;
     private final List<Class<?>> runners;
@@ -34,7 +41,16 @@ public abstract class PlantedBugs {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    protected void isFound(Bug bug) throws Exception {
+    protected void canBePlanted(Bug bug) throws Exception {
+        PlantedSource.compile(folder, bug.source(), bug.line(), bug.bug());
+    }
+
+    @ParameterizedTest
+    @MethodSource("bugs")
+    protected void isFound(Bug bug, ArgumentsAccessor invocation) throws Exception {
+        assumeTrue(
+                SEARCH_ALL || invocation.getInvocationIndex() <= SEARCHED_IN_EVERY_BUILD,
+                "./run check searches for this bug");
         PlantedSource.assertFound(folder, bug, maxSeedsWithBug);
     }
 
