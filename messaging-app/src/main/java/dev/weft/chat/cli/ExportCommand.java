@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.text.ConversationResolver;
 import dev.weft.chat.cli.text.HtmlLog;
+import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.terminal.DaemonClient;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -49,7 +50,9 @@ final class ExportCommand extends ChatCommand {
             place.put("after", after);
             JsonNode page = daemon.get("/v1/conversation", place);
             for (JsonNode item : page.path("items")) {
-                out().println(html ? HtmlLog.row(item) : item.toString());
+                if (!html || ItemLine.isShown(item)) {
+                    out().println(html ? HtmlLog.row(item) : item.toString());
+                }
                 after = item.path("order").asText();
             }
             more = page.path("more").asBoolean();

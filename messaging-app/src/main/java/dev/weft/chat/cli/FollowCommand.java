@@ -102,7 +102,9 @@ final class FollowCommand extends ChatCommand {
 
     private void print(JsonNode item) {
         know(item);
-        out().println(json ? item.toString() : ItemLine.of(item));
+        if (json || ItemLine.isShown(item)) {
+            out().println(json ? item.toString() : ItemLine.of(item));
+        }
     }
 
     private void know(JsonNode item) {

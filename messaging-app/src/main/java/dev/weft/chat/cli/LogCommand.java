@@ -7,10 +7,13 @@ import dev.weft.chat.cli.text.ConversationResolver;
 import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.cli.text.PositionArgument;
 import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.chat.terminal.DaemonException;
 import dev.weft.chat.terminal.drawing.MembershipSummary;
 import dev.weft.chat.text.SafeText;
 import dev.weft.program.command.Terminal;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,16 +63,17 @@ final class LogCommand extends ChatCommand {
         requireLimit(list.limit);
         DaemonClient daemon = daemon();
         Map<String, String> parameters = new LinkedHashMap<>();
-        parameters.put("limit", Integer.toString(list.limit));
+
         if (with != null) {
             parameters.put("with", with.equals("group") ? with : ConversationResolver.chatId(daemon, with));
         }
         if (before != null) {
             parameters.put("before", PositionArgument.order(daemon, before));
         }
-        JsonNode page = daemon.get("/v1/conversation", parameters);
+        Deque<JsonNode> items = new ArrayDeque<>();
+        boolean hasMore = load(daemon, parameters, items);
         List<JsonNode> run = new ArrayList<>();
-        for (JsonNode item : page.path("items")) {
+        for (JsonNode item : items) {
             if (list.json) {
                 out().println(item);
             } else if (!events && item.path("kind").asText().equals("membership")) {
@@ -81,10 +85,29 @@ final class LogCommand extends ChatCommand {
         }
         printRun(run);
         // The hint is for interactive users; a script knows what it asked for.
-        if (page.path("more").asBoolean() && !list.json && Terminal.is(Terminal.OUTPUT)) {
+        if (hasMore && !list.json && Terminal.is(Terminal.OUTPUT)) {
             err().println("There is more: weft-chat log --before \""
-                    + ItemLine.time(page.at("/items/0/at").asText()) + "\"");
+                    + ItemLine.time(items.getFirst().path("at").asText()) + "\"");
         }
+    }
+
+    /** Reads back until the limit is reached; reactions and edits count only as JSON. Returns whether there is more. */
+    private boolean load(DaemonClient daemon, Map<String, String> parameters, Deque<JsonNode> items)
+            throws DaemonException {
+        boolean hasMore = true;
+        while (hasMore && items.size() < list.limit) {
+            parameters.put("limit", Integer.toString(list.limit - items.size()));
+            JsonNode page = daemon.get("/v1/conversation", parameters);
+            JsonNode found = page.path("items");
+            hasMore = page.path("more").asBoolean();
+            for (int place = found.size() - 1; place >= 0; place--) {
+                if (list.json || ItemLine.isShown(found.get(place))) {
+                    items.addFirst(found.get(place));
+                }
+            }
+            parameters.put("before", found.path(0).path("order").asText());
+        }
+        return hasMore;
     }
 
     private void printRun(List<JsonNode> run) {

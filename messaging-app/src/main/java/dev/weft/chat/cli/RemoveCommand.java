@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         description = "Remove the files of a message from this machine, or from all machines if you wrote it.",
         footer = {
             "",
-            "Your own message is taken back with its files: other chats remove them as soon as they hear of it,",
+            "Your own message is deleted with its files: other chats remove them as soon as they hear of it,",
             "and 'explain' shows who still has them. Copies saved elsewhere are not affected.",
             "",
             "Examples:",
@@ -48,7 +48,7 @@ final class RemoveCommand extends ChatCommand {
                     || daemon.post("/v1/files/" + file.path("hash").asText() + "/remove", DaemonClient.object())
                             .path("removed")
                             .asBoolean();
-            out().println(name + (isOwn ? ": taken back" : wasHere ? ": removed from this machine" : ": is not here"));
+            out().println(name + (isOwn ? ": deleted" : wasHere ? ": removed from this machine" : ": is not here"));
         }
     }
 }

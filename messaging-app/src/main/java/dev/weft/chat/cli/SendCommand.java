@@ -3,9 +3,12 @@ package dev.weft.chat.cli;
 import dev.weft.chat.cli.text.TextArguments;
 import dev.weft.chat.terminal.DaemonClient;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Sends a message to everyone or to a room. */
@@ -37,18 +40,29 @@ final class SendCommand extends WritingCommand {
     private @Nullable String edited;
 
     @Option(
-            names = "--take-back",
+            names = {"--delete", "--take-back"},
             paramLabel = "MESSAGE",
-            description = "Take back one of your messages; it can still be looked up.")
-    private @Nullable String takenBack;
+            description = "Delete one of your messages.")
+    private @Nullable String deleted;
+
+    @Option(names = "--react", paramLabel = "MESSAGE", description = "Add or withdraw a reaction; TEXT is the emoji.")
+    private @Nullable String reactedTo;
+
+    private static String path(String message, String operation) {
+        return "/v1/messages/" + DaemonClient.encoded(message) + "/" + operation;
+    }
 
     @Override
     protected void run() throws Exception {
-        if (takenBack != null) {
-            String path = "/v1/messages/" + DaemonClient.encoded(takenBack) + "/delete";
-            post(path, DaemonClient.object());
+        if (Stream.of(deleted, edited, reactedTo).filter(Objects::nonNull).count() > 1) {
+            throw new ParameterException(spec().commandLine(), "use only one of --edit, --delete and --react");
+        }
+        if (deleted != null) {
+            post(path(deleted, "delete"), DaemonClient.object());
+        } else if (reactedTo != null) {
+            post(path(reactedTo, "react"), DaemonClient.object().put("emoji", String.join(" ", words)));
         } else if (edited != null) {
-            write("/v1/messages/" + DaemonClient.encoded(edited) + "/edit", DaemonClient.object(), words);
+            write(path(edited, "edit"), DaemonClient.object(), words);
         } else if (room == null) {
             write("/v1/messages", DaemonClient.object(), words);
         } else {

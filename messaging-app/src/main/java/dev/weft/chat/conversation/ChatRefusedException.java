@@ -13,6 +13,8 @@ public final class ChatRefusedException extends Exception {
         EMPTY,
         TOO_LONG,
         UNKNOWN_RECEIVER,
+        /** A reply to a private message was addressed to another conversation. */
+        MISDIRECTED,
         /** The receiver left, was revoked, or now has a different key. */
         RECEIVER_GONE,
         /** This machine has left or was revoked, so nobody would receive the message. */

@@ -1,5 +1,7 @@
 package dev.weft.chat.conversation;
 
+import dev.weft.chat.text.Content;
+import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
@@ -15,6 +17,25 @@ public sealed interface ConversationItem {
 
     /** A key that no other item has. */
     String key();
+
+    /** An item that a user wrote. */
+    sealed interface Message extends ConversationItem {
+        MessageId id();
+
+        /** As it was signed; see {@link #content}. */
+        String text();
+
+        /** By its author's clock. */
+        long writtenAtMillis();
+
+        default NodeId author() {
+            return position().author();
+        }
+
+        default Content content() {
+            return ContentCodec.decode(text());
+        }
+    }
 
     /**
      * A message to everyone.
@@ -38,10 +59,11 @@ public sealed interface ConversationItem {
             NodeId from,
             long connection,
             boolean isUnread)
-            implements ConversationItem {
+            implements Message {
         /** How far a live message's clock may be off before that is shown. */
         private static final long TOLERATED_MILLIS = 5 * 60 * 1000L;
 
+        @Override
         public MessageId.Group id() {
             return new MessageId.Group(entry.author(), entry.sequence());
         }
@@ -87,7 +109,22 @@ public sealed interface ConversationItem {
      * @param message the stored message
      * @param isUnread whether it is still unread here
      */
-    record Direct(long arrival, StoredDirect message, boolean isUnread) implements ConversationItem {
+    record Direct(long arrival, StoredDirect message, boolean isUnread) implements Message {
+        @Override
+        public MessageId.Direct id() {
+            return message.id();
+        }
+
+        @Override
+        public String text() {
+            return message.text();
+        }
+
+        @Override
+        public long writtenAtMillis() {
+            return message.writtenAtMillis();
+        }
+
         @Override
         public Position position() {
             return message.position();

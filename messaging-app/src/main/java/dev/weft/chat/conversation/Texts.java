@@ -1,15 +1,21 @@
 package dev.weft.chat.conversation;
 
+import dev.weft.chat.text.ContentCodec;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Validates message texts. */
+/** Validates and reads message texts. */
 public final class Texts {
     private Texts() {}
 
     public static boolean isRefused(String text) {
         return text.isEmpty() || length(text) > ChatLimits.MAX_TEXT_BYTES;
+    }
+
+    /** A message's text field without the header of an operation. */
+    public static String ownWords(String text) {
+        return ContentCodec.decode(text).words();
     }
 
     /** The length in UTF-8 bytes; some value above the limit when the text is too long or not valid Unicode. */

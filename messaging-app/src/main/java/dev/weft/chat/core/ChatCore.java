@@ -3,7 +3,6 @@ package dev.weft.chat.core;
 import dev.weft.chat.conversation.ChatIdentity;
 import dev.weft.chat.conversation.ChatLimits;
 import dev.weft.chat.conversation.ChatRefusedException;
-import dev.weft.chat.conversation.ChatRefusedException.Reason;
 import dev.weft.chat.conversation.ChatView;
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.DirectState;
@@ -11,7 +10,6 @@ import dev.weft.chat.conversation.Gap;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Preferences;
 import dev.weft.chat.conversation.Scope;
-import dev.weft.chat.conversation.Texts;
 import dev.weft.chat.core.attention.Additions;
 import dev.weft.chat.core.files.FileExchange;
 import dev.weft.chat.core.frame.Frame;
@@ -170,66 +168,20 @@ public final class ChatCore {
                 .ifPresent(from -> dispatch.take(from, frame, now).ifPresent(reason -> close(from, reason)));
     }
 
-    /** Writes a message to everyone. */
+    /** Writes one message to everyone, with exactly this text field. */
     public ConversationItem.Group sendGroup(String text, Moment time) throws ChatRefusedException {
-        return sendGroup(List.of(text), time).get(0);
+        return (ConversationItem.Group) composer(time).writeOne(Scope.GROUP, text);
     }
 
-    /** Writes several messages to everyone, in order; either all are written or none. */
-    public List<ConversationItem.Group> sendGroup(List<String> texts, Moment time) throws ChatRefusedException {
-        now = time;
-        for (String text : texts) {
-            requireFit(text);
-        }
-        requireMember();
-        parts.ownFeed.look(now);
-        if (!parts.ownFeed.isSettled()) {
-            throw new ChatRefusedException(
-                    Reason.STARTING, "still asking the others what they have of this node's messages; try again soon");
-        }
-        List<ConversationItem.Group> written = new ArrayList<>();
-        for (String text : texts) {
-            written.add(parts.ownFeed.write(text, now));
-        }
-        parts.retention.stored(context.self, now);
-        parts.changed();
-        return written;
-    }
-
-    /** Writes a direct message. */
+    /** Writes one message to a chat or a room, with exactly this text field. */
     public ConversationItem.Direct sendDirect(NodeId to, String text, Moment time) throws ChatRefusedException {
-        return sendDirect(to, List.of(text), time).get(0);
+        return (ConversationItem.Direct) composer(time).writeOne(Scope.with(to), text);
     }
 
-    /** Writes several direct messages to one peer; either all are written or none. */
-    public List<ConversationItem.Direct> sendDirect(NodeId to, List<String> texts, Moment time)
-            throws ChatRefusedException {
+    /** Writes texts of any length, replies, reactions, edits and deletions at the given time. */
+    public Composer composer(Moment time) {
         now = time;
-        for (String text : texts) {
-            requireFit(text);
-        }
-        requireMember();
-        parts.directOutbox.requireRoom(to, texts.size());
-        List<ConversationItem.Direct> written = new ArrayList<>();
-        for (String text : texts) {
-            written.add(parts.directOutbox.write(to, text, now));
-        }
-        return written;
-    }
-
-    /** Writes several messages to a room: all of them, or none. */
-    public List<ConversationItem.Direct> sendToRoom(NodeId room, List<String> texts, Moment time)
-            throws ChatRefusedException {
-        now = time;
-        for (String text : texts) {
-            requireFit(text);
-        }
-        requireMember();
-        List<ConversationItem.Direct> written = new ArrayList<>();
-        for (String text : texts) {
-            written.add(parts.rooms.write(room, text, now));
-        }
-        return written;
+        return new Composer(context, parts, time);
     }
 
     /** Who uses which machines. */
@@ -240,25 +192,6 @@ public final class ChatCore {
     /** Who is in which room. */
     public Rooms rooms() {
         return parts.rooms;
-    }
-
-    private void requireMember() throws ChatRefusedException {
-        String out = parts.peers.outBecause();
-        if (!out.isEmpty()) {
-            throw new ChatRefusedException(
-                    Reason.NO_MEMBER, out + ", so nothing that is written here reaches anybody; join it again first");
-        }
-    }
-
-    private static void requireFit(String text) throws ChatRefusedException {
-        if (text.isEmpty()) {
-            throw new ChatRefusedException(Reason.EMPTY, "cannot send an empty message");
-        }
-        if (Texts.isRefused(text)) {
-            throw new ChatRefusedException(
-                    Reason.TOO_LONG,
-                    "a message has at most " + ChatLimits.MAX_TEXT_BYTES + " bytes of text; send it in parts");
-        }
     }
 
     /** Marks a part of the conversation as read up to a position. */

@@ -42,6 +42,9 @@ public interface ChatStore extends AutoCloseable {
 
     Optional<ConversationItem> item(MessageId id);
 
+    /** Direct and room messages whose ids lie in a range, inclusive, in the order of their ids. */
+    List<ConversationItem.Direct> directsBetween(MessageId.Direct low, MessageId.Direct high, int limit);
+
     /**
      * A page of the conversation, oldest first: the items preceding {@code before} if given, else those following
      * {@code after} if given, else the newest.

@@ -28,7 +28,7 @@ public interface RoomStore {
     /**
      * One author's message numbers in one room.
      *
-     * @param lastTime the time of the author's newest message
+     * @param lastTime the time of the message with the highest number
      */
     record Written(NodeId room, NodeId author, Ranges numbers, long lastTime) {}
 

@@ -50,6 +50,14 @@ final class Commands {
             answer(answer, line);
         } else if (input instanceof Input.Amend amend) {
             amend(amend, line);
+        } else if (input instanceof Input.React react) {
+            screenState
+                    .talk(react.ago())
+                    .ifPresent(item -> requests.post(
+                            "/v1/messages/" + DaemonClient.encoded(item.id()) + "/react",
+                            DaemonClient.object().put("emoji", react.emoji()),
+                            json -> {},
+                            why -> refused(why, line)));
         } else if (input instanceof Input.SendFile file) {
             Member to = screenState.aim;
             Path path = Path.of(file.path().replaceFirst("^~(?=/)", System.getProperty("user.home")));
@@ -102,7 +110,10 @@ final class Commands {
             refused("there are not that many messages here", line);
             return;
         }
-        ObjectNode body = DaemonClient.object().put("text", answer.text()).put("replyTo", item.id());
+        ObjectNode body = DaemonClient.object()
+                .put("text", answer.text())
+                .put("replyTo", item.id())
+                .put("literal", true);
         if (item.kind() == Item.Kind.ROOM) {
             body.put("to", item.receiverId());
         } else if (item.kind() == Item.Kind.DIRECT) {

@@ -16,6 +16,7 @@ sealed interface Input {
             new Help("/leave #NAME", "leave a room"),
             new Help("/reply N TEXT", "reply to the Nth most recent message (1: the newest)"),
             new Help("/edit N TEXT", "change your message N lines back; /delete N takes it back"),
+            new Help("/react N EMOJI", "add or withdraw a reaction to message N"),
             new Help("/file PATH", "send a file"),
             new Help("/get N", "save the files of the Nth most recent message in the current directory"),
             new Help("/search WORDS", "messages with these words"),
@@ -53,6 +54,8 @@ sealed interface Input {
 
     /** @param text empty to delete the message */
     record Amend(int ago, String text) implements Input {}
+
+    record React(int ago, String emoji) implements Input {}
 
     record SendFile(String path) implements Input {}
 
@@ -103,6 +106,10 @@ sealed interface Input {
                 answer(rest) instanceof Answer edit
                         ? new Amend(edit.ago(), edit.text())
                         : new Wrong("/edit needs a number and a text: /edit 1 lunch at noon?");
+            case "/react" ->
+                answer(rest) instanceof Answer react
+                        ? new React(react.ago(), react.text())
+                        : new Wrong("/react needs a number and an emoji: /react 1 👍");
             case "/delete" ->
                 rest.matches("[1-9][0-9]{0,3}")
                         ? new Amend(Integer.parseInt(rest), "")

@@ -79,7 +79,9 @@ final class Session {
         }
         switch (name) {
             case "item" -> {
-                if (!Item.isAddition(data)) {
+                if (Item.isAddition(data)) {
+                    screenState.remove(data.path("id").asText());
+                } else {
                     screenState.told(Item.read(data));
                 }
             }

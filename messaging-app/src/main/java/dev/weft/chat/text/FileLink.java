@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A file offered in a text, written as a link: {@code [backup.log](weft-file:HASH/SIZE)}. Programs without file support
@@ -24,6 +26,7 @@ public record FileLink(String name, String hash, long size) {
     private static final Pattern FORM = Pattern.compile("\\[([^\\[\\]/\\\\\\p{Cntrl}]{1," + MAX_NAME_CHARACTERS
             + "})\\]\\(weft-file:([0-9a-f]{64})/([0-9]{1,15})\\)");
 
+    private static final Pattern WITH_LINE_BREAK = Pattern.compile("\\n?" + FORM.pattern());
     private static final String[] UNITS = {"bytes", "kB", "MB", "GB", "TB"};
 
     public static List<FileLink> in(String text) {
@@ -43,6 +46,20 @@ public record FileLink(String name, String hash, long size) {
                 ? FORM.matcher(text)
                         .replaceAll(found -> Matcher.quoteReplacement(
                                 "[" + found.group(1) + ", " + size(Long.parseLong(found.group(3))) + "]"))
+                : text;
+    }
+
+    /** The text, followed by those of the links that it lacks. */
+    public static String appended(String text, List<FileLink> links) {
+        return Stream.concat(
+                        Stream.of(text), links.stream().map(FileLink::toString).filter(link -> !text.contains(link)))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** The text without its links. */
+    public static String without(String text) {
+        return text.contains(SIGN)
+                ? WITH_LINE_BREAK.matcher(text).replaceAll("").strip()
                 : text;
     }
 

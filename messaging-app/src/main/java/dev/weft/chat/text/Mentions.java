@@ -52,13 +52,11 @@ public final class Mentions {
         }
 
         /** Whether a text mentions or replies to this user. */
-        public boolean isCalled(String text) {
-            boolean isAnswered = Reply.in(text)
-                    .filter(reply -> shortIds.contains(reply.reference().replaceFirst("/.*", "")))
-                    .isPresent();
+        public boolean isCalled(Content content) {
+            boolean isAnswered = content.kind() != Content.Kind.TEXT
+                    && shortIds.contains(content.target().reference().replaceFirst("/.*", ""));
             return isAnswered
-                    || (text.contains(SIGN)
-                            && in(text).stream().anyMatch(name -> names.contains(name) || isEverybody(name)));
+                    || in(content.words()).stream().anyMatch(name -> names.contains(name) || isEverybody(name));
         }
     }
 }

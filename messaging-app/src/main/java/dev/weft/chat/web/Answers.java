@@ -45,7 +45,7 @@ final class Answers {
         }
         if (cause instanceof ChatRefusedException refused) {
             int status = switch (refused.reason()) {
-                case EMPTY -> 400;
+                case EMPTY, MISDIRECTED -> 400;
                 case TOO_LONG -> 413;
                 case UNKNOWN_RECEIVER -> 404;
                 case RECEIVER_GONE, NO_MEMBER, CONFLICT -> 409;

@@ -3,16 +3,22 @@ package dev.weft.chat.web;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.ChatAccess;
 import dev.weft.chat.ChatListener;
+import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.Gap;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Person;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.Scope;
+import dev.weft.chat.core.attention.LongTexts;
 import dev.weft.chat.core.step.Notice;
+import dev.weft.chat.text.Content;
+import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.http.EventHistory;
 import dev.weft.program.json.Json;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * owner thread, so that no change is lost between a listener's reads and its events.
  */
 final class EventHub implements ChatListener {
-    /** Limit on this chat's messages that are resent as events when a peer reports storing them. */
+    /** Limit on the messages that are resent as events because of one report or change. */
     static final int MAX_MARKED = 100;
 
     private final String version;
@@ -120,7 +126,41 @@ final class EventHub implements ChatListener {
                 rooms(chat);
             }
         }
+        affectedByChanges(notices, chat).forEach(item -> tell("item", Json.text(json.of(item))));
         dirty = true;
+    }
+
+    /** The later parts of messages that were just edited or deleted, and the replies that quote those messages. */
+    private static List<ConversationItem> affectedByChanges(List<Notice> notices, ChatAccess chat) {
+        Map<String, ConversationItem.Message> changed = new LinkedHashMap<>();
+        for (Notice notice : notices) {
+            if (notice instanceof Notice.ItemAdded added
+                    && added.item() instanceof ConversationItem.Message message
+                    && changed.size() < MAX_MARKED) {
+                Content content = message.content();
+                if (content.isAddition() && content.kind() != Content.Kind.REACTION) {
+                    chat.core()
+                            .additions()
+                            .find(content.target())
+                            .ifPresent(target -> changed.put(
+                                    ContentCodec.targetSign(content.target().reference()), target));
+                }
+            }
+        }
+        List<ConversationItem> affected = new ArrayList<>();
+        if (!changed.isEmpty()) {
+            LongTexts longTexts = new LongTexts(chat.store());
+            changed.values()
+                    .forEach(target -> longTexts.from(target).stream()
+                            .skip(1)
+                            .filter(part -> !changed.containsKey(
+                                    ContentCodec.targetSign(part.id().shortText())))
+                            .forEach(affected::add));
+            chat.store().containing(List.copyOf(changed.keySet()), MAX_MARKED).stream()
+                    .filter(item -> !chat.core().additions().isOne(item))
+                    .forEach(affected::add);
+        }
+        return affected;
     }
 
     private static ObjectNode read(Notice.MarkedRead read) {

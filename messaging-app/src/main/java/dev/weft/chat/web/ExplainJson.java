@@ -10,7 +10,6 @@ import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Origin;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.program.http.Problem;
 import dev.weft.program.json.Json;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,13 +33,9 @@ final class ExplainJson {
         this.names = new Names(chat.view());
     }
 
-    /** @throws Problem when there is no such message */
-    static ObjectNode of(ChatAccess chat, MessageId id) {
-        ConversationItem item = chat.store()
-                .item(id)
-                .orElseThrow(() -> new Problem(404, "there is no message " + id + " here, or it was dropped"));
+    static ObjectNode of(ChatAccess chat, ConversationItem.Message item) {
         ExplainJson explain = new ExplainJson(chat);
-        explain.collect(item, id);
+        explain.collect(item, item.id());
         ObjectNode answer = Json.object();
         answer.set("item", new ItemJson(chat).of(item));
         ArrayNode events = answer.putArray("events");

@@ -15,8 +15,8 @@ final class FilesJson {
     private FilesJson() {}
 
     /** @param of the number of peers allowed to have the files */
-    static void add(ObjectNode json, String text, MessageId message, ChatAccess chat, Names names, int of) {
-        List<FileLink> links = FileLink.in(text);
+    static void add(ObjectNode json, List<FileLink> links, MessageId message, ChatAccess chat, Names names, int of) {
+
         if (links.isEmpty()) {
             return;
         }

@@ -11,18 +11,14 @@ import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.Gap;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.StoredDirect;
-import dev.weft.chat.core.attention.Additions;
 import dev.weft.chat.store.ChatStore;
 import dev.weft.chat.store.StoreWrite;
-import dev.weft.chat.text.Mentions;
 import dev.weft.chat.text.PlainReason;
-import dev.weft.chat.text.Reply;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.json.Json;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -31,14 +27,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Conversation items as JSON. */
 final class ItemJson {
-    private static final String TAKEN_BACK = "(taken back)";
 
     private final NodeId self;
     private final ChatAccess chat;
     private final ChatView view;
     private final ChatStore store;
     private final Names names;
-    private final Additions additions;
+    private final ContentJson content;
 
     ItemJson(ChatAccess chat) {
         this(chat, new Names(chat.view()));
@@ -50,7 +45,7 @@ final class ItemJson {
         this.view = chat.view();
         this.store = chat.store();
         this.names = names;
-        this.additions = chat.core().additions();
+        this.content = new ContentJson(chat, names);
     }
 
     ObjectNode of(ConversationItem item) {
@@ -65,55 +60,8 @@ final class ItemJson {
         } else if (item instanceof ConversationItem.Membership membership) {
             membership(json, membership);
         }
-        if (!(item instanceof ConversationItem.Membership)) {
-            additions(json, item);
-        }
+
         return json.put("order", item.position().text());
-    }
-
-    private void additions(ObjectNode json, ConversationItem item) {
-        if (additions.isOne(item)) {
-            json.put("addition", true);
-        }
-        List<Additions.Change> changes = additions.changesOf(item);
-        if (!changes.isEmpty()) {
-            boolean isTakenBack = changes.get(changes.size() - 1).text().isEmpty();
-            json.put(isTakenBack ? "takenBack" : "edited", true);
-            // Earlier versions of the text, each with the time it was replaced.
-            ArrayNode before = json.putArray("before");
-            String text = textOf(item);
-            for (Additions.Change change : changes) {
-                before.addObject().put("text", text).put("until", Json.time(HybridTime.wallMillis(change.time())));
-                text = change.text().isEmpty() ? TAKEN_BACK : change.text();
-            }
-        }
-        Map<String, Set<NodeId>> reactions = additions.reactionsTo(item);
-        if (!reactions.isEmpty()) {
-            ArrayNode array = json.putArray("reactions");
-            reactions.forEach((emoji, authors) -> {
-                ObjectNode one = array.addObject().put("emoji", emoji).put("yours", authors.contains(self));
-                authors.stream().map(names::who).distinct().sorted().forEach(one.putArray("by")::add);
-            });
-        }
-    }
-
-    /** The text after its author's latest edit or deletion; an edit keeps the reply header. */
-    private String now(ConversationItem item) {
-        String text = textOf(item);
-        List<Additions.Change> changes = additions.changesOf(item);
-        if (changes.isEmpty()) {
-            return text;
-        }
-        String last = changes.get(changes.size() - 1).text();
-        return last.isEmpty()
-                ? TAKEN_BACK
-                : Reply.in(text).isEmpty() ? last : text.substring(0, text.indexOf('\n') + 1) + last;
-    }
-
-    private static String textOf(ConversationItem item) {
-        return item instanceof ConversationItem.Group group
-                ? group.text()
-                : ((ConversationItem.Direct) item).message().text();
     }
 
     private ObjectNode person(NodeId chatId) {
@@ -124,10 +72,8 @@ final class ItemJson {
         NodeId author = group.entry().author();
         json.put("kind", "message").put("at", Json.time(group.writtenAtMillis()));
         json.set("author", person(author));
-        json.put("text", now(group)).put("sequence", group.entry().sequence());
-        mentions(json, now(group));
-        FilesJson.add(
-                json, group.text(), group.id(), chat, names, names.others().size());
+        content.add(json, group, names.others().size());
+        json.put("sequence", group.entry().sequence());
         ArrayNode parents = json.putArray("parents");
         group.parents().forEach(parent -> parents.add(parent.toString()));
         // Messages are stored only after their signature is verified.
@@ -146,19 +92,6 @@ final class ItemJson {
             json.put("clockOff", clockOff(group.clockOffMillis()));
         }
         json.put("unread", group.isUnread());
-    }
-
-    /** Adds the message replied to, the mentioned names in lower case, and whether this machine is mentioned. */
-    private void mentions(ObjectNode json, String text) {
-        Replies.json(text, view, store, names).ifPresent(reply -> json.set("replyTo", reply));
-        List<String> called =
-                Mentions.in(text).stream().filter(names::isSomebody).toList();
-        if (!called.isEmpty()) {
-            called.forEach(json.putArray("mentions")::add);
-        }
-        if (names.isYou(text)) {
-            json.put("mentionsYou", true);
-        }
     }
 
     private ObjectNode marks(List<MemberView> others, Set<NodeId> holders) {
@@ -205,9 +138,7 @@ final class ItemJson {
         json.put("kind", "direct").put("at", Json.time(message.writtenAtMillis()));
         json.set("author", person(message.from()));
         json.set("to", person(message.to()));
-        json.put("text", now(item));
-        mentions(json, now(item));
-        FilesJson.add(json, message.text(), message.id(), chat, names, 1);
+        content.add(json, item, 1);
         if (message.isOutgoing()) {
             json.put("state", message.state().word()).put("stateReason", message.reason());
             List<Evidence> evidence = store.evidence(message.id());
@@ -232,8 +163,7 @@ final class ItemJson {
             json.set("room", new RoomJson(chat).named(room));
         }
         json.set("author", person(message.from()));
-        json.put("text", now(item));
-        mentions(json, now(item));
+
         Set<NodeId> holders = store.evidence(message.id()).stream()
                 .filter(line -> line.what() == Evidence.What.STORED_BY)
                 .map(Evidence::peer)
@@ -242,7 +172,7 @@ final class ItemJson {
         List<MemberView> readers = names.others().stream()
                 .filter(other -> holders.contains(other.chatId()) || isReader(room, other.chatId(), message.time()))
                 .toList();
-        FilesJson.add(json, message.text(), message.id(), chat, names, readers.size());
+        content.add(json, item, readers.size());
         json.put("verified", true);
         if (message.isOutgoing()) {
             json.set("marks", marks(readers, holders));

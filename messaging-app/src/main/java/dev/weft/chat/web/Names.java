@@ -6,6 +6,7 @@ import dev.weft.chat.conversation.ChatView.MemberView;
 import dev.weft.chat.conversation.Labels;
 import dev.weft.chat.conversation.Person;
 import dev.weft.chat.conversation.PersonLabels;
+import dev.weft.chat.text.Content;
 import dev.weft.chat.text.Mentions;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.http.Problem;
@@ -92,8 +93,8 @@ final class Names {
     }
 
     /** Whether a text mentions or replies to this machine's user. */
-    boolean isYou(String text) {
-        return self.isCalled(text);
+    boolean isYou(Content content) {
+        return self.isCalled(content);
     }
 
     private boolean isCalled(MemberView member, String name) {

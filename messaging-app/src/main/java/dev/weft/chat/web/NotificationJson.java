@@ -6,8 +6,6 @@ import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.core.people.PersonConversations;
 import dev.weft.chat.core.step.Notice;
-import dev.weft.chat.text.FileLink;
-import dev.weft.chat.text.SafeText;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.json.Json;
 
@@ -18,14 +16,8 @@ final class NotificationJson {
     private NotificationJson() {}
 
     static ObjectNode of(Notice.Notified notified, ChatAccess chat) {
-        ConversationItem item = notified.item();
-        NodeId author = item instanceof ConversationItem.Direct direct
-                ? direct.message().from()
-                : ((ConversationItem.Group) item).entry().author();
-        String text = item instanceof ConversationItem.Direct direct
-                ? direct.message().text()
-                : ((ConversationItem.Group) item).text();
-        String name = new Names(chat.view()).who(author);
+        ConversationItem.Message item = (ConversationItem.Message) notified.item();
+        String name = new Names(chat.view()).who(item.author());
         String to = to(notified, chat);
         int more = notified.count() - 1;
         return Json.object()
@@ -33,7 +25,7 @@ final class NotificationJson {
                 .put("count", notified.count())
                 .put("mention", notified.isMention())
                 .put("title", name + to + (more == 0 ? "" : ", and " + more + " more"))
-                .put("text", shortened(SafeText.line(FileLink.readable(text))))
+                .put("text", ShownMessage.shortened(new ShownMessage(chat, item).words(), MAX_TEXT_CHARACTERS))
                 .put("author", name)
                 .put("network", chat.surroundings().networkName())
                 .put("id", item.key());
@@ -53,11 +45,5 @@ final class NotificationJson {
                     : (notified.isMention() ? " mentions you in " : " in ") + RoomLabels.SIGN + labels.of(room);
         }
         return peer != null ? " to you" : notified.isMention() ? " mentions you" : " to everyone";
-    }
-
-    private static String shortened(String text) {
-        return text.codePointCount(0, text.length()) <= MAX_TEXT_CHARACTERS
-                ? text
-                : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT_CHARACTERS)) + "…";
     }
 }

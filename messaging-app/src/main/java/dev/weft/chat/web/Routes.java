@@ -6,16 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.ChatAccess;
 import dev.weft.chat.ChatDaemon;
 import dev.weft.chat.Inquiry;
-import dev.weft.chat.conversation.ChatLimits;
-import dev.weft.chat.conversation.ChatRefusedException;
 import dev.weft.chat.conversation.ChatView;
 import dev.weft.chat.conversation.ConversationItem;
-import dev.weft.chat.conversation.MessageId;
-import dev.weft.chat.conversation.Person;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.people.PersonConversations;
-import dev.weft.chat.text.Addition;
 import dev.weft.chat.text.Mentions;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.http.Problem;
@@ -24,9 +19,6 @@ import dev.weft.program.json.Json;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 final class Routes {
     static final int MAX_BODY_BYTES = 256 * 1024;
     static final int MAX_LIMIT = 500;
-    /** Maximum number of texts per request. */
-    static final int MAX_TEXTS = 100;
 
     static final int USUAL_LIMIT = 50;
 
@@ -44,9 +34,6 @@ final class Routes {
     private final ChatDaemon daemon;
     private final String version;
     private final EventRoute events;
-
-    /** Cached so that requests handled together share one instance. Owner thread only. */
-    private @Nullable Names names;
 
     Routes(ChatDaemon daemon, String version, EventRoute events) {
         this.daemon = daemon;
@@ -60,12 +47,7 @@ final class Routes {
         routes.get("/v1/conversation", this::conversation);
         routes.get("/v1/search", this::search);
         routes.get("/v1/messages/{id}/explain", this::explain);
-        routes.post("/v1/messages", this::send);
-        routes.post("/v1/direct", this::sendDirect);
-        routes.post(
-                "/v1/messages/{id}/edit",
-                context -> amend(context, Addition.EDITED + said(text(body(context), "text"))));
-        routes.post("/v1/messages/{id}/delete", context -> amend(context, Addition.TAKEN_BACK));
+        new WritingRoutes(daemon).register(routes);
         routes.post("/v1/read", this::markRead);
         routes.get("/v1/events", events::listen);
     }
@@ -107,7 +89,7 @@ final class Routes {
             ObjectNode found = Json.object();
             ArrayNode items = found.putArray("items");
             ItemJson json = new ItemJson(chat);
-            for (ConversationItem item : chat.store().search(words, limit)) {
+            for (ConversationItem item : Search.find(chat, words, limit)) {
                 items.add(json.of(item));
             }
             return found;
@@ -115,141 +97,8 @@ final class Routes {
     }
 
     private void explain(Context context) {
-        MessageId id = parsed(context.pathParam("id"), "id", MessageId::parse);
-        if (id == null) {
-            throw new Problem(404, "name a message");
-        }
-        answer(context, 200, chat -> ExplainJson.of(chat, id));
-    }
-
-    private void send(Context context) throws IOException {
-        JsonNode body = body(context);
-        List<String> texts = texts(body);
-        answer(context, 201, chat -> {
-            List<String> parts = parts(chat, body, texts, Scope.GROUP);
-            return written(chat, chat.core().sendGroup(parts, chat.now()));
-        });
-    }
-
-    /** The texts to send: one, or a batch, which costs little more than one. */
-    private static List<String> texts(JsonNode body) {
-        JsonNode several = body.path("texts");
-        if (several.isMissingNode()) {
-            return List.of(said(text(body, "text")));
-        }
-        if (!several.isArray() || several.isEmpty() || several.size() > MAX_TEXTS || body.has("text")) {
-            throw new Problem(400, "'texts' is a list of 1 to " + MAX_TEXTS + " texts, and takes the place of 'text'");
-        }
-        List<String> texts = new ArrayList<>();
-        for (JsonNode each : several) {
-            if (!each.isTextual()) {
-                throw new Problem(400, "'texts' may hold only texts");
-            }
-            texts.add(said(each.asText()));
-        }
-        return texts;
-    }
-
-    /** Splits the texts into messages, which are written all or not at all. */
-    private static List<String> parts(ChatAccess chat, JsonNode body, List<String> texts, Scope with) {
-        List<String> parts = new ArrayList<>();
-        for (String text : texts) {
-            parts.addAll(parts(Replies.text(chat, body, text, with)));
-        }
-        return parts;
-    }
-
-    private static String said(String text) {
-        if (text.codePoints().allMatch(Routes::isInvisible)) {
-            throw new Problem(400, "cannot send an empty message");
-        }
-        return text;
-    }
-
-    /** Splits a text that is too long for one message. */
-    private static List<String> parts(String text) {
-        List<String> parts = TextParts.of(text);
-        if (parts.size() > TextParts.MAX_PARTS) {
-            throw new Problem(
-                    413,
-                    "the text is too long: at most " + TextParts.MAX_PARTS + " messages of " + ChatLimits.MAX_TEXT_BYTES
-                            + " bytes can be sent at once; nothing was sent. Send it as a file");
-        }
-        return parts;
-    }
-
-    private static boolean isInvisible(int point) {
-        return Character.isWhitespace(point)
-                || Character.isSpaceChar(point)
-                || Character.getType(point) == Character.FORMAT
-                || Character.getType(point) == Character.CONTROL;
-    }
-
-    /** The first item as JSON, with the ids of all items if there are several. */
-    private ObjectNode written(ChatAccess chat, List<? extends ConversationItem> items) {
-        names = names == null ? new Names(chat.view()) : names.updatedTo(chat.view());
-        ObjectNode first = new ItemJson(chat, names).of(items.get(0));
-        if (items.size() > 1) {
-            ArrayNode ids = first.putArray("parts");
-            items.forEach(item -> ids.add(item.key()));
-        }
-        return first;
-    }
-
-    private void sendDirect(Context context) throws IOException {
-        JsonNode body = body(context);
-        String to = text(body, "to");
-        List<String> texts = texts(body);
-        answer(context, 201, chat -> {
-            NodeId receiver = receiver(chat, to);
-            List<String> parts = parts(chat, body, texts, Scope.with(receiver));
-            return written(chat, sent(chat, receiver, parts));
-        });
-    }
-
-    /** Resolves the recipient. A person's machines are reached through a room, which the first message creates. */
-    private static NodeId receiver(ChatAccess chat, String to) throws ChatRefusedException {
-        ChatView before = chat.core().view();
-        PersonConversations talks = new PersonConversations(before.self(), before.rooms(), before.people());
-        // Look up the person even when given the room's id: a machine may have been linked since.
-        Optional<Person> person = new Names(before)
-                .otherPerson(to)
-                .or(() -> before.people().stream()
-                        .filter(each -> talks.with(each)
-                                .filter(room -> room.id().toString().equals(to))
-                                .isPresent())
-                        .findFirst());
-        return person.isPresent()
-                ? chat.core().rooms().talkWith(person.get(), before.people(), chat.now())
-                : RoomLabels.receiver(chat.view(), to);
-    }
-
-    /** Sends to a room or to a single chat. */
-    private static List<ConversationItem.Direct> sent(ChatAccess chat, NodeId receiver, List<String> parts)
-            throws ChatRefusedException {
-        return new RoomLabels(chat.view()).get(receiver).isPresent()
-                ? chat.core().sendToRoom(receiver, parts, chat.now())
-                : chat.core().sendDirect(receiver, parts, chat.now());
-    }
-
-    /** Edits or deletes one of this chat's messages, by replying in the same conversation. */
-    private void amend(Context context, String words) {
-        MessageId id = parsed(context.pathParam("id"), "id", MessageId::parse);
-        if (id == null) {
-            throw new Problem(404, "name a message");
-        }
-        answer(context, 201, chat -> {
-            ConversationItem item = chat.store()
-                    .item(id)
-                    .orElseThrow(() -> new Problem(404, "there is no message " + id + " here, or it was dropped"));
-            if (!item.position().author().equals(chat.view().self())
-                    || chat.core().additions().isOne(item)) {
-                throw new Problem(409, "only messages that were written here can be changed");
-            }
-            List<String> text = List.of(Replies.to(chat, item, id, words));
-            NodeId peer = Scope.of(item).peer();
-            return written(chat, peer == null ? chat.core().sendGroup(text, chat.now()) : sent(chat, peer, text));
-        });
+        String id = context.pathParam("id");
+        answer(context, 200, chat -> ExplainJson.of(chat, MessageLookup.find(chat, "id", id)));
     }
 
     private void markRead(Context context) throws IOException {

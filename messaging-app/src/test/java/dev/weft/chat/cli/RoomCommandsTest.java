@@ -36,8 +36,7 @@ class RoomCommandsTest extends CommandRunning {
                 "beta has it",
                 () -> run("log", "--with", "#" + room.id()).output().contains("the log  [stored by 1 of 1]"));
         MessageId answer = beta.ask(chat -> chat.core()
-                .sendToRoom(room.id(), List.of("@alpha thanks"), chat.now())
-                .get(0)
+                .sendDirect(room.id(), "@alpha thanks", chat.now())
                 .message()
                 .id());
         Await.until("it is counted", () -> run("room").output().endsWith("; 1 unread\n"));
@@ -127,7 +126,7 @@ class RoomCommandsTest extends CommandRunning {
                         .path("id")
                         .asText())
                 .isNotEmpty();
-        assertThat(done("log", "--with", "#ops").output()).contains("alpha in #ops: (taken back)");
+        assertThat(done("log", "--with", "#ops").output()).contains("alpha in #ops: (deleted)");
         var said = beta.send("mine");
         Await.until("it came", () -> run("log").output().contains("mine"));
         assertThat(run("send", "--edit", said.toString(), "yours").errors())

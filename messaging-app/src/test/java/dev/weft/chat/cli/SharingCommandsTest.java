@@ -81,7 +81,7 @@ class SharingCommandsTest extends CommandRunning {
         assertThat(done("remove", "--here", sent.path("id").asText()).output())
                 .isEqualTo("backup _1_.log: is not here\n");
         Await.until("it is gone", () -> Files.notExists(alpha.daemon().files().path(id)));
-        assertThat(done("remove", sent.path("id").asText()).output()).isEqualTo("backup _1_.log: taken back\n");
+        assertThat(done("remove", sent.path("id").asText()).output()).isEqualTo("backup _1_.log: deleted\n");
         Await.until("beta hears it", () -> Files.notExists(beta.daemon().files().path(id)));
         assertThat(run("remove", sent.path("id").asText()).exitCode()).isZero();
         assertThat(run("send", "--file", "/no/such/file").errors()).contains("there is no file /no/such/file");

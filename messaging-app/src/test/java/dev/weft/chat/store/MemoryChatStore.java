@@ -341,6 +341,18 @@ public final class MemoryChatStore implements ChatStore {
     }
 
     @Override
+    public List<ConversationItem.Direct> directsBetween(MessageId.Direct low, MessageId.Direct high, int limit) {
+        return all(Scope.ALL).stream()
+                .filter(ConversationItem.Direct.class::isInstance)
+                .map(ConversationItem.Direct.class::cast)
+                .filter(item ->
+                        item.key().compareTo(low.toString()) >= 0 && item.key().compareTo(high.toString()) <= 0)
+                .sorted(Comparator.comparing(ConversationItem::key))
+                .limit(limit)
+                .toList();
+    }
+
+    @Override
     public List<ConversationItem> containing(List<String> parts, int limit) {
         List<ConversationItem> found = all(Scope.ALL).stream()
                 .filter(item -> parts.stream().anyMatch(textOf(item)::contains))

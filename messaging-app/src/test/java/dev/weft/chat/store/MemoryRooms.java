@@ -37,7 +37,7 @@ record MemoryRooms(
                     Written before = room.getOrDefault(
                             message.from(), new Written(message.to(), message.from(), new Ranges(), 0));
                     before.numbers().add(message.number());
-                    long lastTime = Math.max(before.lastTime(), message.time());
+                    long lastTime = message.number() == before.numbers().last() ? message.time() : before.lastTime();
                     room.put(message.from(), new Written(message.to(), message.from(), before.numbers(), lastTime));
                 });
         return all.values().stream().flatMap(room -> room.values().stream()).toList();

@@ -186,6 +186,9 @@ class SameAsMemoryTest {
         same(memory.load(), disk.load(), when);
         same(memory.unread(), disk.unread(), when);
         same(memory.firstUnread(Scope.ALL), disk.firstUnread(Scope.ALL), when);
+        MessageId.Direct low = new MessageId.Direct(0, 0);
+        MessageId.Direct high = new MessageId.Direct(0xc000_0000_0000_0000L, 0);
+        same(memory.directsBetween(low, high, 9), disk.directsBetween(low, high, 9), when);
         same(memory.containing(List.of("%", "1"), 9), disk.containing(List.of("%", "1"), 9), when);
         same(memory.newestUnread(9), disk.newestUnread(9), when);
         List<Scope> scopes = new ArrayList<>(List.of(Scope.ALL, Scope.GROUP));

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.weft.chat.terminal.drawing.Glyphs;
 import dev.weft.chat.terminal.model.Member;
+import dev.weft.chat.text.Content;
 import dev.weft.chat.web.Scene;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,7 +178,8 @@ class SessionTest {
         session.told("item", TestTalk.message(1, "beta", "lunch?"));
         session.told("item", Scene.to(TestTalk.message(2, "gamma", "psst").put("kind", "direct"), "alpha"));
         enter("/reply 2 yes");
-        assertThat(last().what()).isEqualTo("POST /v1/messages {\"text\":\"yes\",\"replyTo\":\"id-beta/1\"}");
+        assertThat(last().what())
+                .isEqualTo("POST /v1/messages {\"text\":\"yes\",\"replyTo\":\"id-beta/1\",\"literal\":true}");
         enter("/reply 1 no");
         assertThat(last().what()).contains("POST /v1/direct", "\"to\":\"id-gamma\"");
         enter("/reply no");

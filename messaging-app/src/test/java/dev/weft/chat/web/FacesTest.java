@@ -109,7 +109,7 @@ class FacesTest extends TwoDaemons {
         withEmpty.putArray("texts").add("four").add(" ");
         ObjectNode tooMany = DaemonClient.object();
         ArrayNode texts = tooMany.putArray("texts");
-        IntStream.rangeClosed(0, Routes.MAX_TEXTS).forEach(number -> texts.add("text " + number));
+        IntStream.rangeClosed(0, WritingRoutes.MAX_TEXTS).forEach(number -> texts.add("text " + number));
         ObjectNode both = three.deepCopy().put("text", "four");
         assertThatThrownBy(() -> face.post("/v1/messages", withEmpty)).hasMessageContaining("empty message");
         for (ObjectNode refused : List.of(tooMany, both)) {

@@ -73,7 +73,7 @@ public final class FakeDaemon implements AutoCloseable {
         config.routes.get("/v1/search", this::search);
         config.routes.get("/v1/messages/{id}/explain", this::explain);
         config.routes.post("/v1/messages", context -> write(context, "message"));
-        config.routes.post("/v1/messages/{id}/edit", context -> {
+        config.routes.post("/v1/messages/{id}/{operation}", context -> {
             JsonNode unused = body(context);
             answer(context, Scene.item("message", "3000", "edit", Scene.SELF).put("addition", true));
         });

@@ -61,8 +61,7 @@ class PageRoomsTest extends PageInBrowser {
         browser.picture("reactions");
         browser.run("document.querySelectorAll('.picker button')[3].click()");
         Await.until("it is sent", () -> !daemon.posted().isEmpty());
-        assertThat(posted("/v1/messages").path("text").asText()).isEqualTo("🎉");
-        assertThat(posted("/v1/messages").path("replyTo").asText()).isEqualTo("m1");
+        assertThat(posted("/v1/messages/m1/react").path("emoji").asText()).isEqualTo("🎉");
     }
 
     @Test

@@ -6,20 +6,20 @@ import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.attention.Additions;
-import dev.weft.chat.text.Addition;
-import dev.weft.chat.text.Reply;
+import dev.weft.chat.text.Content;
+import dev.weft.chat.text.ContentCodec;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Answers that are an emoji alone, or that say an own message anew. */
+/** Reactions, edits and deletions as version 0.2 writes them; {@link OperationsTest} has those of this version. */
 class AdditionsTest {
     private final Circle circle = Circle.of("alpha", "beta");
     private final Circle.Chat alpha = circle.get("alpha");
     private final Circle.Chat beta = circle.get("beta");
 
     private static String answer(ConversationItem.Group to, String answer) {
-        return Reply.to("alpha", to.id().shortText(), to.text(), answer);
+        return QuotingChat.reply("alpha", to.id().shortText(), to.text(), answer);
     }
 
     private ConversationItem.Group lunch(Circle.Chat seenBy) {
@@ -61,9 +61,9 @@ class AdditionsTest {
         circle.say(alpha, "lunch?");
         for (int i = 0; i < 500; i++) {
             circle.say(beta, answer(lunch(beta), "👍"));
-            circle.say(beta, answer(lunch(beta), Addition.EDITED + "never"));
+            circle.say(beta, answer(lunch(beta), QuotingChat.EDIT + "never"));
         }
-        circle.say(alpha, answer(lunch(alpha), Addition.TAKEN_BACK));
+        circle.say(alpha, answer(lunch(alpha), QuotingChat.DELETION));
         assertThat(alpha.core.additions().changesOf(lunch(alpha)))
                 .extracting(Additions.Change::text)
                 .containsExactly("");
@@ -71,20 +71,21 @@ class AdditionsTest {
 
     @Test
     void aFewEmojiAloneAreReactions() {
-        assertThat(Addition.in("👍")).isEmpty();
-        assertThat(Addition.in("> alpha (aaaaaaaa/1): lunch?\n🍲")).isEmpty();
-        assertThat(Addition.in("> alpha (aaaaaaaa/1): lunch?\n ❤️ "))
-                .contains(new Addition(Addition.Kind.REACTION, "❤️", "aaaaaaaa/1"));
+        assertThat(ContentCodec.decode("👍").isAddition()).isFalse();
+        assertThat(ContentCodec.decode("> alpha (aaaaaaaa/1): lunch?\n🍲").isAddition())
+                .isFalse();
+        assertThat(ContentCodec.decode("> alpha (aaaaaaaa/1): lunch?\n ❤️ "))
+                .isEqualTo(new Content(Content.Kind.REACTION, new Content.Target("alpha", "aaaaaaaa/1"), "❤️"));
     }
 
     @Test
     void onlyItsAuthorSaysAMessageAnew() {
         long unused = circle.join(alpha, beta);
         circle.say(alpha, "luch?");
-        circle.say(beta, answer(lunch(beta), Addition.EDITED + "never"));
+        circle.say(beta, answer(lunch(beta), QuotingChat.EDIT + "never"));
         assertThat(beta.core.additions().changesOf(lunch(beta))).isEmpty();
-        circle.say(alpha, answer(lunch(alpha), Addition.EDITED + "lunch?"));
-        circle.say(alpha, answer(lunch(alpha), Addition.TAKEN_BACK));
+        circle.say(alpha, answer(lunch(alpha), QuotingChat.EDIT + "lunch?"));
+        circle.say(alpha, answer(lunch(alpha), QuotingChat.DELETION));
         assertThat(beta.core.additions().changesOf(lunch(beta)))
                 .extracting(Additions.Change::text)
                 .containsExactly("lunch?", "");

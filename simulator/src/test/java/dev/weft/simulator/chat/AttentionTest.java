@@ -7,7 +7,6 @@ import dev.weft.chat.conversation.Preferences;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.attention.Notifier;
 import dev.weft.chat.core.step.Notice;
-import dev.weft.chat.text.Reply;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,8 +100,8 @@ class AttentionTest {
     void whoIsAnsweredIsCalled() {
         prefer(Preferences.NONE.muting(Scope.GROUP, true));
         circle.say(alpha, "lunch?");
-        circle.say(beta, Reply.to("alpha", alpha.id().shortText() + "/1", "lunch?", "yes"));
-        circle.say(beta, Reply.to("beta", beta.id().shortText() + "/1", "yes", "or no"));
+        circle.say(beta, QuotingChat.reply("alpha", alpha.id().shortText() + "/1", "lunch?", "yes"));
+        circle.say(beta, QuotingChat.reply("beta", beta.id().shortText() + "/1", "yes", "or no"));
         circle.pass(10_000);
         assertThat(told())
                 .singleElement()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.GroupBody;
+import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.frame.Frame;
 import dev.weft.chat.core.frame.FrameCodec;
 import dev.weft.chat.core.group.Haves;
@@ -26,8 +27,8 @@ class BurstTest {
     @Test
     void aBurstOfMessagesCostsOneCheck() throws Exception {
         long connection = circle.join(alpha, beta);
-        List<ConversationItem.Group> written =
-                alpha.core.sendGroup(Collections.nCopies(100, "one of many"), circle.time());
+        List<ConversationItem.Message> written =
+                alpha.core.composer(circle.time()).say(Scope.GROUP, Collections.nCopies(100, "one of many"));
         ChatStep step = alpha.core.takeStep();
         alpha.store.write(step.writes());
         step.sends().forEach(send -> beta.core.received(connection, send.frame(), circle.time()));

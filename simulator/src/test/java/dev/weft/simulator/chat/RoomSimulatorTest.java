@@ -87,8 +87,7 @@ class RoomSimulatorTest {
                 case 6 -> restart(chat);
                 case 7 -> say(chat.core.people(), any(), step);
                 default -> {
-                    List<ConversationItem.Direct> unused =
-                            chat.core.sendToRoom(room, List.of("text " + step), circle.time());
+                    ConversationItem unused = chat.core.sendDirect(room, "text " + step, circle.time());
                 }
             }
         } catch (ChatRefusedException e) {

@@ -57,8 +57,7 @@ class RoomTest {
     }
 
     private ConversationItem.Direct say(Circle.Chat author, String text) throws ChatRefusedException {
-        ConversationItem.Direct item =
-                author.core.sendToRoom(room, List.of(text), circle.time()).get(0);
+        ConversationItem.Direct item = author.core.sendDirect(room, text, circle.time());
         circle.carryOut(author);
         circle.settle();
         return item;

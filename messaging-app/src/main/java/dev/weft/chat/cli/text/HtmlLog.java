@@ -1,7 +1,6 @@
 package dev.weft.chat.cli.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weft.chat.text.FileLink;
 import dev.weft.chat.text.SafeText;
 import java.util.Set;
 
@@ -29,7 +28,7 @@ public final class HtmlLog {
             default -> "";
         };
         String who = isTalk ? ItemLine.who(item.path("author")) + to : "*";
-        String text = FileLink.readable(item.path("text").asText());
+        String text = ItemLine.words(item);
         return "<tr><td>" + ItemLine.time(item.path("at").asText()) + "<td>" + escaped(who) + "<td>" + escaped(text);
     }
 

@@ -21,6 +21,11 @@ public final class ItemLine {
         return SafeText.line(line);
     }
 
+    /** Whether an item has a line of its own; reactions, edits and deletions show in the message that they change. */
+    public static boolean isShown(JsonNode item) {
+        return !item.path("addition").asBoolean();
+    }
+
     public static String time(String rfc3339) {
         try {
             return TIME.format(Instant.parse(rfc3339).atZone(ZoneId.systemDefault()));
@@ -56,10 +61,36 @@ public final class ItemLine {
         return with.isMissingNode() ? " in " + room(item) : " (with " + with.asText() + ")";
     }
 
+    /** What a message says now, with the message it replies to and its reactions. */
+    public static String words(JsonNode item) {
+        JsonNode reply = item.path("replyTo");
+        StringBuilder words = new StringBuilder(
+                FileLink.readable(reply.path("answer").asText(item.path("text").asText())));
+        if (!reply.isMissingNode()) {
+            words.append("  [reply to ")
+                    .append(reply.path("author").asText())
+                    .append(": ")
+                    .append(reply.path("text").asText())
+                    .append(']');
+        }
+        if (item.path("edited").asBoolean()) {
+            words.append("  [edited]");
+        }
+        for (JsonNode reaction : item.path("reactions")) {
+            List<String> by = new ArrayList<>();
+            reaction.path("by").forEach(name -> by.add(name.asText()));
+            words.append("  [")
+                    .append(reaction.path("emoji").asText())
+                    .append(' ')
+                    .append(String.join(", ", by))
+                    .append(']');
+        }
+        return words.toString();
+    }
+
     private static String text(JsonNode item) {
         String author = who(item.path("author"));
-        String text = FileLink.readable(item.path("text").asText())
-                + (item.path("edited").asBoolean() ? "  [edited]" : "");
+        String text = words(item);
         return switch (item.path("kind").asText()) {
             case "message" -> author + ": " + text + marks(item);
             case "room" -> author + inside(item) + ": " + text + marks(item);

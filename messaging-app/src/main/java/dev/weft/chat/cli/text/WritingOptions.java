@@ -15,7 +15,7 @@ public final class WritingOptions {
                     "Encoding of standard input, such as ISO-8859-1 (default: from its byte order mark, or UTF-8).")
     private @Nullable String encoding;
 
-    @Option(names = "--reply-to", paramLabel = "MESSAGE", description = "The id of the message that this one answers.")
+    @Option(names = "--reply-to", paramLabel = "MESSAGE", description = "Reply to the message with this id.")
     private @Nullable String replyTo;
 
     @Option(
@@ -34,7 +34,7 @@ public final class WritingOptions {
     /** Adds the text to a request, with the id of the message it replies to, if any. */
     public ObjectNode complete(ObjectNode request, String text) {
         ObjectNode complete = request.put("text", text);
-        return replyTo == null ? complete : complete.put("replyTo", replyTo);
+        return replyTo == null ? complete : complete.put("replyTo", replyTo).put("literal", true);
     }
 
     public List<Path> files() {

@@ -1,14 +1,15 @@
 package dev.weft.chat.core.attention;
 
 import dev.weft.chat.conversation.ConversationItem;
+import dev.weft.chat.conversation.ConversationItem.Message;
 import dev.weft.chat.conversation.MessageId;
-import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
-import dev.weft.chat.text.Addition;
+import dev.weft.chat.text.Content;
+import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,11 +31,29 @@ public final class Additions {
 
     private final CoreContext context;
     private final Peers peers;
-    private final Map<MessageId, List<Given>> byTarget = new LinkedHashMap<>();
+    /** By the target's reference, because its author may not be known yet. */
+    private final Map<String, List<Given>> byTarget = new LinkedHashMap<>();
 
-    private record Given(MessageId id, Scope with, Position position, Addition addition) {
-        boolean isBy(NodeId author) {
-            return position.author().equals(author);
+    /** @param order among its author's additions to one message */
+    private record Given(MessageId id, NodeId author, Scope with, long atMillis, Content content, long order) {
+        static Given of(Message message) {
+            // An edit in a room has the hybrid time of its target, so only the numbers tell which came last.
+            long order = message instanceof ConversationItem.Direct direct
+                            && direct.message().isToRoom()
+                    ? direct.message().number()
+                    : message.position().time();
+            return new Given(
+                    message.id(),
+                    message.author(),
+                    Scope.of(message),
+                    message.writtenAtMillis(),
+                    message.content(),
+                    order);
+        }
+
+        boolean appliesTo(Message target) {
+            return with.equals(Scope.of(target))
+                    && (content.kind() == Content.Kind.REACTION || author.equals(target.author()));
         }
     }
 
@@ -42,18 +61,27 @@ public final class Additions {
      * An author's edit or deletion of a message.
      *
      * @param text empty for a deletion
-     * @param time hybrid time
+     * @param atMillis by the author's clock
+     * @param carriers the messages that hold it
      */
-    public record Change(String text, long time) {}
+    public record Change(String text, long atMillis, List<MessageId> carriers) {
+        public boolean isDeletion() {
+            return text.isEmpty();
+        }
+
+        private Change continuedBy(Change next) {
+            return new Change(
+                    text + next.text,
+                    atMillis,
+                    Stream.concat(carriers.stream(), next.carriers.stream()).toList());
+        }
+    }
 
     /** Loads the stored additions. */
     public Additions(CoreContext context, Peers peers) {
         this.context = context;
         this.peers = peers;
-        List<String> lines = Addition.beginnings().stream()
-                .map(beginning -> "\n" + beginning)
-                .toList();
-        context.store.containing(lines, MAX_TARGETS).forEach(this::add);
+        context.store.containing(ContentCodec.additionSigns(), MAX_TARGETS).forEach(this::add);
     }
 
     /** Processes the new messages of the current step. */
@@ -75,40 +103,37 @@ public final class Additions {
 
     /** Records the item if it is an addition, and returns its target. */
     private Optional<MessageId> add(ConversationItem item) {
-        Optional<MessageId> target = targetOf(item);
-        target.ifPresent(id -> {
-            List<Given> given = byTarget.computeIfAbsent(id, missing -> new ArrayList<>());
-            Given next = new Given(
-                    idOf(item),
-                    Scope.of(item),
-                    item.position(),
-                    Addition.in(textOf(item)).orElseThrow());
-            if (given.size() < MAX_PER_TARGET || (given.size() < 2 * MAX_PER_TARGET && isByAuthorOf(id, next))) {
-                given.add(next);
-            }
-            if (byTarget.size() > MAX_TARGETS) {
-                byTarget.remove(byTarget.keySet().iterator().next());
-            }
-        });
-        return target;
+        if (!(item instanceof Message message) || !message.content().isAddition()) {
+            return Optional.empty();
+        }
+        Given next = Given.of(message);
+        Content.Target target = next.content.target();
+        List<Given> given = byTarget.computeIfAbsent(target.reference(), missing -> new ArrayList<>());
+        if (given.size() < MAX_PER_TARGET
+                || (given.size() < 2 * MAX_PER_TARGET
+                        && find(target)
+                                .filter(found -> found.author().equals(message.author()))
+                                .isPresent())) {
+            given.add(next);
+        }
+        if (byTarget.size() > MAX_TARGETS) {
+            byTarget.remove(byTarget.keySet().iterator().next());
+        }
+        return idOf(target);
     }
 
-    private boolean isByAuthorOf(MessageId target, Given given) {
-        return context.store
-                .item(target)
-                .filter(message -> given.isBy(message.position().author()))
-                .isPresent();
+    /** The message that an operation names, if it is stored here. */
+    public Optional<Message> find(Content.Target target) {
+        return idOf(target).flatMap(context.store::item).map(Message.class::cast);
     }
 
-    private Optional<MessageId> targetOf(ConversationItem item) {
-        return Addition.in(textOf(item)).flatMap(addition -> {
-            String reference = addition.reference();
-            int slash = reference.indexOf('/');
-            return slash < 0
-                    ? Optional.of(MessageId.parse(reference))
-                    : author(reference.substring(0, slash))
-                            .map(author -> new MessageId.Group(author, Long.parseLong(reference.substring(slash + 1))));
-        });
+    private Optional<MessageId> idOf(Content.Target target) {
+        String reference = target.reference();
+        int slash = reference.indexOf('/');
+        return slash < 0
+                ? Optional.of(MessageId.parse(reference))
+                : author(reference.substring(0, slash))
+                        .map(author -> new MessageId.Group(author, Long.parseLong(reference.substring(slash + 1))));
     }
 
     private Optional<NodeId> author(String shortId) {
@@ -117,52 +142,53 @@ public final class Additions {
                 .findFirst();
     }
 
-    private static String textOf(ConversationItem item) {
-        if (item instanceof ConversationItem.Group group) {
-            return group.text();
-        }
-        return item instanceof ConversationItem.Direct direct ? direct.message().text() : "";
-    }
-
-    private static MessageId idOf(ConversationItem item) {
-        return item instanceof ConversationItem.Group group
-                ? group.id()
-                : ((ConversationItem.Direct) item).message().id();
+    private Stream<Given> to(Message target) {
+        return byTarget.getOrDefault(target.id().shortText(), List.of()).stream()
+                .filter(given -> given.appliesTo(target));
     }
 
     /** A message's reactions: each emoji with its authors. Only reactions from the same conversation count. */
-    public Map<String, Set<NodeId>> reactionsTo(ConversationItem item) {
+    public Map<String, Set<NodeId>> reactionsTo(Message target) {
         Map<String, Set<NodeId>> authors = new LinkedHashMap<>();
-        for (Given given : byTarget.getOrDefault(idOf(item), List.of())) {
-            if (given.with.equals(Scope.of(item)) && given.addition.kind() == Addition.Kind.REACTION) {
-                Set<NodeId> all = authors.computeIfAbsent(given.addition.value(), emoji -> new TreeSet<>());
-                if (!all.remove(given.position.author())) {
-                    all.add(given.position.author());
-                }
-            }
-        }
+        to(target)
+                .filter(given -> given.content.kind() == Content.Kind.REACTION)
+                .forEach(given -> {
+                    Set<NodeId> all = authors.computeIfAbsent(given.content.words(), emoji -> new TreeSet<>());
+                    if (!all.remove(given.author)) {
+                        all.add(given.author);
+                    }
+                });
         authors.values().removeIf(Set::isEmpty);
         return authors;
     }
 
     /** The author's edits and deletions of a message, oldest first. */
-    public List<Change> changesOf(ConversationItem item) {
-        return byTarget.getOrDefault(idOf(item), List.of()).stream()
-                .filter(given -> given.with.equals(Scope.of(item))
-                        && given.addition.kind() != Addition.Kind.REACTION
-                        && given.isBy(item.position().author()))
-                .sorted(Comparator.comparing(Given::position))
-                .map(given -> new Change(given.addition.value(), given.position.time()))
-                .toList();
+    public List<Change> changesOf(Message target) {
+        List<Change> changes = new ArrayList<>();
+        to(target)
+                .filter(given -> given.content.kind() != Content.Kind.REACTION)
+                .sorted(Comparator.comparingLong(Given::order))
+                .forEach(given -> {
+                    Change next = new Change(given.content.words(), given.atMillis, List.of(given.id));
+                    int last = changes.size() - 1;
+                    if (given.content.kind() != Content.Kind.EDIT_CONTINUED) {
+                        changes.add(next);
+                    } else if (last >= 0 && changes.get(last).atMillis == next.atMillis) {
+                        changes.set(last, changes.get(last).continuedBy(next));
+                    }
+                });
+        return changes;
     }
 
-    /** Whether a message is only an addition to a stored message, and so need not be shown on its own. */
+    /**
+     * Whether an item only changes another message, and so is not shown on its own. That message need not be here: an
+     * addition from an earlier version quotes it, also to members who may not read it.
+     */
     public boolean isOne(ConversationItem item) {
-        return targetOf(item)
-                .flatMap(context.store::item)
-                .filter(target -> Scope.of(target).equals(Scope.of(item))
-                        && (target.position().author().equals(item.position().author())
-                                || Addition.in(textOf(item)).orElseThrow().kind() == Addition.Kind.REACTION))
-                .isPresent();
+        return item instanceof Message message
+                && message.content().isAddition()
+                && find(message.content().target())
+                        .map(Given.of(message)::appliesTo)
+                        .orElse(true);
     }
 }

@@ -8,6 +8,7 @@ import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Outbox;
 import dev.weft.chat.store.ChatStore;
 import dev.weft.chat.store.StoreWrite;
+import dev.weft.chat.text.Content;
 import dev.weft.chat.text.Mentions;
 import dev.weft.controlplane.time.Moment;
 import java.util.HashMap;
@@ -58,7 +59,7 @@ public final class Notifier {
             self = now;
             mentions.clear();
             store.newestUnread(UnreadMentions.MAX_COUNTED).stream()
-                    .filter(item -> now.isCalled(item.text()))
+                    .filter(item -> now.isCalled(item.content()))
                     .forEach(item -> mentions.add(item.position()));
         }
     }
@@ -109,14 +110,14 @@ public final class Notifier {
     private void came(ConversationItem item, Moment now) {
         boolean isMention = false;
         if (item instanceof ConversationItem.Group group && group.isUnread()) {
-            isMention = isCalled(group.text());
+            isMention = isCalled(group.content());
             if (isMention) {
                 mentions.add(group.position());
             }
         } else if (!(item instanceof ConversationItem.Direct direct) || !direct.isUnread()) {
             return;
         } else {
-            isMention = isCalled(direct.message().text());
+            isMention = isCalled(direct.content());
         }
         Scope with = Scope.of(item);
         if (!preferences.isQuiet(now.wallMillis()) && (isMention || !preferences.isMuted(with))) {
@@ -125,8 +126,8 @@ public final class Notifier {
         }
     }
 
-    private boolean isCalled(String text) {
-        return (self == null ? asked.get() : self).isCalled(text);
+    private boolean isCalled(Content content) {
+        return (self == null ? asked.get() : self).isCalled(content);
     }
 
     private long due(Scope with, Moment now) {

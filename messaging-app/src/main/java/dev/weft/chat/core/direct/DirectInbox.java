@@ -14,7 +14,7 @@ import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
-import dev.weft.chat.text.Addition;
+import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
@@ -98,7 +98,7 @@ public final class DirectInbox {
         fresh.put(stored.id(), stored);
         context.witness(message.time());
         ConversationItem.Direct item = new ConversationItem.Direct(
-                context.nextArrival(), stored, Addition.in(text).isEmpty());
+                context.nextArrival(), stored, !ContentCodec.decode(text).isAddition());
         context.counters.count("directs.received");
         context.outbox.write(new StoreWrite.ItemAdded(item));
         context.outbox.notice(new Notice.ItemAdded(item));

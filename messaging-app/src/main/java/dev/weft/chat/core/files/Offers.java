@@ -6,7 +6,8 @@ import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Position;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.store.ChatStore;
-import dev.weft.chat.text.Addition;
+import dev.weft.chat.text.Content;
+import dev.weft.chat.text.ContentCodec;
 import dev.weft.chat.text.FileLink;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -43,11 +43,15 @@ final class Offers {
     /** Loads the stored offers and deletions. */
     void load(ChatStore store) {
         store.containing(List.of(FileLink.SIGN), MAX_OFFERED).forEach(this::add);
-        store.containing(List.of("\n" + Addition.TAKEN_BACK), MAX_OFFERED).forEach(this::takeBack);
+        store.containing(List.of(ContentCodec.deletionSign()), MAX_OFFERED).forEach(this::takeBack);
     }
 
-    /** A message's conversation and position, and whether this node wrote it. */
-    record Place(Scope with, Position at, boolean isOwn) {
+    /**
+     * A message's conversation and position, and whether this node wrote it.
+     *
+     * @param reference the message whose deletion withdraws the offer: itself, or the one that it edits
+     */
+    record Place(Scope with, Position at, boolean isOwn, String reference) {
         boolean isFor(NodeId reader, RoomReaders roomReaders) {
             NodeId peer = with.peer();
             return peer == null || peer.equals(reader) || roomReaders.mayRead(peer, reader, at.time());
@@ -93,16 +97,24 @@ final class Offers {
     /** The files that a new item offers. */
     List<Offered> add(ConversationItem item) {
         List<Offered> offered = new ArrayList<>();
-        for (FileLink link : FileLink.in(textOf(item))) {
+        if (!(item instanceof ConversationItem.Message message)) {
+            return offered;
+        }
+        for (FileLink link : FileLink.in(message.text())) {
             FileId file = new FileId(link.hash());
             Offered known = byFile.computeIfAbsent(
                     file, id -> new Offered(id, link.size(), new LinkedHashMap<>(), new LinkedHashMap<>()));
             if (known.size == link.size() && known.messages.size() < MAX_MESSAGES_PER_FILE) {
-                Place place = new Place(Scope.of(item), item.position(), isOwn(item));
-                if (isTakenBack(idOf(item), place)) {
-                    known.takenBack.put(idOf(item), place);
+                Content content = message.content();
+                String reference = content.isEdit()
+                        ? content.target().reference()
+                        : message.id().shortText();
+                Place place = new Place(
+                        Scope.of(item), item.position(), message.author().equals(self), reference);
+                if (isTakenBack(place)) {
+                    known.takenBack.put(message.id(), place);
                 } else {
-                    known.messages.put(idOf(item), place);
+                    known.messages.put(message.id(), place);
                     offered.add(known);
                 }
             }
@@ -113,25 +125,24 @@ final class Offers {
         return offered;
     }
 
-    private boolean isTakenBack(MessageId id, Place place) {
-        return deletions.contains(new Deletion(id.shortText(), place.at.author()));
+    private boolean isTakenBack(Place place) {
+        return deletions.contains(new Deletion(place.reference, place.at.author()));
     }
 
     /** Applies the item if it deletes a message; returns the files that are no longer offered. */
     List<FileId> takeBack(ConversationItem item) {
-        Optional<Addition> deletion =
-                Addition.in(textOf(item)).filter(addition -> addition.kind() == Addition.Kind.DELETION);
-        if (deletion.isEmpty()) {
+        if (!(item instanceof ConversationItem.Message message)
+                || message.content().kind() != Content.Kind.DELETION) {
             return List.of();
         }
-        deletions.add(new Deletion(deletion.get().reference(), item.position().author()));
+        deletions.add(new Deletion(message.content().target().reference(), message.author()));
         if (deletions.size() > MAX_OFFERED) {
             deletions.remove(deletions.iterator().next());
         }
         List<FileId> gone = new ArrayList<>();
         for (Offered offered : byFile.values()) {
             Map<MessageId, Place> back = new LinkedHashMap<>(offered.messages);
-            back.entrySet().removeIf(entry -> !isTakenBack(entry.getKey(), entry.getValue()));
+            back.values().removeIf(place -> !isTakenBack(place));
             offered.takenBack.putAll(back);
             offered.messages.keySet().removeAll(back.keySet());
             if (!back.isEmpty() && !offered.isOpen()) {
@@ -139,25 +150,6 @@ final class Offers {
             }
         }
         return gone;
-    }
-
-    private boolean isOwn(ConversationItem item) {
-        return item instanceof ConversationItem.Direct direct
-                ? direct.message().isOutgoing()
-                : ((ConversationItem.Group) item).entry().author().equals(self);
-    }
-
-    private static String textOf(ConversationItem item) {
-        if (item instanceof ConversationItem.Group group) {
-            return group.text();
-        }
-        return item instanceof ConversationItem.Direct direct ? direct.message().text() : "";
-    }
-
-    private static MessageId idOf(ConversationItem item) {
-        return item instanceof ConversationItem.Direct direct
-                ? direct.message().id()
-                : ((ConversationItem.Group) item).id();
     }
 
     /** Forgets this author's messages below {@code base}; returns the files that are no longer offered. */

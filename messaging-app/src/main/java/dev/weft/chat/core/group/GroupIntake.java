@@ -11,7 +11,7 @@ import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.core.step.Peers;
 import dev.weft.chat.store.StoreWrite;
-import dev.weft.chat.text.Addition;
+import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.time.Moment;
@@ -171,7 +171,8 @@ public final class GroupIntake {
                 origin,
                 from.peer,
                 from.id,
-                !context.isOwn(entry.author()) && Addition.in(body.text()).isEmpty());
+                !context.isOwn(entry.author())
+                        && !ContentCodec.decode(body.text()).isAddition());
         context.outbox.write(new StoreWrite.ItemAdded(item));
         context.outbox.notice(new Notice.ItemAdded(item));
     }

@@ -10,7 +10,7 @@ import dev.weft.chat.core.step.CoreContext;
 import dev.weft.chat.core.step.Notice;
 import dev.weft.chat.store.RoomStore;
 import dev.weft.chat.store.StoreWrite;
-import dev.weft.chat.text.Addition;
+import dev.weft.chat.text.ContentCodec;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.Moment;
@@ -30,6 +30,7 @@ final class RoomLog {
     /** The locally held part of one author's messages in one room. */
     static final class Author {
         final Ranges numbers;
+        /** Of the message with the highest number. */
         long lastTime;
         /** By number, for messages whose predecessor is not held here. */
         final Map<Long, Optional<Start>> starts = new HashMap<>();
@@ -96,7 +97,9 @@ final class RoomLog {
         boolean isOwn = from.equals(context.self);
         Author author = author(message.room(), from);
         author.numbers.add(message.number());
-        author.lastTime = Math.max(author.lastTime, message.time());
+        if (message.number() == author.numbers.last()) {
+            author.lastTime = message.time();
+        }
         author.starts.put(message.number(), Optional.of(new Start(message.time(), message.timeBefore())));
         author.starts.keySet().removeIf(number -> author.numbers.contains(number - 1));
         StoredDirect stored = new StoredDirect(
@@ -118,7 +121,7 @@ final class RoomLog {
         ConversationItem.Direct item = new ConversationItem.Direct(
                 context.nextArrival(),
                 stored,
-                !context.isOwn(from) && Addition.in(message.text()).isEmpty());
+                !context.isOwn(from) && !ContentCodec.decode(message.text()).isAddition());
         context.outbox.write(new StoreWrite.ItemAdded(item));
         context.outbox.notice(new Notice.ItemAdded(item));
         return item;

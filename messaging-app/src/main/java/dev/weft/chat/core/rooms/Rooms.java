@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -240,17 +241,23 @@ public final class Rooms {
         return book.get(change.room()).orElseThrow();
     }
 
-    /** Writes a message to all current members of a room. */
-    public ConversationItem.Direct write(NodeId id, String text, Moment now) throws ChatRefusedException {
-        Room room = own(id);
+    /**
+     * Writes a message to a room. Its hybrid time decides who gets it, from this chat and from any other.
+     *
+     * @param asOf an earlier message's time, to reach only the members who can read that one; empty for all members
+     */
+    public ConversationItem.Direct write(NodeId id, String text, OptionalLong asOf, Moment now)
+            throws ChatRefusedException {
+        Room unused = own(id);
+        long time = asOf.orElseGet(() -> context.nextTime(now));
         RoomLog.Author written = log.author(id, context.self);
         RoomMessage message = new RoomMessage(
                         new MessageId.Direct(context.random.nextLong(), context.random.nextLong()),
                         id,
                         context.identity.key(),
                         written.numbers.last() + 1,
-                        context.nextTime(now),
-                        written.lastTime,
+                        time,
+                        Math.min(written.lastTime, time - 1),
                         Math.max(0, now.wallMillis()),
                         text,
                         RoomMessage.UNSIGNED)
@@ -260,7 +267,7 @@ public final class Rooms {
         context.counters.count("rooms.written");
         context.evidence(message.id(), Evidence.What.WRITTEN, now, null, 0, "");
         for (Connection connection : connections.all()) {
-            if (room.isMember(connection.peer) && peers.knowsRooms(connection.peer)) {
+            if (mayRead(id, connection.peer, time) && peers.knowsRooms(connection.peer)) {
                 post.send(connection, new RoomFrame.Messages(List.of(wire)));
                 context.evidence(message.id(), Evidence.What.SENT, now, connection.peer, connection.id, "");
             }

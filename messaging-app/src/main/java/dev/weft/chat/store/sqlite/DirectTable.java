@@ -150,6 +150,15 @@ final class DirectTable {
         return sql.first(COLUMNS + "WHERE id = ?", DirectTable::read, (Object) id.toBytes());
     }
 
+    List<Direct> between(MessageId.Direct low, MessageId.Direct high, int limit) throws SQLException {
+        return sql.query(
+                COLUMNS + "WHERE id BETWEEN ? AND ? ORDER BY id LIMIT ?",
+                DirectTable::read,
+                low.toBytes(),
+                high.toBytes(),
+                limit);
+    }
+
     /** Also finds the tombstones of pruned messages. */
     Optional<StoredDirect> findAny(MessageId.Direct id) throws SQLException {
         Optional<StoredDirect> whole = find(id).map(Direct::message);

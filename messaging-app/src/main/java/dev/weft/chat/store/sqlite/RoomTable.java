@@ -63,7 +63,7 @@ final class RoomTable implements RoomStore {
         }
         all.remove(all.size() - 1);
         last.numbers().add(number);
-        return new Written(room, author, last.numbers(), Math.max(last.lastTime(), row.getLong("time")));
+        return new Written(room, author, last.numbers(), row.getLong("time"));
     }
 
     @Override

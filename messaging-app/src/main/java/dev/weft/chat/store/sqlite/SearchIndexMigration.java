@@ -35,12 +35,10 @@ final class SearchIndexMigration {
             some = sql.query(query, row -> new Text(row.getLong("arrival"), row.getString("text")), last);
             for (Text each : some) {
                 last = each.arrival();
-                if (SearchWords.isSpecial(each.text())) {
+                String words = SearchWords.ofMessage(each.text());
+                if (!words.equals(each.text())) {
                     int unused = sql.update("DELETE FROM words WHERE rowid = ?", each.arrival());
-                    unused = sql.update(
-                            "INSERT INTO words (rowid, text) VALUES (?, ?)",
-                            each.arrival(),
-                            SearchWords.words(each.text()));
+                    unused = sql.update("INSERT INTO words (rowid, text) VALUES (?, ?)", each.arrival(), words);
                 }
             }
         } while (some.size() == AT_ONCE);

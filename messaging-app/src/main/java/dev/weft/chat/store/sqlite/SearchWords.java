@@ -1,5 +1,6 @@
 package dev.weft.chat.store.sqlite;
 
+import dev.weft.chat.conversation.Texts;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -13,7 +14,7 @@ final class SearchWords {
     static final int MAX_WORDS = 16;
 
     /** Must change whenever {@link #words} does; an index in a different form is rebuilt. */
-    static final int FORM = 2;
+    static final int FORM = 3;
 
     /** Prefix of the word that represents an emoji; a character that users do not type. */
     private static final char EMOJI = '\ue000';
@@ -34,8 +35,13 @@ final class SearchWords {
         return Character.isLetterOrDigit(point) || point == EMOJI;
     }
 
+    /** What is indexed of a message: its author's own words, never the header or a quote in it. */
+    static String ofMessage(String text) {
+        return words(Texts.ownWords(text));
+    }
+
     /** Whether the text must be transformed before it is indexed. */
-    static boolean isSpecial(String text) {
+    private static boolean isSpecial(String text) {
         boolean isAscii = text.getBytes(StandardCharsets.UTF_8).length == text.length();
         return !isAscii && text.codePoints().anyMatch(point -> isAlone(point) || isEmoji(point));
     }

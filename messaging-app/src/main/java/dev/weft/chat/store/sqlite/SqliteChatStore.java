@@ -250,6 +250,11 @@ public final class SqliteChatStore implements ChatStore {
     }
 
     @Override
+    public List<ConversationItem.Direct> directsBetween(MessageId.Direct low, MessageId.Direct high, int limit) {
+        return ask(() -> directs.between(low, high, limit));
+    }
+
+    @Override
     public Page conversation(Scope scope, @Nullable Position before, @Nullable Position after, int limit) {
         boolean isForward = before == null && after != null;
         byte[] low = after == null ? FIRST_POSITION : Columns.position(after);

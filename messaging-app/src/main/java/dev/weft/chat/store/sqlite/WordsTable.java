@@ -68,7 +68,7 @@ final class WordsTable {
             int unused = sql.update(
                     "INSERT INTO " + table + " (rowid, text) VALUES (?, ?)",
                     each.arrival(),
-                    SearchWords.words(each.text()));
+                    SearchWords.ofMessage(each.text()));
         }
     }
 }

@@ -26,7 +26,8 @@ export const search = (q, limit) => read('/v1/search', { q, limit });
 export const explain = (id) => read(`/v1/messages/${encodeURIComponent(id)}/explain`);
 export const markRead = (upTo, whose) => request('POST', '/v1/read', { body: { upTo, with: whose } });
 
-/** An own message says something else from now on, or is taken back; what it said stays to be seen. */
+/** Operations on a message, which name it by its id. A reaction is toggled. */
+export const react = (id, emoji) => post(`/v1/messages/${encodeURIComponent(id)}/react`, { emoji });
 export const edit = (id, text) => post(`/v1/messages/${encodeURIComponent(id)}/edit`, { text });
 export const takeBack = (id) => post(`/v1/messages/${encodeURIComponent(id)}/delete`, {});
 
@@ -50,8 +51,8 @@ export const quiet = async (wish) => (await request('POST', '/v1/quiet', { body:
 /** Writes to everybody, to one, or to a room; returns the message as the daemon has it. */
 export async function send(whose, text, replyTo) {
   const answer = whose === 'group'
-    ? await request('POST', '/v1/messages', { body: { text, replyTo } })
-    : await request('POST', '/v1/direct', { body: { to: whose, text, replyTo } });
+    ? await request('POST', '/v1/messages', { body: { text, replyTo, literal: true } })
+    : await request('POST', '/v1/direct', { body: { to: whose, text, replyTo, literal: true } });
   return answer.json();
 }
 

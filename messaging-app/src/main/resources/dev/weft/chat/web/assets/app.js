@@ -27,9 +27,13 @@ let alarm = null;
 const timeline = new Timeline(byId('items'), {
   open: (item) => void explain(byId('explain'), item),
   answer: (item) => composer.answer([item.id, `${whoOf(item.author)}: ${(item.replyTo?.answer ?? item.text).split('\n')[0]}`]),
-  edit: (item) => composer.edit(item, item.replyTo?.answer ?? item.text),
-  takeBack: (item) => confirm('Take this message back? Whoever looks still sees what it said.') && void api.takeBack(item.id).catch(failed),
-  react: (item, emoji) => void api.send(reader.whose, emoji, item.id).catch(failed),
+  edit: (item) => {
+    const begin = (first) => composer.edit(first, first.words ?? first.replyTo?.answer ?? first.text);
+    if (item.continues) void api.explain(item.continues).then((told) => begin(told.item)).catch(failed);
+    else begin(item);
+  },
+  takeBack: (item) => confirm('Delete this message for everyone?') && void api.takeBack(item.id).catch(failed),
+  react: (item, emoji) => void api.react(item.id, emoji).catch(failed),
   want: (hash) => void api.wantFile(hash).catch(failed),
   drop: (hash) => void api.dropFile(hash).catch(failed),
   lead: (id) => void api.explain(id).then(({ item }) => goTo(item)).catch(failed),

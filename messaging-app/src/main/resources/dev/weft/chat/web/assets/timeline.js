@@ -8,8 +8,6 @@ import * as words from './words.js';
 /** Messages of one author within this time stand under one name. */
 const TOGETHER_MILLIS = 5 * 60_000;
 const HUES = 12;
-/** Shorter messages are no part of a longer text. */
-const JOINED_CHARACTERS = 400;
 
 const MARKS = {
   all: '✓', some: '◔', none: '·', queued: '◷', sent: '↑', delivered: '✓', unknown: '?', expired: '✕',
@@ -153,8 +151,7 @@ function continues(before, item) {
     && words.isTalk(item)
     && words.whoOf(before.author) === words.whoOf(item.author)
     && new Date(item.at) - new Date(before.at) < TOGETHER_MILLIS;
-  // A long text became several messages, all written in one moment.
-  const isOneText = isNext && before.at === item.at && before.text?.length > JOINED_CHARACTERS;
+  const isOneText = isNext && item.continues !== undefined && item.continues === (before.continues ?? before.id);
   return isOneText ? 'follows joined' : isNext ? 'follows' : '';
 }
 

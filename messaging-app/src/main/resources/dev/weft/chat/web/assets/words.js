@@ -30,7 +30,7 @@ export function whereOf(machine, otherwise = 'somebody') {
   return machine?.person && machine.person !== name ? `${machine.person} (${name})` : name;
 }
 
-/** Answers that are one of these alone are reactions. */
+/** The reactions that the daemon accepts. */
 export const REACTIONS = ['👍', '❤️', '😂', '🎉', '👀', '✅'];
 
 /** Whether somebody said it. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.Origin;
-import dev.weft.chat.text.Addition;
 import dev.weft.chat.text.FileLink;
 import dev.weft.controlplane.identity.StandInCrypto;
 import dev.weft.controlplane.ledger.Author;
@@ -24,7 +23,7 @@ class OffersTest {
         Offers offers = new Offers(other.id, (room, member, time) -> false);
         String link = new FileLink("secret.txt", "ab".repeat(32), 10).toString();
         ConversationItem.Group original = message(author, link);
-        String deletion = "> alpha (" + original.id().shortText() + "): secret.txt\n" + Addition.TAKEN_BACK;
+        String deletion = "> alpha (" + original.id().shortText() + "): secret.txt\n✕ taken back";
         offers.takeBack(message(author, deletion));
         offers.takeBack(message(other, deletion));
         assertThat(offers.add(original)).isEmpty();

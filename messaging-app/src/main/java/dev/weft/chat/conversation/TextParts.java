@@ -1,6 +1,7 @@
-package dev.weft.chat.web;
+package dev.weft.chat.conversation;
 
-import dev.weft.chat.conversation.ChatLimits;
+import dev.weft.chat.text.Content;
+import dev.weft.chat.text.ContentCodec;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,9 +9,9 @@ import java.util.List;
  * Splits a text that is too long for one message into parts that concatenate to exactly the original. Splits after a
  * line if possible, otherwise after a word, and avoids splitting a user-perceived character.
  */
-final class TextParts {
+public final class TextParts {
     /** Maximum number of messages per text. */
-    static final int MAX_PARTS = 16;
+    public static final int MAX_PARTS = 16;
 
     /**
      * Earlier versions write and expect a non-canonical encoding for longer texts, and reject the canonical one as a
@@ -23,32 +24,46 @@ final class TextParts {
 
     private static final int ZERO_WIDTH_JOINER = 0x200d;
 
+    /** No part but the last is this short. */
+    private static final int MIN_CHARACTERS = 400;
+
     private TextParts() {}
 
-    /** Returns at least one part; more than {@link #MAX_PARTS} if the text is too long to send at once. */
-    static List<String> of(String text) {
+    /**
+     * The encoded messages: at least one, and more than {@link #MAX_PARTS} if the content is too long to send at once.
+     */
+    public static List<String> of(Content content) {
         List<String> parts = new ArrayList<>();
-        int start = 0;
-        while (start < text.length() && parts.size() <= MAX_PARTS) {
-            int end = fitting(text, start);
-            if (end < text.length()) {
-                end = goodEnd(text, start, end);
-            }
-            parts.add(text.substring(start, end));
-            start = end;
+        String rest = ContentCodec.encode(content);
+        while (parts.size() < MAX_PARTS && fitting(rest) < rest.length()) {
+            int end = goodEnd(rest, fitting(rest));
+            parts.add(rest.substring(0, end));
+            String words = rest.substring(end);
+            rest = ContentCodec.encode(
+                    content.isEdit()
+                            ? new Content(Content.Kind.EDIT_CONTINUED, content.target(), words)
+                            : Content.text(words));
         }
-        return parts.isEmpty() ? List.of(text) : List.copyOf(parts);
+        parts.add(rest);
+        return List.copyOf(parts);
     }
 
-    /** The end of the longest substring from {@code start} that fits in one message. */
-    private static int fitting(String text, int start) {
+    /** Whether a split could have produced this text as a part other than the last. */
+    public static boolean mayContinue(String text) {
+        return text.length() > MIN_CHARACTERS
+                && (Character.isWhitespace(text.charAt(text.length() - 1))
+                        || Texts.length(text) > ChatLimits.MAX_TEXT_BYTES - MIN_CHARACTERS);
+    }
+
+    /** The length of the longest prefix that fits in one message. */
+    private static int fitting(String text) {
         int bytes = 0;
-        int end = start;
+        int end = 0;
         while (end < text.length()) {
             int point = text.codePointAt(end);
             bytes += point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x10000 ? 3 : 4;
             int next = end + Character.charCount(point);
-            if (bytes > ChatLimits.MAX_TEXT_BYTES || next - start > MAX_CHARACTERS) {
+            if (bytes > ChatLimits.MAX_TEXT_BYTES || next > MAX_CHARACTERS) {
                 break;
             }
             end = next;
@@ -56,8 +71,8 @@ final class TextParts {
         return end;
     }
 
-    private static int goodEnd(String text, int start, int end) {
-        int least = start + (end - start) / MIN_SHARE;
+    private static int goodEnd(String text, int end) {
+        int least = end / MIN_SHARE;
         int line = text.lastIndexOf('\n', end - 1) + 1;
         if (line > least) {
             return line;

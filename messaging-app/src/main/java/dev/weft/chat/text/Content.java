@@ -1,0 +1,63 @@
+package dev.weft.chat.text;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a message means: a text, or an operation that names another message by its id. {@link ContentCodec} has the form
+ * in which it is signed and stored.
+ *
+ * @param target {@link Target#NONE} for a plain text
+ * @param words the author's own words, or the emoji; empty for a deletion
+ */
+public record Content(Kind kind, Target target, String words) {
+    /** The reactions that every version of the chat can show. */
+    public static final List<String> EMOJI = List.of("👍", "❤️", "😂", "🎉", "👀", "✅");
+
+    /** The variation selector for colour emoji, which only some keyboards insert. */
+    private static final String COLOURED = "\ufe0f";
+
+    /** Only a message's author can edit or delete it. */
+    public enum Kind {
+        TEXT,
+        REPLY,
+        REACTION,
+        EDIT,
+        /** The next piece of an edit that is too long for one message. */
+        EDIT_CONTINUED,
+        DELETION
+    }
+
+    /**
+     * The message that an operation refers to.
+     *
+     * @param author its author's name, for chats that do not have the message
+     * @param reference the short form of its id
+     */
+    public record Target(String author, String reference) {
+        public static final Target NONE = new Target("", "");
+    }
+
+    public static Content text(String words) {
+        return new Content(Kind.TEXT, Target.NONE, words);
+    }
+
+    /** Whether it changes how its target is shown, and is not shown itself. */
+    public boolean isAddition() {
+        return kind != Kind.TEXT && kind != Kind.REPLY;
+    }
+
+    public boolean isEdit() {
+        return kind == Kind.EDIT || kind == Kind.EDIT_CONTINUED;
+    }
+
+    /** The supported reaction that a text consists of, if any. */
+    public static Optional<String> emoji(String text) {
+        String typed = bare(text.strip());
+        return EMOJI.stream().filter(emoji -> bare(emoji).equals(typed)).findFirst();
+    }
+
+    static String bare(String emoji) {
+        return emoji.replace(COLOURED, "");
+    }
+}
