@@ -1,5 +1,6 @@
 package dev.weft.agent.cli;
 
+import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.AccessQuestion;
@@ -19,12 +20,13 @@ import picocli.CommandLine.Parameters;
 /** Explains a member's state. */
 @Command(
         name = "explain",
-        description = "Show the signed entries behind a member's state, or whether it may reach another, and why.",
+        description = "Explain why a member has its status, or whether it may reach another member.",
         footer = {
             "",
-            "From the invite to the present state: what the member wrote, the first ping that it did not answer, who",
-            "could not reach it, who declared it dead on which evidence, how it answered, who revoked it, and what this",
-            "machine did to its WireGuard peer. Times are by the clock of each entry's author.",
+            "Lists the signed entries about the member, from its invite to now: the first ping that it missed, who",
+            "could not reach it, who declared it dead and on what evidence, how it answered, who revoked it, and what",
+            "this machine did to its WireGuard peer. Each time comes from the clock of the entry's author; --json has",
+            "the exact times and the incarnation numbers.",
             "",
             "Examples:",
             "  weft explain node3",
@@ -71,25 +73,25 @@ final class ExplainCommand extends WeftCommand {
             explanation.peerChanges().stream()
                     .filter(change -> change.after() == after)
                     .forEach(change -> table.add(
-                            Table.Cell.of(change.time()),
+                            Table.Cell.of(TimeText.local(change.time())),
                             new Table.Cell(change.cause(), Style.DIM),
                             Table.Cell.of(change.text())));
             if (place < entries.size()) {
                 ExplanationJson.LineJson line = entries.get(place);
                 table.add(
-                        Table.Cell.of(line.time()),
+                        Table.Cell.of(TimeText.local(line.time())),
                         new Table.Cell(ShortRef.of(line.entry()), Style.DIM),
-                        new Table.Cell(line.text(), styleOf(line.kind())));
+                        new Table.Cell(TimeText.local(line.text()), styleOf(line.kind())));
             }
         }
         table.print(screen);
-        explanation.remarks().forEach(out()::println);
+        explanation.remarks().stream().map(TimeText::local).forEach(out()::println);
         out().println();
         // Highlight the state, since that is what the user asked about.
-        String state = " is " + explanation.status() + ", ";
+        String state = " is " + explanation.status() + " (";
         String painted =
-                " is " + Style.ofStatus(explanation.status()).paint(explanation.status(), screen.colour()) + ", ";
-        explanation.conclusion().forEach(sentence -> out().println(sentence.replace(state, painted)));
+                " is " + Style.ofStatus(explanation.status()).paint(explanation.status(), screen.colour()) + " (";
+        explanation.conclusion().forEach(sentence -> out().println(TimeText.local(sentence).replace(state, painted)));
     }
 
     private static Style styleOf(String kind) {

@@ -1,5 +1,6 @@
 package dev.weft.agent.cli;
 
+import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.cli.command.PageCommand;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.ForkText;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Command;
 /** Shows this node's status. */
 @Command(
         name = "status",
-        description = "Show the state of this machine in its network.",
+        description = "Show this machine's status and any warnings.",
         footer = {"", "Examples:", "  weft status", "  weft status --watch 5s", "  weft status --json"})
 final class StatusCommand extends PageCommand<StatusJson> {
     @Override
@@ -54,12 +55,12 @@ final class StatusCommand extends PageCommand<StatusJson> {
         facts.print(
                 "agent",
                 status.version() + ",",
-                "control plane " + status.controlPlane().kind());
+                "control plane " + status.controlPlane().kind().replace("nodeplane", "gossip"));
         if (!status.controlPlane().note().isEmpty()) {
             facts.print("note", Style.YELLOW, status.controlPlane().note());
         }
         status.warnings().forEach(warning -> facts.print("warning", Style.YELLOW, warning.text()));
-        status.forks().forEach(fork -> facts.print("fork", Style.YELLOW, ForkText.of(fork)));
+        status.forks().forEach(fork -> facts.print("fork", Style.YELLOW, TimeText.local(ForkText.of(fork))));
     }
 
     /** Members without a peer are mentioned only if there are tunnels to list as well. */

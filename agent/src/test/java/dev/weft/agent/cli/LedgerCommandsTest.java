@@ -1,5 +1,6 @@
 package dev.weft.agent.cli;
 
+import static dev.weft.agent.cli.text.TimeText.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -46,17 +47,17 @@ class LedgerCommandsTest {
         assertThat(lines.get(0)).matches("TIME +ENTRY +WHAT");
         assertThat(lines.get(2)).endsWith("  it joined, invited by node1");
         assertThat(lines.get(4))
-                .startsWith("2026-01-02T03:04:09Z  " + suspicion)
+                .startsWith(local("2026-01-02T03:04:09Z  ") + suspicion)
                 .endsWith("  node1 pinged it, and its host refused");
         assertThat(lines.get(5))
-                .isEqualTo("2026-01-02T03:04:09Z  aaaaaaaa/3  this machine recreated its WireGuard peer");
+                .isEqualTo(local("2026-01-02T03:04:09Z  aaaaaaaa/3  this machine recreated its WireGuard peer"));
         assertThat(lines.get(6))
-                .startsWith("2026-01-02T03:04:10Z  " + suspicion)
+                .startsWith(local("2026-01-02T03:04:10Z  ") + suspicion)
                 .endsWith("  node1 could not reach it (host refused for 1000 ms)");
         assertThat(lines.get(7)).endsWith("  node1 declared it dead, based on one suspicion: " + suspicion);
-        assertThat(lines.get(9)).isEqualTo("node2 is dead, as incarnation 2, since 2026-01-02T03:04:11Z.");
+        assertThat(lines.get(9)).isEqualTo(local("node2 is dead (since 2026-01-02T03:04:11Z)."));
         assertThat(lines.get(10))
-                .isEqualTo("Its tunnel answers all the same, so this machine keeps its WireGuard peer as it is.");
+                .isEqualTo("Its tunnel still responds, so this machine keeps its WireGuard peer.");
     }
 
     @Test
@@ -118,8 +119,8 @@ class LedgerCommandsTest {
         assertThat(json.get("wholeSince").asText()).isEqualTo("2026-01-02T03:04:14Z");
 
         assertThat(print("explain", "node2"))
-                .contains("(not everything that was said about it before 2026-01-02T03:04:14Z is still held");
-        assertThat(print("explain", "node1")).doesNotContain("still held");
+                .contains(local("(the history before 2026-01-02T03:04:14Z is incomplete"));
+        assertThat(print("explain", "node1")).doesNotContain("incomplete");
     }
 
     @Test

@@ -34,7 +34,7 @@ class AgentPagePastTest extends PageInBrowser {
         assertThat(CommandRun.in(folder, "ledger", "--at", at).out()).containsPattern("build-2 +suspect");
 
         browser.press(BACK);
-        browser.awaitText("#happened", "printer left for good");
+        browser.awaitText("#happened", "printer left the network");
         browser.click("#mark");
         browser.run("document.getElementById('slider').focus()");
         browser.press(BACK);
@@ -44,7 +44,7 @@ class AgentPagePastTest extends PageInBrowser {
         browser.awaitText("#headline", "1 of 9 members were in trouble");
         browser.click("#members tbody button");
         browser.awaitText("#detail", "(1 later entry not shown)");
-        assertThat(browser.text("#detail")).contains("mail declared it dead").doesNotContain("alive again");
+        assertThat(browser.text("#detail")).contains("mail declared it dead").doesNotContain("came back online");
         browser.picture("agent-past");
 
         String sent = browser.address();

@@ -2,6 +2,7 @@ package dev.weft.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.testing.MadeUpMesh;
@@ -90,7 +91,7 @@ class AgentPageTest extends PageInBrowser {
         show(office(), TUNNELS);
         open("");
         browser.click("#members tbody button");
-        browser.awaitText("#detail", "build-2 is dead, as incarnation 2, since ");
+        browser.awaitText("#detail", "build-2 is dead (since ");
         browser.picture("agent-explained");
         String lines = browser.run("return [...document.querySelectorAll('.chain li')].map(e =>"
                         + " ['time', 'code', '.text'].map(part => e.querySelector(part).textContent).join('  '))"
@@ -99,7 +100,7 @@ class AgentPageTest extends PageInBrowser {
 
         String command = CommandRun.in(folder, "explain", "build-2").out();
 
-        assertThat(lines.lines())
+        assertThat(TimeText.local(lines).lines())
                 .hasSizeGreaterThan(6)
                 .containsExactlyElementsOf(command.lines()
                         .skip(1)

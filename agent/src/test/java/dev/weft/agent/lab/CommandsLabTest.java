@@ -63,7 +63,7 @@ class CommandsLabTest {
         lab.start(List.of(2));
         assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(BOTH))).isTrue();
         String returned = weft(1, "", "explain", "node2").output();
-        assertThat(returned).contains("node1 declared it dead, based on", "it is back: alive again as incarnation ");
+        assertThat(returned).contains("node1 declared it dead, based on", "it came back online");
         Figures.tell(returned);
 
         weft(2, "", "down");

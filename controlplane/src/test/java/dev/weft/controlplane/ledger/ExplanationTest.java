@@ -62,9 +62,9 @@ class ExplanationTest extends LedgerStory {
         assertThat(explanation.leftOut()).isZero();
         assertThat(texts(anna))
                 .containsExactly(
-                        "founder issued the invite f71364f6 for 10 machines, good until 2023-11-14T23:13:20Z",
+                        "founder issued the invite f71364f6 for 10 machines, valid until 2023-11-14T23:13:20Z",
                         "it joined, invited by founder",
-                        "it announced itself as incarnation 2 (called anna)",
+                        "it announced itself (called anna)",
                         "boris could not reach it (host refused)",
                         "founder could not reach it (no answer)",
                         "founder declared it dead, based on 2 suspicions: "
@@ -86,7 +86,7 @@ class ExplanationTest extends LedgerStory {
         take(next(anna).announce("anna"));
 
         assertThat(explain(anna).member().status()).isEqualTo(MemberStatus.ALIVE);
-        assertThat(texts(anna)).endsWith("it is back: alive again as incarnation 3");
+        assertThat(texts(anna)).endsWith("it came back online");
     }
 
     @Test
@@ -109,7 +109,7 @@ class ExplanationTest extends LedgerStory {
                         time(verdict) + " founder dead " + verdict.ref(),
                         time(back) + " anna announced " + back.ref());
         assertThat(lines.get(5).cites()).containsExactly(second.ref(), first.ref());
-        assertThat(texts(anna)).endsWith("it is back: alive again as incarnation 3");
+        assertThat(texts(anna)).endsWith("it came back online");
         assertThat(explain(anna).wholeSince()).isNull();
     }
 
@@ -124,7 +124,7 @@ class ExplanationTest extends LedgerStory {
         take(next(anna).announce("anna"));
 
         assertThat(texts(anna))
-                .endsWith("boris could not reach it (no answer)", "it answered: alive again as incarnation 3");
+                .endsWith("boris could not reach it (no answer)", "it answered, which cleared the suspicion");
     }
 
     @Test
@@ -136,8 +136,8 @@ class ExplanationTest extends LedgerStory {
 
         assertThat(texts(anna))
                 .containsSubsequence(
-                        "it announced itself as incarnation 2 (called anna)",
-                        "founder pinged it, and no answer came",
+                        "it announced itself (called anna)",
+                        "founder pinged it, and got no answer",
                         "boris could not reach it (host refused for 61 ms)",
                         "founder could not reach it (no answer for 712 ms)");
         List<Explanation.Line> lines = explain(anna).lines();
@@ -154,7 +154,7 @@ class ExplanationTest extends LedgerStory {
     void newFactsAreNoAnswer() {
         foundWithTwoMembers();
         take(next(anna).announce("anya"));
-        assertThat(texts(anna)).endsWith("it announced itself as incarnation 3 (now called anya)");
+        assertThat(texts(anna)).endsWith("it announced itself (now called anya)");
     }
 
     @Test
@@ -164,7 +164,7 @@ class ExplanationTest extends LedgerStory {
         take(next(anna).announce("anna"));
         take(next(boris).suspect(before));
         assertThat(texts(anna))
-                .endsWith("boris could not reach it (no answer)", "it announced itself as incarnation 3");
+                .endsWith("boris could not reach it (no answer)", "it announced itself");
     }
 
     @Test
@@ -209,7 +209,7 @@ class ExplanationTest extends LedgerStory {
         foundWithTwoMembers();
         take(next(anna).write(new Left()));
         assertThat(explain(anna).member().status()).isEqualTo(MemberStatus.LEFT);
-        assertThat(texts(anna)).endsWith("it left for good");
+        assertThat(texts(anna)).endsWith("it left the network");
     }
 
     @Test
@@ -219,7 +219,7 @@ class ExplanationTest extends LedgerStory {
         take(next(anna).announce("anna"));
         take(next(boris).suspect(Author.lifeOf(anna.head())));
         assertThat(explain(anna).member().status()).isEqualTo(MemberStatus.LEFT);
-        assertThat(texts(anna)).endsWith("it left for good");
+        assertThat(texts(anna)).endsWith("it left the network");
         assertThat(explain(anna).leftOut()).isEqualTo(1);
     }
 
@@ -249,8 +249,8 @@ class ExplanationTest extends LedgerStory {
         String mark = " (one of 2 entries that it signed as number 3: it was cloned or rolled back)";
         assertThat(texts(anna))
                 .contains(
-                        "it announced itself as incarnation 3" + mark,
-                        "it announced itself as incarnation 3 (now called anna-clone)" + mark)
+                        "it announced itself" + mark,
+                        "it announced itself (now called anna-clone)" + mark)
                 .filteredOn(text -> text.equals("boris could not reach it (no answer)"))
                 .hasSize(2);
     }
@@ -298,9 +298,9 @@ class ExplanationTest extends LedgerStory {
 
         assertThat(texts)
                 .hasSize(9)
-                .contains("it is back: alive again as incarnation 4")
+                .contains("it came back online")
                 .anyMatch(text -> text.startsWith("founder declared it dead"))
-                .endsWith("it announced itself as incarnation 13");
+                .endsWith("it announced itself");
         assertThat(explain(anna).leftOut()).isEqualTo(8);
     }
 

@@ -12,6 +12,7 @@ public final class PlainReason {
             // "its entries count up to number 7", "contradicts entry 3": in parentheses, or after a comma or semicolon.
             Pattern.compile(" ?\\([^()]*\\b(entry|entries|incarnation|feed)\\b[^()]*\\)"),
             Pattern.compile("(alive again|announced itself) as incarnation \\d+"),
+            Pattern.compile("^it (came back online|answered, which cleared the suspicion|announced itself(?= \\(|$))"),
             Pattern.compile(", (based|resting) on .*"),
             Pattern.compile("[,;] [^,;]*\\b(entry|entries|incarnation|feed)\\b[^,;]*"),
             // Text that only repeats the event.

@@ -22,7 +22,23 @@ public record TimeText(Instant now, ZoneId zone) {
 
     private static final Pattern FORM = Pattern.compile(
             "(?:(today|yesterday|\\d{4}-\\d{2}-\\d{2})(?:[ t]+|$))?(?:at )?(?:(\\d{1,2}):(\\d{2})(?::(\\d{2}))?)?");
-    private static final DateTimeFormatter SHOWN = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss xxx", Locale.ROOT);
+    private static final Pattern TIMESTAMP = Pattern.compile("\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d+)?Z");
+    private static final String LOCAL_PATTERN = "uuuu-MM-dd HH:mm:ss";
+    private static final DateTimeFormatter LOCAL = DateTimeFormatter.ofPattern(LOCAL_PATTERN, Locale.ROOT);
+    private static final DateTimeFormatter SHOWN = DateTimeFormatter.ofPattern(LOCAL_PATTERN + " xxx", Locale.ROOT);
+
+    /** Rewrites the RFC 3339 times in a text as users read and type them: {@code 2026-12-18 10:30:00}, local time. */
+    public static String local(String text) {
+        return local(text, ZoneId.systemDefault());
+    }
+
+    static String local(String text, ZoneId zone) {
+        return TIMESTAMP
+                .matcher(text)
+                .replaceAll(found -> exact(found.group())
+                        .map(time -> LOCAL.format(time.atZone(zone)))
+                        .orElse(found.group()));
+    }
 
     Optional<Instant> parse(String typed) {
         String text = typed.strip().replaceAll("[\\s\u00a0]+", " ");

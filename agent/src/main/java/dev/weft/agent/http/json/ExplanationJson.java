@@ -162,8 +162,8 @@ public record ExplanationJson(
                 yield !hasPeer
                         ? "This machine has no WireGuard peer for it."
                         : answers
-                                ? "Its tunnel answers all the same, so this machine keeps its WireGuard peer as it is."
-                                : "Its tunnel does not answer either, so programs here cannot reach it.";
+                                ? "Its tunnel still responds, so this machine keeps its WireGuard peer."
+                                : "Its tunnel does not respond either, so programs here cannot reach it.";
             }
             case LEFT, REVOKED ->
                 hasPeer
@@ -180,8 +180,7 @@ public record ExplanationJson(
             remarks.add("(" + leftOut + " more entries about it are not shown; 'weft ledger' has them)");
         }
         if (wholeSince != null) {
-            remarks.add("(not everything that was said about it before " + wholeSince
-                    + " is still held: earlier lives, suspicions and verdicts may be missing)");
+            remarks.add("(the history before " + wholeSince + " is incomplete: older entries about it have been pruned)");
         }
         return remarks;
     }
@@ -189,7 +188,7 @@ public record ExplanationJson(
     /** A summary of the entries for the user. */
     @JsonProperty
     public List<String> conclusion() {
-        String state = name + " is " + status + ", as incarnation " + incarnation + ", since " + since + ".";
+        String state = name + " is " + status + " (since " + since + ").";
         return Stream.of(state, note == null ? null : "Note: " + note + ".", peer)
                 .filter(Objects::nonNull)
                 .toList();
@@ -199,8 +198,8 @@ public record ExplanationJson(
         if (ledger == shown) {
             return null;
         } else if (ledger == MemberStatus.DEAD && shown == MemberStatus.SUSPECT) {
-            return "the ledger says dead; this node shows suspect until its own probe has failed too, or the node answers";
+            return "the ledger says dead; this machine shows suspect until its own probe fails or the member answers";
         }
-        return "the ledger says " + ledger.word() + "; this node is about to show it";
+        return "the ledger says " + ledger.word() + "; this machine is about to show that";
     }
 }

@@ -40,7 +40,7 @@ public final class EntryText {
                 Announced announced = (Announced) event;
                 yield "announced itself as " + announced.name() + at(announced.endpoints());
             }
-            case LEFT -> "left for good";
+            case LEFT -> "left the network";
             case SUSPECTED -> suspected((Suspected) event);
             case DEAD -> {
                 Dead dead = (Dead) event;
@@ -50,8 +50,8 @@ public final class EntryText {
             case INVITE_WITHDRAWN -> "withdrew the invite " + Invite.nameOf(((InviteWithdrawn) event).inviteKey());
             case REVOKED -> revoked((Revoked) event);
             case CHECKPOINT ->
-                "said that of its older entries only "
-                        + (((Checkpoint) event).kept().size() + 1) + " still matter";
+                "wrote a checkpoint that keeps "
+                        + (((Checkpoint) event).kept().size() + 1) + " of its older entries";
             case CLOCK_WAS_AHEAD ->
                 "said that its clock was ahead by "
                         + duration(Duration.ofMillis(((ClockWasAhead) event).aheadMillis()))
@@ -88,7 +88,7 @@ public final class EntryText {
 
     private static String invite(Invite invite) {
         String uses = invite.uses() == 1 ? "one machine" : invite.uses() + " machines";
-        return "the invite " + invite.name() + " for " + uses + (invite.admin() ? ", as admin" : "") + ", good until "
+        return "the invite " + invite.name() + " for " + uses + (invite.admin() ? ", as admin" : "") + ", valid until "
                 + HybridTime.toInstant(HybridTime.of(invite.expiresAtMillis()));
     }
 

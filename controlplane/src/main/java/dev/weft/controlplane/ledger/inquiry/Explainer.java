@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger.inquiry;
 
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -113,16 +114,15 @@ final class Explainer {
         if (before == null || !(incarnationRecord.event() instanceof Announced announced)) {
             add(entry, "it " + text.of(incarnationRecord.event()) + incarnationHistory.contradiction(entry), List.of());
         } else {
-            String facts = changes(before, announced);
             String what;
             if (before.wasDeadBefore(entry)) {
-                what = "is back: alive again as incarnation ";
+                what = "it came back online";
             } else if (before.wasAccusedBefore(entry)) {
-                what = "answered: alive again as incarnation ";
+                what = "it answered, which cleared the suspicion";
             } else {
-                what = "announced itself as incarnation ";
+                what = "it announced itself";
             }
-            add(entry, "it " + what + entry.sequence() + facts + incarnationHistory.contradiction(entry), List.of());
+            add(entry, what + changes(before, announced) + incarnationHistory.contradiction(entry), List.of());
         }
     }
 
@@ -135,16 +135,23 @@ final class Explainer {
             changed.add("now called " + announced.name());
         }
         if (!last.wireguardKey().equals(announced.wireguardKey())) {
-            changed.add("with another WireGuard key");
+            changed.add("new WireGuard key");
         }
         if (!last.endpoints().equals(announced.endpoints())
                 || !last.controlEndpoints().equals(announced.controlEndpoints())) {
-            changed.add("with different addresses");
+            changed.add("addresses changed");
         }
-        if (!last.services().equals(announced.services())) {
-            changed.add("with other services");
+        if (!offered(last).equals(offered(announced))) {
+            changed.add("services changed");
         }
         return changed.isEmpty() ? "" : " (" + String.join(", ", changed) + ")";
+    }
+
+    /** The mesh service carries the agent's own state, which is nothing that the member offers. */
+    private static List<Service> offered(Announced announced) {
+        return announced.services().stream()
+                .filter(service -> !service.name().equals(Service.MESH))
+                .toList();
     }
 
     /** Reports the earliest unanswered ping that the accusers mention. */
@@ -158,7 +165,7 @@ final class Explainer {
                     Instant at = probedAt(first);
                     String what = suspected.evidence() == Evidence.REFUSED
                             ? " pinged it, and its host refused"
-                            : " pinged it, and no answer came";
+                            : " pinged it, and got no answer";
                     lines.add(new Line(
                             first.ref(),
                             at == null ? times.at(first.entry()) : at,
