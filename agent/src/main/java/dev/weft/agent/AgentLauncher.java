@@ -17,6 +17,7 @@ import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.KeyFileException;
@@ -57,7 +58,11 @@ public final class AgentLauncher {
             refuseAfterLeaving(plane.snapshot(), paths);
             paths.prepareSocket(owner);
             daemon = AgentDaemon.start(
-                    parts(plane, paths, config, hook), version, text, config.interfaceName(), listen(paths, config));
+                    parts(plane, paths, config, hook, version),
+                    version,
+                    text,
+                    config.interfaceName(),
+                    listen(paths, config));
         } catch (RuntimeException e) {
             plane.close();
             throw e;
@@ -132,7 +137,8 @@ public final class AgentLauncher {
         return NodePlane.open(paths.stateFolder(), NodePlaneConfig.of(new InetSocketAddress(config.controlPort())));
     }
 
-    private static AgentDaemon.Parts parts(NodePlane plane, AgentPaths paths, AgentConfig config, EventHook hook) {
+    private static AgentDaemon.Parts parts(
+            NodePlane plane, AgentPaths paths, AgentConfig config, EventHook hook, String version) {
         Clock clock = Clock.system();
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), () -> Instant.ofEpochSecond(clock.epochSeconds()));
@@ -143,6 +149,7 @@ public final class AgentLauncher {
                 dataplane,
                 new FactsSource(config, plane.wireguardPublicKey(), new SlowStart(ProcessAge::millis)).with(() -> {
                     Map<String, String> attributes = new TreeMap<>(keeper.attributes());
+                    attributes.put(Service.MESH_VERSION, version);
                     attributes.putAll(dataplane.attributes());
                     return attributes;
                 }),

@@ -98,6 +98,10 @@ final class FactsSource {
         if (!saysOfRules) {
             mesh.remove(Service.MESH_RULES);
         }
+        // The version is for display only, so it gives way to everything else.
+        if (!saysOfRules || mesh.size() > Service.MAX_ATTRIBUTES) {
+            mesh.remove(Service.MESH_VERSION);
+        }
         if (!mesh.isEmpty()) {
             services.add(new Service(Service.MESH, config.listenPort(), mesh));
         }

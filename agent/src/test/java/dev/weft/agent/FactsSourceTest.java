@@ -65,7 +65,7 @@ class FactsSourceTest {
     void whatItSaysOfRulesTakesNoPlaceOfAService() throws IOException {
         Files.writeString(file, "");
         FactsSource source = new FactsSource(AgentConfigReader.read(file, "node1"), Samples.key(1))
-                .with(() -> Map.of(Service.MESH_RULES, Service.RULES_ABLE));
+                .with(() -> Map.of(Service.MESH_RULES, Service.RULES_ABLE, Service.MESH_VERSION, "1.2"));
         List<Service> own = IntStream.rangeClosed(1, LocalFacts.MAX_SERVICES)
                 .mapToObj(number -> new Service("x" + number, number, Map.of()))
                 .toList();
@@ -74,6 +74,20 @@ class FactsSourceTest {
         assertThat(source.facts(LOCAL, Reach.NONE, own.subList(1, own.size())).services())
                 .hasSize(LocalFacts.MAX_SERVICES)
                 .anyMatch(service -> service.name().equals(Service.MESH));
+    }
+
+    @Test
+    void theVersionGivesWayToOtherAttributes() throws IOException {
+        Files.writeString(file, "");
+        Map<String, String> attributes = new TreeMap<>(Map.of(Service.MESH_VERSION, "1.2"));
+        FactsSource source =
+                new FactsSource(AgentConfigReader.read(file, "node1"), Samples.key(1)).with(() -> attributes);
+        assertThat(source.facts(LOCAL, Reach.NONE, List.of()).services().get(0).attributes())
+                .containsEntry(Service.MESH_VERSION, "1.2");
+        IntStream.range(0, Service.MAX_ATTRIBUTES).forEach(number -> attributes.put("a" + number, "x"));
+        assertThat(source.facts(LOCAL, Reach.NONE, List.of()).services().get(0).attributes())
+                .hasSize(Service.MAX_ATTRIBUTES)
+                .doesNotContainKey(Service.MESH_VERSION);
     }
 
     @Test

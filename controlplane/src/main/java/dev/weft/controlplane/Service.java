@@ -46,6 +46,9 @@ public record Service(String name, int port, Map<String, String> attributes) {
      */
     public static final String MESH_RULES = "rules";
 
+    /** An attribute of {@link #MESH}: the agent's version, for display only. Older agents omit it. */
+    public static final String MESH_VERSION = "version";
+
     public static final String RULES_ENFORCED = "enforced";
     public static final String RULES_ABLE = "able";
 

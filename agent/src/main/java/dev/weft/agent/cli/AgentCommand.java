@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
         description = "Run the agent in the foreground, with its log on standard error.",
         footer = {
             "",
-            "Needs root, or the capability CAP_NET_ADMIN. Ends cleanly on SIGTERM and leaves the interface as it is,",
-            "so that sessions survive a restart; 'weft down' takes it away.",
+            "Needs root, or the capability CAP_NET_ADMIN. Exits cleanly on SIGTERM and leaves the interface as it is,",
+            "so that sessions survive a restart; 'weft down' removes it.",
             "",
             "Examples:",
             "  weft agent",

@@ -14,10 +14,10 @@ import picocli.CommandLine.Option;
 /** Prints the URL of the agent's page, or opens it. */
 @Command(
         name = "page",
-        description = "Print the address of the page that shows this network in a browser, or open it.",
+        description = "Show this network in a browser.",
         footer = {
             "",
-            "The page shows the members and their tunnels as they are and as they were, and explains each state. It works",
+            "Prints the page's address. The page shows the members, their tunnels and their history. It works",
             "in browsers on this machine, changes nothing, and needs no login.",
             "",
             "Examples:",

@@ -36,12 +36,11 @@ import picocli.CommandLine.Option;
 /** Checks this machine from the agent's point of view. */
 @Command(
         name = "doctor",
-        description = "Look at this machine as the agent would: what is fine, what is not, and what to do.",
+        description = "Check this machine for problems, and say how to fix them.",
         footer = {
             "",
-            "Works with the agent running or not; as root it sees more. It changes nothing, and asks nobody but this",
-            "machine and, while no agent runs, members that it knows (a ping each). Ends with 1 when something is in",
-            "the way.",
+            "Works with the agent running or not; as root it sees more. It changes nothing. If no agent is running,",
+            "it pings each known member once; it contacts nobody else. Exits with 1 if it finds a problem.",
             "",
             "Examples:",
             "  weft doctor",
@@ -70,7 +69,7 @@ final class DoctorCommand extends WeftCommand {
         }
         if (troubles > 0) {
             out().flush();
-            err().println("weft: " + troubles + (troubles == 1 ? " thing is" : " things are") + " in the way");
+            err().println("weft: " + troubles + (troubles == 1 ? " problem" : " problems") + " found");
             endWith(ExitCode.FAILED);
         }
     }
@@ -133,7 +132,7 @@ final class DoctorCommand extends WeftCommand {
                     "network", Finding.State.NOTE, "this user may not see " + state + ": run this as root"));
         } else if (!Setup.exists(state)) {
             findings.add(new Finding(
-                    "network", Finding.State.NOTE, "none yet: 'weft init' founds one, 'weft join' joins one"));
+                    "network", Finding.State.NOTE, "none yet: 'weft init' creates one, 'weft join' joins one"));
         } else {
             return ofMember(doctor, config, paths);
         }

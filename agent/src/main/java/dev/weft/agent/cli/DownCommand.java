@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 /** Removes the interface. */
 @Command(
         name = "down",
-        description = "Take away the interface and everything else that the agent made, and end the agent.",
+        description = "Stop the agent, and remove the interface and everything else that it set up.",
         footer = {
             "",
             "The machine stays a member: 'weft up' brings it back, as does the next start of the machine. Until then the",

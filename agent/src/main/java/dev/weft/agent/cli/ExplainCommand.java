@@ -1,6 +1,5 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.AccessQuestion;
@@ -8,6 +7,7 @@ import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.ShortRef;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
+import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.rules.AccessJson;
 import java.util.List;
@@ -91,7 +91,9 @@ final class ExplainCommand extends WeftCommand {
         String state = " is " + explanation.status() + " (";
         String painted =
                 " is " + Style.ofStatus(explanation.status()).paint(explanation.status(), screen.colour()) + " (";
-        explanation.conclusion().forEach(sentence -> out().println(TimeText.local(sentence).replace(state, painted)));
+        explanation
+                .conclusion()
+                .forEach(sentence -> out().println(TimeText.local(sentence).replace(state, painted)));
     }
 
     private static Style styleOf(String kind) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 /** Writes the members file of a static control plane. */
 @Command(
         name = "export",
-        description = "Write all members to a file, signed by this machine, for machines on a static control plane.",
+        description = "Write a signed list of the members, for a static control plane.",
         footer = {
             "",
             "It holds no secret, and it works only whole and unchanged. Copy it any way you like.",
@@ -26,7 +26,7 @@ final class ExportCommand extends WeftCommand {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "Write there, in one go, instead of to standard output.")
+            description = "Write to this file, atomically, instead of to standard output.")
     private @Nullable Path output;
 
     @Override

@@ -11,9 +11,11 @@ import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.json.LedgerJson;
+import dev.weft.agent.http.json.LedgerJson.DisputeJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +26,13 @@ import picocli.CommandLine.ParameterException;
 /** Lists the ledger's entries, or the members at a past time. */
 @Command(
         name = "ledger",
-        description = "List the newest entries of the ledger, or show the members as they were at a time.",
+        description = "Show the network's history, or the members at a past time.",
         footer = {
             "",
             "Kinds: genesis, admission, invite-issued, invite-withdrawn, announced, left, suspected, dead, revoked,",
-            "checkpoint, clock-was-ahead, access-rules; kind-N for one that this version does not know. Times are by the",
-            "clock of each entry's author; --at replays the entries that are not later, and says so when some are no",
-            "longer held.",
+            "checkpoint, clock-was-ahead, access-rules; kind-N for one that this version does not know. Each time comes",
+            "from the clock of the entry's author. --at shows what this machine knew at that time, and what the other",
+            "side of a partition saw instead.",
             "",
             "Examples:",
             "  weft ledger --author node3 --kind suspected",
@@ -58,7 +60,7 @@ final class LedgerCommand extends WeftCommand {
             names = "--at",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "Show the members as they were then: " + TimeText.EXAMPLES + ".")
+            description = "Show the members as this machine saw them then: " + TimeText.EXAMPLES + ".")
     private TimeConverter.@Nullable Moment at;
 
     @Option(names = "--json", description = "Print JSON.")
@@ -73,7 +75,8 @@ final class LedgerCommand extends WeftCommand {
             String at,
             List<MemberJson> members,
             List<NamedNodeJson> unknown,
-            @Nullable String wholeSince) {}
+            @Nullable String wholeSince,
+            List<DisputeJson> disputes) {}
 
     @Override
     protected void run() {
@@ -107,11 +110,11 @@ final class LedgerCommand extends WeftCommand {
                 .wrapping();
         ledger.entries()
                 .forEach(entry -> table.add(
-                        Table.Cell.of(entry.time()),
+                        Table.Cell.of(TimeText.local(entry.time())),
                         Table.Cell.of(entry.authorName()),
                         new Table.Cell(ShortRef.of(entry.entry()), Style.DIM),
                         Table.Cell.of(entry.kind()),
-                        Table.Cell.of(entry.text())));
+                        Table.Cell.of(TimeText.local(entry.text()))));
         table.print(screen());
         int hidden = ledger.total() - ledger.entries().size();
         if (after == null && hidden > 0) {
@@ -126,12 +129,15 @@ final class LedgerCommand extends WeftCommand {
     }
 
     private void showPast(Instant time, String shown) {
-        String path = new Query("/v1/ledger").with("at", time).with("limit", 1).toString();
+        // The list shows whole seconds, and a time copied from it should include that entry.
+        Instant end = shown.isEmpty() ? time : time.plusMillis(999);
+        String path = new Query("/v1/ledger").with("at", end).with("limit", 1).toString();
         LedgerJson ledger = ask(agent -> agent.get(path, LedgerJson.class));
         List<MemberJson> members = ledger.members() == null ? List.of() : ledger.members();
         List<NamedNodeJson> unknown = ledger.unknown() == null ? List.of() : ledger.unknown();
+        List<DisputeJson> disputes = ledger.disputes() == null ? List.of() : ledger.disputes();
         if (json) {
-            printJson(new PastMembers(time.toString(), members, unknown, ledger.wholeSince()));
+            printJson(new PastMembers(time.toString(), members, unknown, ledger.wholeSince(), disputes));
             return;
         }
         if (!shown.isEmpty()) {
@@ -140,14 +146,21 @@ final class LedgerCommand extends WeftCommand {
         if (!members.isEmpty()) {
             MembersCommand.print(members, false, screen());
         } else if (unknown.isEmpty()) {
-            out().println("nobody was a member at " + time);
+            out().println(TimeText.local("the network had no members at " + time));
+        }
+        if (!disputes.isEmpty()) {
+            out().println("Other members saw it differently; this machine learned that only later:");
+            disputes.stream()
+                    .sorted(Comparator.comparing(DisputeJson::name, NaturalOrder.INSTANCE))
+                    .forEach(dispute -> out().println("  " + dispute.name() + " was " + dispute.status() + " for "
+                            + names(dispute.by())));
         }
         if (ledger.wholeSince() != null) {
-            out().println("Not all entries from that time are still held; since " + ledger.wholeSince() + " all are.");
-            String rest = unknown.isEmpty()
-                    ? "What is shown is certain."
-                    : "Also members, in a state that is no longer known: " + names(unknown) + ".";
-            out().println(rest);
+            out().println(TimeText.local("The history before " + ledger.wholeSince() + " is incomplete."));
+            out().println(
+                            unknown.isEmpty()
+                                    ? "The statuses above are not affected."
+                                    : "Members whose status at that time is no longer known: " + names(unknown) + ".");
         }
     }
 

@@ -18,12 +18,12 @@ import picocli.CommandLine.Command;
 /** Lists the members. */
 @Command(
         name = "members",
-        description = "List the members of the network: what the ledger says of each, and what WireGuard says.",
+        description = "List the members with their status, tunnel and addresses.",
         footer = {
             "",
             "STATUS is the membership (alive, suspect, dead, left, revoked); TUNNEL is the link from this machine",
-            "(up, down, unknown, relayed and through whom, or - where this machine has no peer for the member), RTT how",
-            "long a probe inside of it took. Membership and tunnel are two different facts; 'weft status' says what may be",
+            "(up, down, unknown, relayed and through whom, or - where this machine has no peer for the member), RTT the",
+            "round-trip time inside it. Membership and tunnel are two different facts; 'weft status' says what may be",
             "wrong with a tunnel that is down. A forked member's state was used twice; 'weft status' says what to do.",
             "On a narrow terminal some columns are left out.",
             "",

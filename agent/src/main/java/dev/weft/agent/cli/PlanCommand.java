@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 /** Shows the plan. */
 @Command(
         name = "plan",
-        description = "Show what the agent would change now to bring the interface to what the membership says.",
+        description = "Show the agent's pending changes to the WireGuard interface.",
         footer = {"", "Examples:", "  weft plan", "  weft plan --json"})
 final class PlanCommand extends WeftCommand {
     @Option(names = "--json", description = "Print JSON.")

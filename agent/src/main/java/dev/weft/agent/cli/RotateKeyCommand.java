@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 /** Gives the interface a new key. */
 @Command(
         name = "rotate-key",
-        description = "Give this machine's WireGuard interface a new key, and tell the others.",
+        description = "Replace this machine's WireGuard key.",
         footer = {
             "",
             "Mesh addresses, name and identity stay. The tunnels of this machine begin new sessions at once; those between",

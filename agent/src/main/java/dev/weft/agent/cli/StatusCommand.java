@@ -1,12 +1,12 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.cli.command.PageCommand;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.ForkText;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
+import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;

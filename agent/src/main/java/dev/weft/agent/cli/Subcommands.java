@@ -15,43 +15,61 @@ import dev.weft.agent.lab.command.LabCommand;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
  * The commands of {@code weft}. Building them all takes longer than most take to run, so only the requested one is
  * built.
  */
 record Subcommands(List<Subcommand> list) {
-    private record Subcommand(String name, Class<?> type) {}
+    /** The sections of the help, in order. */
+    private enum Task {
+        EVERYDAY("Everyday"),
+        MEMBERSHIP("Add and remove machines"),
+        ACCESS("Access and keys"),
+        MACHINE("Run this machine"),
+        HISTORY("Inspect and experiment"),
+        PLANES("Control planes"),
+        HELP("Help");
+
+        private final String heading;
+
+        Task(String heading) {
+            this.heading = heading;
+        }
+    }
+
+    private record Subcommand(Task task, String name, Class<?> type) {}
 
     /** In the order that the help lists them. */
     static final Subcommands ALL = new Subcommands(List.of(
-            new Subcommand("init", InitCommand.class),
-            new Subcommand("invite", InviteCommand.class),
-            new Subcommand("revoke", RevokeCommand.class),
-            new Subcommand("join", JoinCommand.class),
-            new Subcommand("agent", AgentCommand.class),
-            new Subcommand("coordinator", CoordinatorCommand.class),
-            new Subcommand("status", StatusCommand.class),
-            new Subcommand("whoami", WhoamiCommand.class),
-            new Subcommand("members", MembersCommand.class),
-            new Subcommand("explain", ExplainCommand.class),
-            new Subcommand("ledger", LedgerCommand.class),
-            new Subcommand("page", BrowserCommand.class),
-            new Subcommand("plan", PlanCommand.class),
-            new Subcommand("plane", PlaneCommand.class),
-            new Subcommand("rules", RulesCommand.class),
-            new Subcommand("export", ExportCommand.class),
-            new Subcommand("doctor", DoctorCommand.class),
-            new Subcommand("rotate-key", RotateKeyCommand.class),
-            new Subcommand("hosts", HostsCommand.class),
-            new Subcommand("config", ConfigCommand.class),
-            new Subcommand("leave", LeaveCommand.class),
-            new Subcommand("up", UpCommand.class),
-            new Subcommand("down", DownCommand.class),
-            new Subcommand("lab", LabCommand.class),
-            new Subcommand("completion", CompletionCommand.class),
-            new Subcommand("help", HelpCommand.class),
-            new Subcommand("take-over", TakeOverCommand.class)));
+            new Subcommand(Task.EVERYDAY, "status", StatusCommand.class),
+            new Subcommand(Task.EVERYDAY, "members", MembersCommand.class),
+            new Subcommand(Task.EVERYDAY, "page", BrowserCommand.class),
+            new Subcommand(Task.EVERYDAY, "explain", ExplainCommand.class),
+            new Subcommand(Task.EVERYDAY, "doctor", DoctorCommand.class),
+            new Subcommand(Task.MEMBERSHIP, "init", InitCommand.class),
+            new Subcommand(Task.MEMBERSHIP, "invite", InviteCommand.class),
+            new Subcommand(Task.MEMBERSHIP, "join", JoinCommand.class),
+            new Subcommand(Task.MEMBERSHIP, "revoke", RevokeCommand.class),
+            new Subcommand(Task.MEMBERSHIP, "leave", LeaveCommand.class),
+            new Subcommand(Task.ACCESS, "rules", RulesCommand.class),
+            new Subcommand(Task.ACCESS, "rotate-key", RotateKeyCommand.class),
+            new Subcommand(Task.MACHINE, "up", UpCommand.class),
+            new Subcommand(Task.MACHINE, "down", DownCommand.class),
+            new Subcommand(Task.MACHINE, "agent", AgentCommand.class),
+            new Subcommand(Task.MACHINE, "config", ConfigCommand.class),
+            new Subcommand(Task.MACHINE, "whoami", WhoamiCommand.class),
+            new Subcommand(Task.MACHINE, "hosts", HostsCommand.class),
+            new Subcommand(Task.MACHINE, "plan", PlanCommand.class),
+            new Subcommand(Task.MACHINE, "take-over", TakeOverCommand.class),
+            new Subcommand(Task.HISTORY, "ledger", LedgerCommand.class),
+            new Subcommand(Task.HISTORY, "lab", LabCommand.class),
+            new Subcommand(Task.PLANES, "plane", PlaneCommand.class),
+            new Subcommand(Task.PLANES, "coordinator", CoordinatorCommand.class),
+            new Subcommand(Task.PLANES, "export", ExportCommand.class),
+            new Subcommand(Task.HELP, "help", HelpCommand.class),
+            new Subcommand(Task.HELP, "completion", CompletionCommand.class)));
 
     /** The commands that describe the other commands. */
     private static final Set<String> ABOUT_ALL = Set.of("completion", "help");
@@ -76,5 +94,35 @@ record Subcommands(List<Subcommand> list) {
 
     void addTo(CommandLine weft) {
         list.forEach(each -> weft.addSubcommand(each.name, each.type));
+        UsageMessageSpec usage = weft.getCommandSpec().usageMessage();
+        usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, this::byTask);
+        usage.optionListHeading("%nOptions:%n");
+        // Commands before options: most readers are looking for a command.
+        usage.sectionKeys(List.of(
+                UsageMessageSpec.SECTION_KEY_SYNOPSIS_HEADING,
+                UsageMessageSpec.SECTION_KEY_SYNOPSIS,
+                UsageMessageSpec.SECTION_KEY_DESCRIPTION,
+                UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                UsageMessageSpec.SECTION_KEY_OPTION_LIST_HEADING,
+                UsageMessageSpec.SECTION_KEY_OPTION_LIST,
+                UsageMessageSpec.SECTION_KEY_FOOTER));
+    }
+
+    private String byTask(CommandLine.Help help) {
+        StringBuilder text = new StringBuilder();
+        Task section = null;
+        for (Subcommand each : list) {
+            CommandLine.Help command = help.subcommands().get(each.name);
+            if (command == null) {
+                continue; // hidden
+            }
+            if (each.task != section) {
+                section = each.task;
+                text.append("\n").append(section.heading).append(":\n");
+            }
+            text.append("  %-12s %s\n"
+                    .formatted(each.name, command.commandSpec().usageMessage().description()[0]));
+        }
+        return text.toString();
     }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 /** Starts the service. */
 @Command(
         name = "up",
-        description = "Start the network's service, now and whenever the machine starts, and wait until it is ready.",
+        description = "Start the service, now and at every boot, and wait until it is ready.",
         footer = {
             "",
             "'weft init' and 'weft join' do this by themselves, unless told otherwise. Where it runs already,",

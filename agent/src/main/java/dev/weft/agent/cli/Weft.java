@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 done, 1 failed, 2 wrong usage or settings.",
             "",
             "Examples:",
-            "  weft init --network office      found a network on this machine, and start its service",
+            "  weft init --network office      create a network on this machine",
             "  weft invite                     print a token for one more machine",
             "  weft join                       join with such a token",
             "  weft members                    list the members and their status",

@@ -75,11 +75,22 @@ public record HostNames(List<String> lines, SortedMap<String, List<String>> ambi
         return of(view, member -> true);
     }
 
-    private static HostNames of(View view, Predicate<Member> isReachedByIpv6) {
-        List<Member> members = view.members().stream()
+    /** Each member's shorter name, such as {@code node2.weft}, by its id. */
+    public static SortedMap<String, String> byId(View view) {
+        SortedMap<String, String> names = new TreeMap<>();
+        labels(named(view)).forEach((id, label) -> names.put(id.toString(), label + "." + DOMAIN));
+        return names;
+    }
+
+    private static List<Member> named(View view) {
+        return view.members().stream()
                 .filter(member -> member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED)
                 .sorted(Comparator.comparing(Member::name).thenComparing(Member::id))
                 .toList();
+    }
+
+    private static HostNames of(View view, Predicate<Member> isReachedByIpv6) {
+        List<Member> members = named(view);
         Map<NodeId, String> labels = labels(members);
         List<String> lines = new ArrayList<>();
         SortedMap<String, List<String>> ambiguous = new TreeMap<>();

@@ -8,6 +8,7 @@ public final class AgentPage {
     static final List<String> ASSETS = List.of(
             "app.js",
             "changes.js",
+            "copy.js",
             "detail.js",
             "icon.svg",
             "live.js",
@@ -17,6 +18,7 @@ public final class AgentPage {
             "past.js",
             "place.js",
             "reach.js",
+            "rules.js",
             "style.css",
             "verdict.js",
             "words.js");

@@ -18,6 +18,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryKinds;
 import dev.weft.controlplane.ledger.inquiry.Explanation;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage;
+import dev.weft.controlplane.ledger.inquiry.OwnPastView;
 import dev.weft.controlplane.ledger.inquiry.PastView;
 import dev.weft.program.http.Problem;
 import io.javalin.config.RoutesConfig;
@@ -96,21 +97,29 @@ final class LedgerRoutes {
     }
 
     private static LedgerJson page(LedgerCopy copy, LedgerPage page, @Nullable Instant at) {
-        EntryRef next = page.next();
-        PastView past = at == null ? null : PastView.at(copy, at);
-        Instant wholeSince = past == null ? null : past.wholeSince();
+        EntryRef last = page.next();
+        String next = last == null ? null : last.toString();
+        List<LedgerJson.EntryJson> entries =
+                page.items().stream().map(LedgerJson.EntryJson::of).toList();
+        if (at == null) {
+            return new LedgerJson(page.total(), entries, next, null, null, null, null, null);
+        }
+        PastView past = PastView.at(copy, at);
+        OwnPastView own = OwnPastView.of(copy, past.view(), at);
+        Instant wholeSince = past.wholeSince();
         return new LedgerJson(
                 page.total(),
-                page.items().stream().map(LedgerJson.EntryJson::of).toList(),
-                next == null ? null : next.toString(),
-                at == null ? null : at.toString(),
-                past == null ? null : members(copy, past.view()),
-                past == null
-                        ? null
-                        : past.unknown().stream()
-                                .map(node -> NamedNodeJson.of(node, copy))
-                                .toList(),
-                wholeSince == null ? null : wholeSince.toString());
+                entries,
+                next,
+                at.toString(),
+                members(copy, own.view()),
+                past.unknown().stream()
+                        .map(node -> NamedNodeJson.of(node, copy))
+                        .toList(),
+                wholeSince == null ? null : wholeSince.toString(),
+                own.disputes().stream()
+                        .map(dispute -> LedgerJson.DisputeJson.of(dispute, copy))
+                        .toList());
     }
 
     private static List<MemberJson> members(LedgerCopy copy, View view) {

@@ -186,7 +186,7 @@ public final class Lab {
 
     /** Makes the node leave the network permanently. */
     public void leave(int number) {
-        change(LabState.nameOf(number) + " leaves for good", () -> {
+        change(LabState.nameOf(number) + " leaves the network", () -> {
             LabState.Node node = node(number);
             ProcessMark agent = node.agent();
             agents.leave(node);
@@ -208,7 +208,7 @@ public final class Lab {
             Faults faults = wanted.apply(state.faults());
             new UnderlayNetwork(switchHost).apply(state.faults(), faults);
             String sentence = faults.sentence();
-            LabActionLog.add(folder, sentence.isEmpty() ? "All cables are whole again" : sentence);
+            LabActionLog.add(folder, sentence.isEmpty() ? "All network faults are cleared" : sentence);
             store.save(state.with(faults));
         });
     }

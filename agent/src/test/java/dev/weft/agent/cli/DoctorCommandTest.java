@@ -54,7 +54,7 @@ class DoctorCommandTest {
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(run.out()).contains("settings   trouble: ", "line 1: mtu cannot be 1");
-        assertThat(run.err()).isEqualTo("weft: 1 thing is in the way\n");
+        assertThat(run.err()).isEqualTo("weft: 1 problem found\n");
     }
 
     @Test

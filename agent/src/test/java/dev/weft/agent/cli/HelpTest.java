@@ -49,6 +49,19 @@ class HelpTest {
     }
 
     @Test
+    void theHelpGroupsCommandsByTaskWithTheEverydayOnesFirst() {
+        String help = CommandRun.in(folder, "--help").out();
+
+        assertThat(help)
+                .containsSubsequence(
+                        "\nEveryday:\n  status ",
+                        "\nAdd and remove machines:\n  init ",
+                        "\n  coordinator ",
+                        "\nOptions:\n");
+        assertThat(help.lines()).allMatch(line -> line.length() <= 110);
+    }
+
+    @Test
     void theVersionIsOneLine() {
         assertThat(CommandRun.in(folder, "--version").out()).matches("weft \\S+\\R");
     }

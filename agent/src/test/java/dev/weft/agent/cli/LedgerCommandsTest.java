@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.testing.FakeAgentNode;
+import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.program.command.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -56,8 +58,7 @@ class LedgerCommandsTest {
                 .endsWith("  node1 could not reach it (host refused for 1000 ms)");
         assertThat(lines.get(7)).endsWith("  node1 declared it dead, based on one suspicion: " + suspicion);
         assertThat(lines.get(9)).isEqualTo(local("node2 is dead (since 2026-01-02T03:04:11Z)."));
-        assertThat(lines.get(10))
-                .isEqualTo("Its tunnel still responds, so this machine keeps its WireGuard peer.");
+        assertThat(lines.get(10)).isEqualTo("Its tunnel still responds, so this machine keeps its WireGuard peer.");
     }
 
     @Test
@@ -98,7 +99,24 @@ class LedgerCommandsTest {
         assertThat(json("ledger", "--at", "2026-01-02T03:04:11Z", "--json").get("members"))
                 .hasSize(2);
         assertThat(print("ledger", "--at", "2025-01-01T00:00:00Z"))
-                .isEqualTo("nobody was a member at 2025-01-01T00:00:00Z\n");
+                .isEqualTo(local("the network had no members at 2025-01-01T00:00:00Z\n"));
+    }
+
+    @Test
+    void aPartitionIsShownFromThisSideAndTheOtherSideIsNamed() throws IOException {
+        MadeUpMesh mesh = new MadeUpMesh("lab", "node1", Instant.parse("2026-01-02T03:04:05.300Z"));
+        int unused = mesh.join("node2") + mesh.join("node3");
+        Instant split = mesh.cutOffThirdAndHeal();
+        agent.controlPlane.ledger = mesh.copy();
+
+        // The time as the list shows it, without its milliseconds.
+        assertThat(print("ledger", "--at", local(split.toString())))
+                .containsPattern("node1 +alive")
+                .containsPattern("node2 +alive")
+                .containsPattern("node3 +dead")
+                .endsWith("learned that only later:\n  node1 was dead for node3\n  node2 was dead for node3\n");
+        assertThat(json("ledger", "--at", split.toString(), "--json").get("disputes"))
+                .hasSize(2);
     }
 
     @Test
@@ -108,18 +126,17 @@ class LedgerCommandsTest {
         assertThat(past)
                 .containsPattern("node1 +alive")
                 .doesNotContainPattern("node2 +alive")
-                .contains("Not all entries from that time are still held; since 2026-01-02T03:04:14Z all are.")
-                .endsWith("Also members, in a state that is no longer known: node2.\n");
+                .contains(local("The history before 2026-01-02T03:04:14Z is incomplete."))
+                .endsWith("Members whose status at that time is no longer known: node2.\n");
         assertThat(print("ledger", "--at", "2026-01-02T03:04:13Z"))
                 .containsPattern("node2 +alive")
-                .contains("since 2026-01-02T03:04:14Z all are", "What is shown is certain.");
-        assertThat(print("ledger", "--at", "2026-01-02T03:04:14Z")).doesNotContain("still held");
+                .contains(local("before 2026-01-02T03:04:14Z is incomplete"), "The statuses above are not affected.");
+        assertThat(print("ledger", "--at", "2026-01-02T03:04:14Z")).doesNotContain("incomplete");
         JsonNode json = json("ledger", "--at", "2026-01-02T03:04:11Z", "--json");
         assertThat(json.get("unknown")).hasSize(1);
         assertThat(json.get("wholeSince").asText()).isEqualTo("2026-01-02T03:04:14Z");
 
-        assertThat(print("explain", "node2"))
-                .contains(local("(the history before 2026-01-02T03:04:14Z is incomplete"));
+        assertThat(print("explain", "node2")).contains(local("(the history before 2026-01-02T03:04:14Z is incomplete"));
         assertThat(print("explain", "node1")).doesNotContain("incomplete");
     }
 

@@ -2,10 +2,10 @@ package dev.weft.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.cli.text.TimeText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.agent.cli.text.Style;
+import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PlanJson;
@@ -158,7 +158,7 @@ class OnlineCommandsTest {
                         "node       node1 (",
                         "network    office (",
                         "standing   member",
-"control plane gossip",
+                        "control plane gossip",
                         "2 alive, 1 dead",
                         "tunnels    1 ");
         JsonNode json = new ObjectMapper().readTree(succeeds("status", "--json").out());
@@ -173,7 +173,8 @@ class OnlineCommandsTest {
         assertThat(succeeds("status").out())
                 .contains(TimeText.local("fork       this machine signed two entries number 7 (2026-01-02T03:04:05Z, "))
                 .contains("stop the other one; or let an admin who invited it run 'weft revoke node1'")
-                .contains(TimeText.local("fork       node2 signed two entries number 12 (2026-01-02T03:04:05Z, 2026-01-02T03:09:05Z): ")
+                .contains(TimeText.local(
+                                "fork       node2 signed two entries number 12 (2026-01-02T03:04:05Z, 2026-01-02T03:09:05Z): ")
                         + "its state was cloned or restored from an old backup. If only one machine runs with its keys, "
                         + "there is nothing to do. Otherwise: let an admin who invited it run 'weft revoke node2', and let each "
                         + "machine join again: 'weft down', move its state folder away, 'weft join' with a new invite");

@@ -3,6 +3,7 @@ package dev.weft.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
@@ -84,7 +85,8 @@ class TrustCommandsTest {
         assertThat(lines).hasSize(2);
         assertThat(lines.get(0)).matches("NAME +STATE +USED +ADMIN +EXPIRES +ISSUED BY +JOINED");
         assertThat(lines.get(1))
-                .startsWith(FakeControlPlane.INVITE_NAME + "  used-up  1 of 1  no     2026-01-02T04:04:05Z  node1")
+                .startsWith(FakeControlPlane.INVITE_NAME
+                        + TimeText.local("  used-up  1 of 1  no     2026-01-02T04:04:05Z  node1"))
                 .endsWith("node2");
         assertThat(new ObjectMapper()
                         .readTree(print("invite", "list", "--json"))

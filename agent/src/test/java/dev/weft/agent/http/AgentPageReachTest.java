@@ -14,10 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Who reaches whom, in a mesh that is too large to draw its tunnels as lines. */
+/** The connectivity matrix, in a small mesh and in one that is too large for names. */
 @Tag("lab")
 class AgentPageReachTest extends PageInBrowser {
     private static final int MEMBERS = 300;
@@ -39,6 +40,34 @@ class AgentPageReachTest extends PageInBrowser {
     }
 
     @Test
+    void aSmallMeshHasNamesAndALegend() throws Exception {
+        show(office(), Map.of());
+        Map<String, NodeId> ids = agent.controlPlane.snapshot.view().members().stream()
+                .collect(Collectors.toMap(Member::name, Member::id));
+        Map<NodeId, TunnelReport> reports = new HashMap<>();
+        ids.values().forEach(id -> reports.put(id, new TunnelReport(State.UP, new TreeMap<>(), new TreeMap<>())));
+        reports.remove(ids.get("build-2"));
+        reports.put(
+                ids.get("mail"),
+                new TunnelReport(
+                        State.UP,
+                        new TreeMap<>(Map.of(ids.get("camera"), State.DOWN)),
+                        new TreeMap<>(Map.of(ids.get("wiki"), ids.get("gate")))));
+        agent.controlPlane.tunnelReports = reports;
+        open("");
+        browser.click("#who");
+
+        browser.awaitText("#grid [title='mail → camera: Down']", "Down");
+        assertThat(browser.text("#grid [title='mail → wiki: Relayed via gate']"))
+                .isEqualTo("Relayed");
+        assertThat(browser.text("#grid thead")).contains("mail", "camera", "laptop-ana");
+        assertThat(browser.text("#legend")).contains("Direct", "Relayed", "Down", "No report");
+        browser.picture("agent-reach");
+        browser.window(390, 780, true);
+        browser.picture("agent-reach-phone");
+    }
+
+    @Test
     void threeHundredMembersFitIntoASquareAndTheExceptionsAreSaid() throws Exception {
         MadeUpMesh mesh = new MadeUpMesh("plant", "gate", Instant.now().minus(Duration.ofDays(9)));
         for (int number = 2; number <= MEMBERS; number++) {
@@ -50,11 +79,11 @@ class AgentPageReachTest extends PageInBrowser {
         open("");
         assertThat(agent.controlPlane.surveys).as("nobody looks yet").hasValue(0);
         browser.click("#who");
-        browser.awaitText("#told", "299 of 300 members have told of their tunnels");
+        browser.awaitText("#told", "299 of 300 members reported");
         browser.awaitText(
                 "#unreached",
-                members.get(1).name() + " is reached through " + members.get(0).name() + " by ");
-        browser.awaitText("#unreached", "and 27 more are not reached by sensor-");
+                members.get(1).name() + " is relayed via " + members.get(0).name() + " for ");
+        browser.awaitText("#unreached", "and 27 more are unreachable from sensor-");
         browser.run("const box = document.getElementById('matrix').getBoundingClientRect();"
                 + "document.getElementById('matrix').dispatchEvent(new PointerEvent('pointermove',"
                 + " {clientX: box.x + 5, clientY: box.y + 1, bubbles: true}))");

@@ -2,7 +2,6 @@ package dev.weft.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.testing.MadeUpMesh;
@@ -12,6 +11,7 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
+import dev.weft.controlplane.Service;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -40,8 +40,8 @@ class AgentPageTest extends PageInBrowser {
                 null, "camera", "camera is alive, but its tunnel is dead: a firewall there may block UDP port 51820"));
         open("");
 
-        browser.awaitText("#headline", "2 of 8 members in trouble");
-        assertThat(browser.text("#named")).contains("build-2 dead for 2 h", "camera tunnel down, alive");
+        browser.awaitText("#headline", "2 of 8 members have problems");
+        assertThat(browser.text("#named")).contains("build-2 offline for 2 h", "camera tunnel down, online");
         assertThat(browser.text("#notices")).contains("may block UDP port 51820");
         assertThat(names()).startsWith("build-2", "camera", "backup").hasSize(8);
         browser.picture("agent");
@@ -55,7 +55,7 @@ class AgentPageTest extends PageInBrowser {
                 agent.controlPlane.snapshot,
                 List.of(new MembershipEvent(
                         MembershipEvent.Kind.RECOVERED, Samples.member(4, "build-2", MemberStatus.ALIVE))));
-        browser.awaitText("#headline", "Nothing is wrong");
+        browser.awaitText("#headline", "No problems");
         browser.picture("agent-well");
         assertThat(browser.console()).isEmpty();
     }
@@ -73,7 +73,7 @@ class AgentPageTest extends PageInBrowser {
         browser.type("/build");
         assertThat(names()).containsExactly("build-2", "build-1");
         assertThat(browser.text("#shown")).isEqualTo("2 of 8");
-        browser.run("document.querySelector('#members tbody button').focus()");
+        browser.run("document.querySelector('#members tbody .state').focus()");
         browser.press(Browser.DOWN);
         browser.press(Browser.ENTER);
         browser.awaitText("#detail-title", "build-1");
@@ -87,12 +87,40 @@ class AgentPageTest extends PageInBrowser {
     }
 
     @Test
+    void theTableHasWhatAnAdminLooksUpAlsoOnAPhone() throws Exception {
+        MadeUpMesh mesh = new MadeUpMesh("lab", "node1", Instant.now().minusSeconds(60));
+        Service version = new Service(Service.MESH, 51820, Map.of(Service.MESH_VERSION, "7.1.0"));
+        mesh.announce(mesh.join("node2"), "node2", List.of(version));
+        show(mesh, Map.of());
+        open("");
+
+        assertThat(browser.text("#members tr:nth-child(1):has(td)")).contains("this machine · admin", "node1.weft");
+        assertThat(browser.text("#members tr:nth-child(2)")).contains("node2.weft", "7.1.0", "Not enforced");
+        assertThat(browser.text("#rules")).contains("Signed by node1", "allow node1 to node2 port 22");
+        browser.run("navigator.clipboard.writeText = async (text) => { window.copied = text; }");
+        browser.window(390, 780, true);
+        assertThat(browser.text("#members tr:nth-child(2)")).containsPattern("10\\.86\\.\\d+\\.\\d+");
+        browser.click("[aria-label='Copy node2.weft']");
+        browser.awaitText("#members", "Copied");
+        assertThat(browser.run("return window.copied").asText()).isEqualTo("node2.weft");
+        assertThat(browser.count("#detail[open]")).isZero();
+        browser.picture("agent-phone");
+    }
+
+    @Test
     void aStateIsExplainedInTheWordsOfTheCommand() throws Exception {
         show(office(), TUNNELS);
         open("");
-        browser.click("#members tbody button");
-        browser.awaitText("#detail", "build-2 is dead (since ");
+        browser.click("#members tbody .state");
+        browser.awaitText("#detail", "gate marked it as offline.");
+        assertThat(browser.run(
+                                "return [...document.querySelectorAll('.cause p')].at(-1).getBoundingClientRect().bottom")
+                        .asInt())
+                .as("the cause comes first")
+                .isLessThan(300);
         browser.picture("agent-explained");
+        browser.click("#detail summary");
+        browser.awaitText("#detail", "build-2 is dead (since ");
         String lines = browser.run("return [...document.querySelectorAll('.chain li')].map(e =>"
                         + " ['time', 'code', '.text'].map(part => e.querySelector(part).textContent).join('  '))"
                         + ".concat([...document.querySelectorAll('.remark')].map(e => e.textContent)).join('\\n')")
@@ -100,7 +128,7 @@ class AgentPageTest extends PageInBrowser {
 
         String command = CommandRun.in(folder, "explain", "build-2").out();
 
-        assertThat(TimeText.local(lines).lines())
+        assertThat(lines.lines())
                 .hasSizeGreaterThan(6)
                 .containsExactlyElementsOf(command.lines()
                         .skip(1)
@@ -119,7 +147,7 @@ class AgentPageTest extends PageInBrowser {
         show(office(), TUNNELS);
         open("");
         server.close();
-        browser.awaitText("#freshness", "Stale: the agent does not answer. What you see is from ");
+        browser.awaitText("#freshness", "Out of date: the agent is not responding. Last updated ");
         assertThat(browser.text("#members")).contains("camera");
         browser.picture("agent-stale");
     }
@@ -152,7 +180,7 @@ class AgentPageTest extends PageInBrowser {
         for (String place : List.of("#named", "#notices", "#members")) {
             browser.awaitText(place, SCRIPT);
         }
-        browser.click("#members tbody button");
+        browser.click("#members tbody .state");
         browser.awaitText("#detail-title", SCRIPT);
         assertThat(browser.count("img:not(.logo)")).isZero();
         assertThat(browser.run("return document.title").asText()).isEqualTo("(1) office");
@@ -167,7 +195,7 @@ class AgentPageTest extends PageInBrowser {
                 .orElseThrow();
         show(recorded, newest, Map.of("node44", "down", "node45", "relayed", "node297", "up"));
         open("");
-        browser.awaitText("#headline", "3 of 299 members in trouble");
+        browser.awaitText("#headline", "3 of 299 members have problems");
         assertThat(browser.count(".field")).isEqualTo(299);
         assertThat(names()).startsWith("node44", "node298", "node297");
         browser.picture("agent-300");
@@ -175,8 +203,8 @@ class AgentPageTest extends PageInBrowser {
         browser.picture("agent-300-phone");
         assertThat(browser.run("return document.documentElement.scrollWidth").asInt())
                 .isLessThanOrEqualTo(390);
-        browser.click("#members tbody tr:nth-child(2) button");
-        browser.awaitText("#detail", "declared it dead");
+        browser.click("#members tbody tr:nth-child(2) .state");
+        browser.awaitText("#detail", "marked it as offline");
         browser.picture("agent-explained-phone");
         assertThat(browser.console()).isEmpty();
     }

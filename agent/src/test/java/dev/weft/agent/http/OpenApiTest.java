@@ -12,6 +12,7 @@ import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
+import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
@@ -107,6 +108,11 @@ class OpenApiTest {
             HttpReply reply = http.send(method, path, body);
             check(method, template, path, reply);
         }
+        MadeUpMesh mesh = new MadeUpMesh("lab", "node1", SampleLedger.START);
+        int unused = mesh.join("node2") + mesh.join("node3");
+        String partition = "/v1/ledger?at=" + mesh.cutOffThirdAndHeal();
+        agent.controlPlane.ledger = mesh.copy();
+        check("GET", "/v1/ledger", partition, http.get(partition));
         agent.controlPlane.ledger = SampleLedger.pruned();
         String past = "/v1/ledger?at=2026-01-02T03:04:11Z";
         check("GET", "/v1/ledger", past, http.get(past));

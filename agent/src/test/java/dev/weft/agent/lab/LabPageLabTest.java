@@ -14,6 +14,7 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -43,7 +44,7 @@ class LabPageLabTest {
         browser = Browser.start(folder);
         browser.window(1_360, 860, false);
         browser.open(server.url() + "/#" + TOKEN);
-        browser.awaitText("#headline", "All nodes see the same: everybody is alive");
+        browser.awaitText("#headline", "All nodes agree: everyone is alive");
     }
 
     @AfterAll
@@ -66,11 +67,16 @@ class LabPageLabTest {
         browser.click("#controls ." + button);
     }
 
+    private static String pastAt(int node, Instant time) {
+        return lab.attempt(node, List.of("weft", "ledger", "--at", time.toString()))
+                .output();
+    }
+
     @Test
     void aPartitionAndADeathAreMadeShownAndExplained() throws IOException {
         press("cut", 3);
-        browser.awaitText("#views", "no cable");
-        browser.awaitText("#headline", "The nodes see 2 different networks");
+        browser.awaitText("#views", "partition");
+        browser.awaitText("#headline", "The nodes disagree: 2 different views");
         browser.awaitText("#story", "declares node3 dead");
         browser.awaitText("#story li.chapter:first-child", "node3 declares node2 dead");
         assertThat(browser.count("#views .differs")).isPositive();
@@ -83,24 +89,33 @@ class LabPageLabTest {
         browser.dark(false);
         browser.window(1_360, 860, false);
 
+        Instant split = Instant.now();
         press("heal");
-        browser.awaitText("#headline", "everybody is alive");
+        browser.awaitText("#headline", "everyone is alive");
         browser.awaitText("#story li.chapter:first-child", "refutes it: it is alive");
+        assertThat(pastAt(1, split))
+                .containsPattern("node1 +alive")
+                .containsPattern("node2 +alive")
+                .containsPattern("node3 +dead")
+                .contains("node2 was dead for node3");
+        assertThat(pastAt(3, split)).containsPattern("node2 +dead").containsPattern("node3 +alive");
 
         press("kill", 2);
-        browser.awaitText("#views", "its agent does not run");
-        browser.awaitText("#headline", "All nodes see the same: node2 is dead");
+        browser.awaitText("#views", "agent stopped");
+        browser.awaitText("#headline", "All nodes agree: node2 is dead");
         browser.awaitText("#story li.chapter:first-child", "declares node2 dead");
         browser.picture("lab-killed");
         press("start", 2);
-        browser.awaitText("#headline", "everybody is alive");
+        browser.awaitText("#headline", "everyone is alive");
 
         press("loss", 1);
-        browser.awaitText("#views", "loses 30 %");
+        browser.awaitText("#views", "30% loss");
         press("delay", 1);
-        Await.until("slower, or a reason", () -> browser.text(".main").matches("(?s).*(ms slower|netem).*"));
+        Await.until(
+                "slower, or a reason",
+                () -> (browser.text("#views") + browser.text("#refused")).matches("(?s).*(ms delay|netem).*"));
         press("heal");
-        browser.awaitText("#facts", "All cables are whole");
+        browser.awaitText("#facts", "No network faults");
         assertThat(browser.console()).filteredOn(line -> !line.contains("409")).isEmpty();
     }
 

@@ -2,6 +2,7 @@ package dev.weft.agent.testing;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
@@ -106,10 +107,13 @@ public final class MadeUpMesh {
 
     /** Writes an announcement, which is also how a member comes back. */
     public void announce(int node, String name) {
+        announce(node, name, List.of());
+    }
+
+    public void announce(int node, String name, List<Service> services) {
         Feed feed = feed(node);
         Endpoint endpoint = Endpoint.parse("198.18." + node / 250 + "." + (1 + node % 250) + ":51820");
-        Entry unused =
-                feed.write(new Event.Announced(name, feed.wireguardKey, List.of(endpoint), List.of(), List.of()));
+        Entry unused = feed.write(new Event.Announced(name, feed.wireguardKey, List.of(endpoint), List.of(), services));
     }
 
     public Entry suspect(int accuser, int node) {
@@ -121,6 +125,19 @@ public final class MadeUpMesh {
         Entry suspicion = suspect(accuser, node);
         after(Duration.ofSeconds(4));
         Entry unused = feed(accuser).write(new Event.Dead(feed(node).incarnation, List.of(suspicion.ref())));
+    }
+
+    /** Plays the partition {@code 1,2/3} and its end. Returns the time of the last verdict before the heal. */
+    public Instant cutOffThirdAndHeal() {
+        after(Duration.ofMinutes(5)).kill(1, 3);
+        kill(3, 1);
+        kill(3, 2);
+        Instant split = now;
+        after(Duration.ofMinutes(2));
+        for (int node : List.of(3, 1, 2)) {
+            after(Duration.ofMillis(50)).announce(node, "node" + node);
+        }
+        return split;
     }
 
     public void leave(int node) {

@@ -63,7 +63,7 @@ final class PageBench extends MeshBench {
             for (int run = 1; run <= runs; run++) {
                 System.err.println("page " + run + " of " + runs);
                 browser.open(address(lab));
-                browser.awaitText("#headline", "Nothing is wrong");
+                browser.awaitText("#headline", "No problems");
                 measure(agent, "open", "a browser shows the page");
                 browser.open("about:blank");
                 measure(agent, "closed", "it was closed again");

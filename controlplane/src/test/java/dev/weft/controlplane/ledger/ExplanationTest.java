@@ -163,8 +163,7 @@ class ExplanationTest extends LedgerStory {
         Event.Incarnation before = life(anna);
         take(next(anna).announce("anna"));
         take(next(boris).suspect(before));
-        assertThat(texts(anna))
-                .endsWith("boris could not reach it (no answer)", "it announced itself");
+        assertThat(texts(anna)).endsWith("boris could not reach it (no answer)", "it announced itself");
     }
 
     @Test
@@ -191,7 +190,7 @@ class ExplanationTest extends LedgerStory {
         assertThat(texts(anna)).last().asString().startsWith("founder declared it dead");
         assertThat(texts(anna)).noneMatch(text -> text.contains("does not count"));
         take(next(anna).announce("anna"));
-        assertThat(texts(anna)).last().asString().startsWith("it is back");
+        assertThat(texts(anna)).last().asString().startsWith("it came back online");
     }
 
     @Test
@@ -248,9 +247,7 @@ class ExplanationTest extends LedgerStory {
         assertThat(member(anna).forked()).isTrue();
         String mark = " (one of 2 entries that it signed as number 3: it was cloned or rolled back)";
         assertThat(texts(anna))
-                .contains(
-                        "it announced itself" + mark,
-                        "it announced itself (now called anna-clone)" + mark)
+                .contains("it announced itself" + mark, "it announced itself (now called anna-clone)" + mark)
                 .filteredOn(text -> text.equals("boris could not reach it (no answer)"))
                 .hasSize(2);
     }

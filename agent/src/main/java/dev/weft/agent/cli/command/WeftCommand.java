@@ -106,7 +106,7 @@ public abstract class WeftCommand implements Callable<Integer> {
                     + state + "): run this as root");
         } else if (!Setup.exists(state)) {
             throw new CliException("this machine is not in a network yet (nothing in " + state + "): '" + command()
-                    + " init' founds one, '" + command() + " join' joins one");
+                    + " init' creates one, '" + command() + " join' joins one");
         }
     }
 

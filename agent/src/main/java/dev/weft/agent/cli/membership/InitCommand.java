@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 /** Founds a network. */
 @Command(
         name = "init",
-        description = "Found a network: make this machine's keys and the network's first entry, and start the service.",
+        description = "Create a network with this machine as its first member, and start the service.",
         footer = {
             "",
             "Where systemd runs no service for it, 'weft agent' is the next step. The network's name and range cannot be",
@@ -29,7 +29,7 @@ public final class InitCommand extends EnrolCommand {
     @Option(
             names = "--network",
             paramLabel = "NAME",
-            description = "What people call the network (default: as the instance, else weft).")
+            description = "The network's name (default: that of the instance, else weft).")
     private @Nullable String network;
 
     @Option(

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 /** Issues an invite. */
 @Command(
         name = "invite",
-        description = "Print a token with which another machine can join; or list or withdraw invites.",
+        description = "Print a token that lets another machine join; or list or withdraw invites.",
         subcommands = {InviteListCommand.class, InviteWithdrawCommand.class},
         footer = {
             "",

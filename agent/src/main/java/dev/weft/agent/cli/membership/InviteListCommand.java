@@ -5,6 +5,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.NodeNamesText;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
+import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.json.InvitesJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Mixin;
 /** Lists invites. */
 @Command(
         name = "list",
-        description = "List the invites that members have issued, and what became of them.",
+        description = "List all invites and whether they can still be used.",
         footer = {
             "",
             "STATE is open, used-up, expired, withdrawn, or void when no admin issued it. Tokens cannot be shown again.",
@@ -45,7 +46,7 @@ final class InviteListCommand extends WeftCommand {
                         new Table.Cell(invite.state(), invite.state().equals("open") ? Style.GREEN : Style.DIM),
                         Table.Cell.of(invite.used() + " of " + invite.uses()),
                         Table.Cell.of(invite.admin() ? "yes" : "no"),
-                        Table.Cell.of(invite.expiresAt()),
+                        Table.Cell.of(TimeText.local(invite.expiresAt())),
                         Table.Cell.of(invite.issuerName()),
                         Table.Cell.of(NodeNamesText.of(invite.joined()))));
         table.print(output.screen(this));

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Joins a network. */
 @Command(
         name = "join",
-        description = "Join a network: make this machine's keys, sign its admission, and start the service.",
+        description = "Join a network with a token, and start the service.",
         footer = {
             "",
             "At a terminal it asks for the token, and does not show it. A token is a secret: on the command line other",

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** Leaves the network. */
 @Command(
         name = "leave",
-        description = "Leave the network for good: tell the others, take the interface away, end the agent.",
+        description = "Leave the network permanently.",
         footer = {
             "",
             "A new invite is needed to come back; the old keys are put aside then. The service does not start any more.",
@@ -35,7 +35,9 @@ public final class LeaveCommand extends WeftCommand {
                         .id()));
         if (!yes && Terminal.is(Terminal.INPUT)) {
             ConfirmationPrompt.ask(
-                    weft().input(), err(), "Leave for good? This machine needs a new invite to come back.\n" + rules);
+                    weft().input(),
+                    err(),
+                    "Leave the network permanently? This machine needs a new invite to come back.\n" + rules);
         } else {
             err().print(rules);
             err().flush();

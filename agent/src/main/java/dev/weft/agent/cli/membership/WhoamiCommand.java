@@ -19,10 +19,10 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "whoami",
-        description = "Show which network this machine is in, and as whom; needs no running agent.",
+        description = "Show this machine's network and name; works without a running agent.",
         footer = {
             "",
-            "Ends with 0 whenever the answer is known, also when it is 'none'. It changes nothing.",
+            "Exits with 0 whenever the answer is known, also when it is 'none'. It changes nothing.",
             "",
             "Examples:",
             "  weft whoami",
@@ -98,7 +98,7 @@ public final class WhoamiCommand extends WeftCommand {
 
     private static String text(Page page) {
         if (page.networkId() == null) {
-            return "in no network: 'weft init' founds one, 'weft join' joins one";
+            return "in no network: 'weft init' creates one, 'weft join' joins one";
         }
         String network = "network " + (page.networkName() == null ? "" : page.networkName() + " ") + "("
                 + page.networkId() + ")";

@@ -180,7 +180,8 @@ public record ExplanationJson(
             remarks.add("(" + leftOut + " more entries about it are not shown; 'weft ledger' has them)");
         }
         if (wholeSince != null) {
-            remarks.add("(the history before " + wholeSince + " is incomplete: older entries about it have been pruned)");
+            remarks.add(
+                    "(the history before " + wholeSince + " is incomplete: older entries about it have been pruned)");
         }
         return remarks;
     }

@@ -1,7 +1,9 @@
 package dev.weft.agent.http.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage;
+import dev.weft.controlplane.ledger.inquiry.OwnPastView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param entries in time order
  * @param next pass this as {@code after} to get the next page; left out on the last page
  * @param at the requested time; left out when none was requested
- * @param members the view at that time, as far as it is known; left out when no time was requested
+ * @param members this node's view at that time, as far as it is known; left out when no time was requested
  * @param unknown other members at that time, whose state this node can no longer determine; left out when no time was
  *     requested
  * @param wholeSince the time since which all entries that count or once counted are held; left out when the entries for
  *     the requested time are complete
+ * @param disputes what other members saw differently at that time; left out when no time was requested
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LedgerJson(
@@ -26,7 +29,28 @@ public record LedgerJson(
         @Nullable String at,
         @Nullable List<MemberJson> members,
         @Nullable List<NamedNodeJson> unknown,
-        @Nullable String wholeSince) {
+        @Nullable String wholeSince,
+        @Nullable List<DisputeJson> disputes) {
+    /**
+     * A member that the other side of a partition could not reach.
+     *
+     * @param id 26 characters
+     * @param name its display name
+     * @param status its status on the other side: {@code suspect} or {@code dead}
+     * @param by the members that could not reach it
+     */
+    public record DisputeJson(String id, String name, String status, List<NamedNodeJson> by) {
+        public static DisputeJson of(OwnPastView.Dispute dispute, LedgerCopy ledger) {
+            return new DisputeJson(
+                    dispute.member().toString(),
+                    ledger.nameOf(dispute.member()),
+                    dispute.status().word(),
+                    dispute.by().stream()
+                            .map(node -> NamedNodeJson.of(node, ledger))
+                            .toList());
+        }
+    }
+
     /**
      * One entry.
      *

@@ -1,11 +1,17 @@
 package dev.weft.agent.http.json;
 
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The view.
  *
  * @param viewVersion increases with every change on the responding node
  * @param members ordered by id
+ * @param hostNames by member id, the name in the hosts file, such as {@code node2.weft}; null from older agents
  */
-public record MembersJson(long viewVersion, List<MemberJson> members) {}
+public record MembersJson(
+        long viewVersion,
+        List<MemberJson> members,
+        @Nullable Map<String, String> hostNames) {}

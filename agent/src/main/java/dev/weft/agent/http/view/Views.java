@@ -1,5 +1,6 @@
 package dev.weft.agent.http.view;
 
+import dev.weft.agent.hosts.HostNames;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
@@ -29,7 +30,8 @@ public final class Views {
                 snapshot.version(),
                 snapshot.view().members().stream()
                         .map(member -> member(member, snapshot, tunnels))
-                        .toList());
+                        .toList(),
+                HostNames.byId(snapshot.view()));
     }
 
     public static MemberJson member(Member member, Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels) {

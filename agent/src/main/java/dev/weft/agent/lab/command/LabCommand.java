@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "lab",
         description = {
-            "Build a whole mesh on this machine: nodes with their own network, files, agent and WireGuard interface.",
+            "Run a test network of real agents on this machine, and break it.",
             "Needs root. Touches neither this machine's interfaces nor its own Weft.",
         },
         synopsisSubcommandLabel = "COMMAND",

@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 /** Makes a node leave the network. */
 @Command(
         name = "leave",
-        description = "Let a node leave the network for good, as 'weft leave' in that node does.",
+        description = "Let a node leave the network permanently, as 'weft leave' in that node does.",
         footer = {"", "Example:", "  weft lab leave node3"})
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class LeaveVerb extends NamedLabVerb {

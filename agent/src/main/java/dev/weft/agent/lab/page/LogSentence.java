@@ -31,7 +31,7 @@ record LogSentence(String kind, String text, @Nullable String entry) {
                         words.said(
                                 "doubt",
                                 words.of("evidence").equals("refused")
-                                        ? "is told that nobody listens on %s any more, and suspects it"
+                                        ? "finds that the agent on %s is not running, and suspects it"
                                                 .formatted(words.name("target"))
                                         : "has had no answer from %s for %s ms, and suspects it"
                                                 .formatted(words.name("target"), words.of("unansweredMillis")),
@@ -45,15 +45,15 @@ record LogSentence(String kind, String text, @Nullable String entry) {
                     case "member-recovered" -> words.sees("good", "alive again");
                     case "member-joined" -> words.sees("good", "join");
                     case "member-left" -> words.sees("plain", "leave");
-                    case "member-revoked" -> words.sees("bad", "thrown out");
+                    case "member-revoked" -> words.sees("bad", "as revoked");
                     case "tunnel.silent" ->
                         words.said(
                                 "bad",
-                                "hears nothing from %s by WireGuard either: programs that call it fail at once"
+                                "gets no WireGuard traffic from %s either, so connections to it now fail at once"
                                         .formatted(words.of("peers")),
                                 null);
                     case "tunnel.answers" ->
-                        words.said("good", "hears from " + words.of("peers") + " by WireGuard again", null);
+                        words.said("good", "gets WireGuard traffic from " + words.of("peers") + " again", null);
                     default -> null;
                 });
     }

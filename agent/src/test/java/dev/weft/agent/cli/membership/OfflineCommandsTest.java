@@ -104,7 +104,7 @@ class OfflineCommandsTest {
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(run.out()).isEmpty();
         assertThat(run.err())
-                .contains("not in a network yet", " init' founds one", " join' joins one")
+                .contains("not in a network yet", " init' creates one", " join' joins one")
                 .hasLineCount(1);
     }
 

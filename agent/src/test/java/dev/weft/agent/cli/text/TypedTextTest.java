@@ -72,6 +72,8 @@ class TypedTextTest {
     @Test
     void aTimeIsShownInFull() {
         assertThat(TIMES.show(Instant.parse("2026-12-18T09:30:00Z"))).isEqualTo("2026-12-18 10:30:00 +01:00");
+        assertThat(TimeText.local("from 2026-12-18T09:30:00.123Z to 2026-13-45T09:30:00Z", TIMES.zone()))
+                .isEqualTo("from 2026-12-18 10:30:00 to 2026-13-45T09:30:00Z");
     }
 
     @ParameterizedTest

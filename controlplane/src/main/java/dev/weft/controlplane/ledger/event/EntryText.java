@@ -50,8 +50,7 @@ public final class EntryText {
             case INVITE_WITHDRAWN -> "withdrew the invite " + Invite.nameOf(((InviteWithdrawn) event).inviteKey());
             case REVOKED -> revoked((Revoked) event);
             case CHECKPOINT ->
-                "wrote a checkpoint that keeps "
-                        + (((Checkpoint) event).kept().size() + 1) + " of its older entries";
+                "wrote a checkpoint that keeps " + (((Checkpoint) event).kept().size() + 1) + " of its older entries";
             case CLOCK_WAS_AHEAD ->
                 "said that its clock was ahead by "
                         + duration(Duration.ofMillis(((ClockWasAhead) event).aheadMillis()))

@@ -8,7 +8,8 @@ import { Overview } from './overview.js';
 import { Past } from './past.js';
 import { moveTo, place } from './place.js';
 import { ReachMatrix } from './reach.js';
-import { showNotices, showVerdict } from './verdict.js';
+import { access, showRules } from './rules.js';
+import { showDisputes, showNotices, showVerdict } from './verdict.js';
 import * as words from './words.js';
 
 let members = [];
@@ -36,13 +37,14 @@ function show() {
   words.lookFrom(at);
   byId('app').classList.toggle('then', at !== null);
   const wrong = showVerdict(shown(), at === null ? status.node.standing : null, explain);
+  showDisputes(shown());
   showNotices(status);
   table.show(shown());
   overview.show(shown());
   reach.show(members);
   past.compare(members);
   const name = status.network.name || 'Weft';
-  document.title = at !== null ? `${name} at ${at}` : wrong > 0 ? `(${wrong}) ${name}` : name;
+  document.title = at !== null ? `${name} at ${words.time(at)}` : wrong > 0 ? `(${wrong}) ${name}` : name;
   const explained = shown().find((member) => member.id === detail.id);
   if (explained) detail.update(explained, at);
 }
@@ -54,27 +56,31 @@ async function restore() {
   if (member !== null) explain(member);
 }
 
-const clock = (time) => time.toLocaleTimeString('en-GB');
-
 follow({
-  fresh(toldMembers, toldStatus) {
-    members = toldMembers;
+  fresh(toldMembers, toldStatus, rules) {
+    members = toldMembers.map((member) => ({
+      ...member,
+      version: member.self ? toldStatus.version : words.version(member),
+      access: access(member, rules),
+      warnings: toldStatus.warnings.filter((warning) => warning.id === member.id).map((warning) => warning.text),
+    }));
+    showRules(rules);
     status = toldStatus;
     const isFirst = lastNews === null;
     lastNews = new Date();
     byId('app').classList.remove('stale');
     say(byId('freshness'), 'Live');
     say(byId('network'), status.network.name || 'Weft');
-    say(byId('node'), `as ${status.node.name ?? 'this machine'} sees it`);
+    say(byId('node'), `seen from ${status.node.name ?? 'this machine'}`);
     show();
     past.heard(status.ledger.digest);
     if (isFirst) restore();
   },
   stale(error) {
     byId('app').classList.add('stale');
-    const since = lastNews === null ? '' : ` What you see is from ${clock(lastNews)}.`;
-    say(byId('freshness'), `Stale: ${error.message}.${since}`);
-    if (lastNews === null) say(byId('headline'), 'The agent does not answer');
+    const since = lastNews === null ? '' : ` Last updated ${words.time(lastNews)}.`;
+    say(byId('freshness'), `Out of date: ${error.message}.${since}`);
+    if (lastNews === null) say(byId('headline'), 'The agent is not responding');
   },
 });
 

@@ -17,24 +17,25 @@ export function changes(earlier, later) {
 }
 
 function change(before, after) {
-  if (!before) return [after.status === 'alive' ? 'joined' : `joined, and is ${after.status}`];
+  const status = (member) => words.statusLabel(member.status).toLowerCase();
+  if (!before) return [after.status === 'alive' ? 'joined' : `joined → ${status(after)}`];
   const services = (member) => JSON.stringify(words.offered(member));
   return [
-    before.status !== after.status && `${before.status} → ${after.status}`,
-    before.status === after.status && before.since !== after.since && `${after.status} again`,
-    before.name !== after.name && `was called ${before.name}`,
-    before.meshIp4 !== after.meshIp4 && `had the address ${before.meshIp4 ?? 'of IPv6 alone'}`,
-    before.wireguardKey !== after.wireguardKey && 'another WireGuard key',
-    services(before) !== services(after) && 'other services',
+    before.status !== after.status && `${status(before)} → ${status(after)}`,
+    before.status === after.status && before.since !== after.since && (after.status === 'alive' ? 'announced itself again' : `${status(after)} again`),
+    before.name !== after.name && `renamed from ${before.name}`,
+    before.meshIp4 !== after.meshIp4 && `address changed from ${before.meshIp4 ?? 'IPv6 only'}`,
+    before.wireguardKey !== after.wireguardKey && 'new WireGuard key',
+    services(before) !== services(after) && 'services changed',
   ].filter(Boolean);
 }
 
 /** `from` and `to` are times; a `to` of null is now. `entries` are those of the time in between, the oldest first. */
 export function showChanges({ from, to, earlier, later, entries, open }) {
   const all = changes(earlier, later);
-  const number = all.length === 0 ? 'no member has changed' : words.count(all.length, 'change');
+  const number = all.length === 0 ? 'no changes' : words.count(all.length, 'change');
   return [
-    el('p', 'title', `From ${from} to ${to ?? 'now'}: ${number}`),
+    el('p', 'title', `From ${words.time(from)} to ${to === null ? 'now' : words.time(to)}: ${number}`),
     el('ul', 'changed', ...all.slice(0, MAX_CHANGES).map(({ member, what }) => el('li', '',
       button(`changed-member ${member.status}`, () => open(member.id), isolated(member.name)), ` ${what.join(', ')}`)),
     all.length > MAX_CHANGES ? el('li', '', `and ${all.length - MAX_CHANGES} more`) : null),
@@ -45,8 +46,8 @@ export function showChanges({ from, to, earlier, later, entries, open }) {
 function between(entries) {
   const shown = entries.slice(-MAX_ENTRIES).reverse();
   const more = entries.length - shown.length;
-  return el('details', 'between', el('summary', '', `${words.count(entries.length, 'entry', 'entries')} in between`),
-    el('ol', '', ...shown.map((entry) => el('li', '', el('time', 'soft', entry.time), ' ', isolated(entry.authorName), ' ',
-      isolated(entry.text)))),
-    more > 0 ? el('p', 'soft', `and ${more} earlier ones; 'weft ledger' has them`) : null);
+  return el('details', 'between', el('summary', '', `${words.count(entries.length, 'event')} in between`),
+    el('ol', '', ...shown.map((entry) => el('li', '', el('time', 'soft', words.time(entry.time)), ' ', isolated(entry.authorName), ' ',
+      isolated(words.plain(entry.text))))),
+    more > 0 ? el('p', 'soft', `and ${more} earlier ones; 'weft ledger' lists them`) : null);
 }

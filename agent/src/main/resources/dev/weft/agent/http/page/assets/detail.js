@@ -1,5 +1,6 @@
-// Why a member is what it is: both facts, and the chain of signed entries behind them, in the words of 'weft explain'.
+// A member's details: the cause of its status first, then its tunnel and addresses, and the entries of 'weft explain'.
 
+import { copyable } from './copy.js';
 import { button, byId, el, isolated, say } from './dom.js';
 import { read } from './live.js';
 import * as words from './words.js';
@@ -9,6 +10,8 @@ const NARROW = matchMedia('(max-width: 60rem)');
 export class Detail {
   #dialog = byId('detail');
   #title = el('h2');
+  #cause = el('div', 'cause');
+  #warnings = el('div', 'cause');
   #facts = el('dl', 'both');
   #more = el('dl', 'more');
   #chain = el('div', 'why');
@@ -24,8 +27,8 @@ export class Detail {
     this.#title.id = 'detail-title';
     this.#title.tabIndex = -1;
     const close = button('close', () => this.close(), 'Close');
-    this.#dialog.append(el('header', '', this.#title, close), this.#facts,
-      el('h3', '', 'Why'), this.#chain, el('h3', '', 'Where'), this.#more);
+    this.#dialog.append(el('header', '', this.#title, close), this.#warnings, this.#cause, this.#facts,
+      el('h3', '', 'Details'), this.#more, el('details', 'signed', el('summary', '', 'Signed history'), this.#chain));
     this.#dialog.addEventListener('close', () => this.#end());
     document.addEventListener('keydown', (event) => {
       if (event.key === 'Escape' && this.#dialog.open && !event.defaultPrevented) this.close();
@@ -57,6 +60,7 @@ export class Detail {
     this.#id = null;
     this.#explained = '';
     this.#chain.replaceChildren();
+    this.#cause.replaceChildren();
     this.#closed();
     if (this.#opener?.isConnected) this.#opener.focus({ preventScroll: true });
   }
@@ -64,40 +68,46 @@ export class Detail {
   /** The same member as it is now. */
   update(member, told) {
     say(this.#title, member.name);
-    const text = JSON.stringify([told, member.since, member.tunnel?.lastHandshake, facts(member, told), whereabouts(member)]);
+    const text = JSON.stringify([told, member.since, member.warnings, member.tunnel?.lastHandshake, facts(member, told), whereabouts(member)]);
     if (text !== this.#told) {
       this.#told = text;
+      this.#warnings.replaceChildren(...member.warnings.map((warning) => el('p', 'text', isolated(words.dated(warning)))));
       this.#facts.replaceChildren(...facts(member, told).map(({ name, className, state, means, when }) => el('div', '',
         el('dt', '', name), el('dd', '', el('strong', className, state), el('p', '', means), el('p', 'soft', ...when)))));
-      this.#more.replaceChildren(...whereabouts(member).flatMap(([name, value]) =>
-        [el('dt', '', name), el('dd', '', isolated(value))]));
+      this.#more.replaceChildren(...whereabouts(member).flatMap(([name, values, canCopy]) =>
+        [el('dt', '', name), el('dd', '', ...values.map((value) => (canCopy ? copyable(value) : isolated(value))))]));
     }
     const state = JSON.stringify([member.id, member.status, member.incarnation, member.since, told]);
     if (state !== this.#explained) {
       this.#explained = state;
-      this.#explain(member.id, told, state);
+      this.#explain(member, told, state);
     }
   }
 
-  async #explain(id, told, state) {
-    let shown;
+  async #explain(member, told, state) {
+    let reasons;
+    let entries = [];
     try {
-      shown = chain(await read(`/v1/members/${encodeURIComponent(id)}/explain`), told);
+      const explanation = await read(`/v1/members/${encodeURIComponent(member.id)}/explain`);
+      reasons = cause(member, explanation, told);
+      entries = chain(explanation, told);
     } catch (error) {
       this.#explained = ''; // the next news asks again
-      shown = [el('p', 'refused', `It cannot be explained now: ${error.message}.`)];
+      reasons = [el('p', 'refused', `Could not load the cause: ${error.message}.`)];
     }
-    if (this.#id === id && (this.#explained === state || this.#explained === '')) this.#chain.replaceChildren(...shown);
+    if (this.#id !== member.id || (this.#explained !== state && this.#explained !== '')) return;
+    this.#cause.replaceChildren(...reasons);
+    this.#chain.replaceChildren(...entries);
   }
 }
 
-const time = (text) => el('time', '', text);
+const time = (text) => el('time', '', words.time(text));
 
 /** What is known of the member, and of the tunnel to it. */
 function facts(member, told) {
   const { status, since, tunnel } = member;
   const own = {
-    name: 'Member',
+    name: 'Status',
     className: `mark ${status}`,
     state: words.status(member),
     // What this machine itself found then is not recorded.
@@ -113,13 +123,33 @@ function facts(member, told) {
   }];
 }
 
+/** Rows of a name, its values, and whether they have a copy button. */
 function whereabouts(member) {
   return [
-    ['Mesh', [member.meshIp4, member.meshIp6].filter(Boolean).join('\n')],
-    ['Reached at', member.endpoints.join('\n')],
-    ['Services', words.offered(member).map((service) => `${service.name} (port ${service.port})`).join('\n')],
-    ['Id', member.id],
-  ].filter(([, value]) => value !== '');
+    ['Host name', [member.hostName], true],
+    ['Addresses', [member.meshIp4, member.meshIp6], true],
+    ['Endpoints', member.endpoints, true],
+    ['Services', words.offered(member).map((service) => `${service.name} (port ${service.port})`)],
+    ['Role', [member.admin ? 'Admin' : 'Member']],
+    ['Version', [member.version]],
+    ['Access rules', [member.access]],
+    ['ID', [member.id], true],
+  ].map(([name, values, canCopy]) => [name, values.filter(Boolean), canCopy]).filter(([, values]) => values.length > 0);
+}
+
+/** The entry that gave the member its status, after the suspicion that led to it. */
+function cause(member, { entries }, told) {
+  const place = entries.findLastIndex((entry) => entry.time === member.since && entry.kind !== 'missed-probe');
+  const entry = entries[place];
+  const suspicion = entry?.kind !== 'dead' ? null
+    : entries.slice(0, place).findLast((one) => one.kind === 'suspected' && one.author === entry.author);
+  const sentence = (text) => `${words.plain(text).replace(/^it /, 'It ')}.`;
+  const { dispute } = member;
+  return [
+    ...[suspicion, entry].filter(Boolean).map((one) => el('p', 'text', isolated(sentence(one.text)), ' ', el('span', 'soft', time(one.time)))),
+    entry || told === null ? '' : el('p', 'soft', "The entries from that time are not listed here; 'weft ledger' has them."),
+    !dispute ? '' : el('p', 'text', isolated(`${dispute.by} saw it as ${words.statusLabel(dispute.status).toLowerCase()} at that time.`)),
+  ];
 }
 
 function chain(explanation, told) {
@@ -131,7 +161,7 @@ function chain(explanation, told) {
     el('ol', 'chain', ...doneAfter(0), ...entries.flatMap((entry, place) => [entryLine(entry), ...doneAfter(place + 1)])),
     ...(later > 0
       ? [el('p', 'remark', `(${words.count(later, 'later entry', 'later entries')} not shown)`)]
-      : [...explanation.remarks, ...explanation.conclusion].map((text) => el('p', 'remark', isolated(text)))),
+      : [...explanation.remarks, ...explanation.conclusion].map((text) => el('p', 'remark', isolated(words.dated(text))))),
   ];
 }
 
@@ -139,7 +169,7 @@ function entryLine(entry) {
   const line = el('p', 'soft', time(entry.time), ' · ', isolated(entry.authorName), ' · ',
     el('code', '', words.shortEntry(entry.entry)));
   line.title = entry.entry;
-  return el('li', entry.kind, el('p', 'text', isolated(entry.text)), line);
+  return el('li', entry.kind, el('p', 'text', isolated(words.dated(entry.text))), line);
 }
 
 /** What this machine did to its WireGuard peer. */

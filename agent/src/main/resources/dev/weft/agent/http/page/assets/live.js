@@ -15,14 +15,14 @@ export async function read(path, signal = AbortSignal.timeout(ANSWER_WITHIN_MILL
     answer = await fetch(path, { signal, cache: 'no-store', credentials: 'omit' });
   } catch (error) {
     if (error.name === 'AbortError') throw error;
-    throw new Error('the agent does not answer', { cause: error });
+    throw new Error('the agent is not responding', { cause: error });
   }
   if (answer.ok) return answer.json();
   const problem = await answer.json().catch(() => ({}));
   throw new Error(problem.detail ?? `the agent answered with status ${answer.status}`);
 }
 
-/** Calls `fresh(members, status)` whenever there is news and every few seconds, or `stale(error)`. */
+/** Calls `fresh(members, status, rules)` whenever there is news and every few seconds, or `stale(error)`. */
 export function follow({ fresh, stale }) {
   let stream = null;
   let timer = 0;
@@ -46,8 +46,9 @@ export function follow({ fresh, stale }) {
     }
     asking = true;
     try {
-      const [members, status] = await Promise.all([read('/v1/members'), read('/v1/status')]);
-      fresh(members.members, status);
+      const [{ members, hostNames }, status, rules] = await Promise.all([read('/v1/members'), read('/v1/status'),
+        read('/v1/rules').catch(() => null)]);
+      fresh(members.map((member) => ({ ...member, hostName: hostNames[member.id] })), status, rules);
       listen();
       schedule(PAUSE_MILLIS);
     } catch (error) {

@@ -1,5 +1,6 @@
 // The table of members: sorted, filtered, and changed in place, so that whoever reads or tabs through it is not disturbed.
 
+import { copyable } from './copy.js';
 import { aside, button, byId, el, isolated, say } from './dom.js';
 import * as words from './words.js';
 
@@ -16,12 +17,14 @@ const ORDERS = {
   received: { of: (member) => member.tunnel?.receivedBytes ?? -1, down: true },
   sent: { of: (member) => member.tunnel?.sentBytes ?? -1, down: true },
   address: { of: ipv4 },
-  since: { of: (member) => Date.parse(member.since), down: true },
+  version: { of: (member) => member.version },
+  access: { of: (member) => member.access },
+  since: { of: (member) => (member.status === 'alive' ? Infinity : Date.parse(member.since)), down: true },
 };
 
 const VIEWS = {
   here: { title: 'All', fits: (member) => !words.isGone(member) },
-  trouble: { title: 'Trouble', fits: (member) => ['bad', 'doubt'].includes(words.judge(member).level) },
+  trouble: { title: 'Problems', fits: (member) => ['bad', 'doubt'].includes(words.judge(member).level) },
   gone: { title: 'Left or revoked', fits: words.isGone },
 };
 
@@ -118,47 +121,58 @@ export class MemberTable {
     const row = event.target.closest('tr')?.[steps[event.key]];
     if (!row) return;
     event.preventDefault();
-    row.querySelector('button').focus();
+    row.querySelector('.state').focus();
   }
 }
 
 function textOf(member) {
   const services = words.offered(member).map((service) => service.name);
-  return [member.name, member.id, member.meshIp4, member.meshIp6, ...member.endpoints, ...services].join(' ').toLowerCase();
+  return [member.name, member.hostName, member.id, member.meshIp4, member.meshIp6, ...member.endpoints, ...services].join(' ').toLowerCase();
 }
 
 /** One member's line. */
 class Row {
   #name = isolated('');
-  #self = el('span', 'tag');
+  #tags = el('span', 'tag');
   #state = el('span');
+  #dispute = el('span', 'tag');
   #cells = {};
 
   constructor(id) {
     this.element = el('tr');
     this.element.dataset.id = id;
-    const name = el('th', 'name', this.#name, ' ', this.#self);
+    const name = el('th', 'name', this.#name, ' ', this.#tags);
     name.scope = 'row';
-    const state = el('button', 'state', this.#state, aside(', explain'));
+    const state = el('button', 'state', this.#state, aside(', show details'));
     state.type = 'button';
-    for (const key of ['tunnel', 'trip', 'received', 'sent', 'address', 'since']) this.#cells[key] = el('td');
-    this.element.append(name, el('td', 'status', state), ...Object.values(this.#cells));
+    for (const key of ['address', 'tunnel', 'trip', 'version', 'access', 'received', 'sent', 'since']) this.#cells[key] = el('td', key);
+    this.element.append(name, el('td', 'status', state, this.#dispute), ...Object.values(this.#cells));
   }
 
   show(member) {
     const { level: judged } = words.judge(member);
     const traffic = member.tunnel && member.tunnel.state !== 'none' ? member.tunnel : null;
     say(this.#name, member.name);
-    say(this.#self, member.self ? 'this machine' : member.admin ? 'admin' : '');
+    say(this.#tags, [member.self && 'this machine', member.admin && 'admin'].filter(Boolean).join(' · '));
     say(this.#state, words.status(member), `mark ${member.status}`);
+    say(this.#dispute, member.dispute ? `${words.statusLabel(member.dispute.status)} for ${member.dispute.by}` : '');
+    this.#addresses([member.meshIp4 ?? member.meshIp6, member.hostName].filter(Boolean));
     const set = (key, text, className) => say(this.#cells[key], text, className);
-    set('tunnel', member.self ? '' : words.tunnel(member), `tunnel link ${member.tunnel?.state ?? ''}`);
+    set('tunnel', words.tunnel(member), `tunnel link ${member.tunnel?.state ?? ''}`);
     set('trip', words.trip(member), 'trip number');
+    set('version', member.version || '–');
+    set('access', member.access, `access ${member.access === 'Not enforced' ? 'refused' : ''}`);
     set('received', traffic ? words.bytes(traffic.receivedBytes) : '', 'traffic number');
     set('sent', traffic ? words.bytes(traffic.sentBytes) : '', 'traffic number');
-    set('address', member.meshIp4 ?? member.meshIp6, 'address');
-    set('since', words.ago(member.since), 'since number');
-    this.#cells.since.title = member.since;
+    set('since', words.lastSeen(member), 'since number');
+    this.#cells.since.title = `${words.status(member)} since ${words.time(member.since)}`;
     if (this.element.className !== judged) this.element.className = judged;
+  }
+
+  #addresses(addresses) {
+    const cell = this.#cells.address;
+    if (cell.dataset.shown === addresses.join()) return;
+    cell.dataset.shown = addresses.join();
+    cell.replaceChildren(...addresses.map(copyable));
   }
 }

@@ -27,7 +27,7 @@ export class Overview {
       const className = `field ${member.status} ${member.self ? 'self' : `link-${member.tunnel?.state ?? 'untold'}`}`;
       if (field.className !== className) field.className = className;
       field.dataset.id = member.id;
-      field.title = [member.name, member.status, member.tunnel && `tunnel ${words.tunnel(member)}`].filter(Boolean).join(', ');
+      field.title = [member.name, words.status(member), member.tunnel && `tunnel: ${words.tunnel(member)}`].filter(Boolean).join(', ');
       return field;
     });
     if (fields.length !== this.#fields.size || fields.some((field, place) => field !== this.#root.children[place])) {

@@ -1,6 +1,7 @@
 // The network as it was: a slider over what happened, and what has changed between two moments.
 
 import { showChanges } from './changes.js';
+import { copy } from './copy.js';
 import { byId, say } from './dom.js';
 import { read } from './live.js';
 import { Moments } from './moments.js';
@@ -38,11 +39,7 @@ export class Past {
       this.#draw();
     }));
     byId('mark').addEventListener('click', () => this.#show(this.#at, this.#since === null ? this.#at : null));
-    byId('copy').addEventListener('click', async () => {
-      await navigator.clipboard.writeText(location.href);
-      say(byId('copy'), 'Copied');
-      setTimeout(() => say(byId('copy'), 'Copy link'), 2_000);
-    });
+    byId('copy').addEventListener('click', () => copy(location.href, byId('copy'), 'Copy link'));
   }
 
   async open(at, since) {
@@ -99,7 +96,7 @@ export class Past {
       say(byId('untold'), '');
       return true;
     } catch (error) {
-      say(byId('untold'), `The past cannot be shown: ${error.message}`);
+      say(byId('untold'), `Could not load the history: ${error.message}`);
       return false;
     }
   }
@@ -110,10 +107,10 @@ export class Past {
     const what = this.#at === null ? null : list[place]?.entry;
     this.#slider.max = list.length;
     this.#slider.value = place;
-    const text = what ? `${what.authorName} ${what.text}` : '';
-    this.#slider.setAttribute('aria-valuetext', this.#at === null ? 'now' : `${this.#at}: ${text}`);
-    say(byId('moment'), this.#at === null ? 'Now' : `${this.#at}, ${words.ago(this.#at, Date.now())} ago`);
-    say(byId('happened'), this.#at === null ? 'Go back by the slider, or by its arrow keys.' : text);
+    const text = what ? `${what.authorName} ${words.plain(what.text)}` : '';
+    this.#slider.setAttribute('aria-valuetext', this.#at === null ? 'now' : `${words.time(this.#at)}: ${text}`);
+    say(byId('moment'), this.#at === null ? 'Now' : `${words.time(this.#at)}, ${words.ago(this.#at, Date.now())} ago`);
+    say(byId('happened'), this.#at === null ? 'Drag the slider or use the arrow keys to go back in time.' : text);
     byId('before').disabled = place === 0;
     byId('after').disabled = this.#at === null;
     byId('earlier').hidden = !hasEarlier;
@@ -149,15 +146,19 @@ export class Past {
 
 function gap({ wholeSince, unknown }) {
   if (wholeSince === null) return '';
-  const rest = unknown.length === 0 ? 'What is shown is certain.'
-    : `Also members, in a state that is no longer known: ${unknown.join(', ')}.`;
-  return `Not all entries from that time are still held; since ${wholeSince} all are. ${rest}`;
+  const rest = unknown.length === 0 ? 'The statuses shown are not affected.'
+    : `Members whose status at that time is no longer known: ${unknown.join(', ')}.`;
+  return `The history before ${words.time(wholeSince)} is incomplete. ${rest}`;
 }
 
 async function viewAt(time) {
   const answer = await read(`/v1/ledger?at=${encodeURIComponent(time)}&limit=1`);
-  // Of tunnels nothing is recorded.
-  const members = answer.members.map((member) => ({ ...member, tunnel: null }));
+  const disputes = new Map(answer.disputes.map(({ id, status, by }) =>
+    [id, { status, by: words.some(by.sort(words.byName).map((node) => node.name)) }]));
+  // The past of tunnels is not recorded.
+  const members = answer.members.map((member) => ({
+    ...member, tunnel: null, hostName: null, version: words.version(member), access: '', warnings: [], dispute: disputes.get(member.id),
+  }));
   const unknown = answer.unknown.map((node) => node.name);
   return { at: time, members, unknown, wholeSince: answer.wholeSince ?? null };
 }

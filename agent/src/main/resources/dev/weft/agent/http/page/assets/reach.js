@@ -1,7 +1,7 @@
-// Who reaches whom, from what each member says of its own tunnels: a square for the eye, and the exceptions in words.
+// Connectivity, from what each member reports of its own tunnels: a matrix, and the exceptions in words.
 // Members are asked only while this is open and somebody looks.
 
-import { button, byId, el, isolated, say } from './dom.js';
+import { aside, button, byId, el, isolated, say } from './dom.js';
 import { read } from './live.js';
 import * as words from './words.js';
 
@@ -11,7 +11,10 @@ const PAUSE_MILLIS = 10_000;
 const MAX_LINES = 30;
 /** In one line. */
 const MOST_NAMED = 4;
-const LARGEST_CELL = 26;
+/** With more members there is no room for names, so the matrix is painted and names appear under the pointer. */
+const MAX_LABELLED = 24;
+const LABELS = { up: 'Direct', relayed: 'Relayed', down: 'Down', unknown: 'Idle', untold: 'No report' };
+const MAX_WORDED = 8;
 const COLOURS = { up: '--good', relayed: '--accent', down: '--bad', unknown: '--line', untold: '--side' };
 
 export class ReachMatrix {
@@ -25,6 +28,7 @@ export class ReachMatrix {
   /** `open(id)` when somebody asks why a member is what it is. */
   constructor(open) {
     this.#open = open;
+    byId('legend').append(...Object.entries(LABELS).map(([state, label]) => el('li', '', el('span', `swatch ${state}`), label)));
     byId('who').addEventListener('click', () => this.#toggle());
     byId('matrix').addEventListener('pointermove', (event) => this.#point(event));
     byId('matrix').addEventListener('pointerleave', () => say(byId('pointed'), ''));
@@ -58,7 +62,7 @@ export class ReachMatrix {
       this.#reports = new Map(reports.map((report) => [report.id, report]));
       this.#draw();
     } catch (error) {
-      say(byId('told'), `Members cannot be asked now: ${error.message}.`);
+      say(byId('told'), `Could not load the reports: ${error.message}.`);
     }
     this.#soon(FIRST_PAUSES_MILLIS[this.#looks++] ?? PAUSE_MILLIS);
   }
@@ -66,7 +70,8 @@ export class ReachMatrix {
   /** What one member says of its tunnel to another. */
   #state(from, to) {
     const report = this.#reports.get(from.id);
-    if (!report || to.status === 'dead') return { state: 'untold' };
+    if (!report) return { state: 'untold' };
+    if (to.status === 'dead') return { state: 'untold', isOffline: true };
     const relay = report.relays[to.id];
     return relay ? { state: 'relayed', relay: this.#members.find((member) => member.id === relay)?.name ?? 'another member' }
       : { state: report.others[to.id] ?? report.usual };
@@ -77,10 +82,31 @@ export class ReachMatrix {
     this.#sort();
     const number = this.#members.length;
     const told = this.#members.filter((member) => this.#reports.has(member.id)).length;
-    say(byId('told'), `${told} of ${words.count(number, 'member')} ${told === 1 ? 'has' : 'have'} told of their tunnels.`
-      + ' Rows reach columns; who reaches the same stands together.');
-    this.#paint(number);
+    const isLabelled = number <= MAX_LABELLED;
+    say(byId('told'), `${told} of ${words.count(number, 'member')} reported. Each row shows one member's tunnels to the others.`
+      + (isLabelled ? '' : ' Point at a cell to see the names.'));
+    byId('grid').hidden = !isLabelled;
+    byId('matrix').hidden = isLabelled;
+    if (isLabelled) this.#tabulate();
+    else this.#paint(number);
     this.#tell();
+  }
+
+  #tabulate() {
+    const rows = this.#members.map((from) => this.#members.map((to) => (from === to ? null : this.#state(from, to))));
+    const box = byId('grid');
+    const text = JSON.stringify([this.#members.map((member) => member.name), rows]);
+    if (box.dataset.shown === text) return;
+    box.dataset.shown = text;
+    const head = (scope, name) => Object.assign(el('th', '', isolated(name)), { scope });
+    const isWorded = rows.length <= MAX_WORDED;
+    const cell = (link, from, to) => (link === null ? el('td') : Object.assign(
+      el('td', '', el('span', `swatch ${link.state}`), isWorded ? el('span', 'word', brief(link)) : aside(inWords(link))),
+      { title: `${from.name} → ${to.name}: ${inWords(link)}` }));
+    box.replaceChildren(el('table', isWorded ? 'grid' : 'grid dense',
+      el('thead', '', el('tr', '', head('col', 'From \\ To'), ...this.#members.map((to) => head('col', to.name)))),
+      el('tbody', '', ...this.#members.map((from, row) => el('tr', '', head('row', from.name),
+        ...this.#members.map((to, column) => cell(rows[row][column], from, to)))))));
   }
 
   /** Those that reach the same form a block, the ones that miss most first: so a wall between two sites is seen. */
@@ -97,7 +123,7 @@ export class ReachMatrix {
   #paint(number) {
     const canvas = byId('matrix');
     const room = Math.min(byId('reach').clientWidth, 620);
-    this.#cell = Math.max(1, Math.min(LARGEST_CELL, Math.floor(room / Math.max(1, number))));
+    this.#cell = Math.max(1, Math.floor(room / number));
     const size = this.#cell * number;
     const scale = devicePixelRatio || 1;
     canvas.width = size * scale;
@@ -162,16 +188,10 @@ export class ReachMatrix {
     const names = shown.flatMap((member, place) => [place > 0 ? ', ' : '',
       button('changed-member', () => this.#open(member.id), isolated(member.name))]);
     const rest = to.length > shown.length ? ` and ${to.length - shown.length} more` : '';
-    const way = state === 'down' ? ['not reached by '] : ['reached through ', isolated(relay ?? 'another member'), ' by '];
-    return el('li', state, ...names, `${rest} ${to.length > 1 ? 'are' : 'is'} `, ...way, isolated(some(from)));
+    const way = state === 'down' ? [`unreachable from `] : ['relayed via ', isolated(relay ?? 'another member'), ' for '];
+    return el('li', state, ...names, `${rest} ${to.length > 1 ? 'are' : 'is'} `, ...way, isolated(words.some(from)));
   }
 }
 
-const inWords = ({ state, relay }) => ({
-  up: 'direct tunnel', relayed: `through ${relay ?? 'another member'}`, down: 'tunnel down', unknown: 'nothing has been sent yet', untold: 'not told',
-})[state];
-
-function some(names) {
-  return names.length <= MOST_NAMED ? names.join(', ')
-    : `${names.slice(0, MOST_NAMED - 1).join(', ')} and ${names.length - MOST_NAMED + 1} more`;
-}
+const brief = ({ state, isOffline }) => (isOffline ? 'Offline' : LABELS[state]);
+const inWords = (link) => brief(link) + (link.relay ? ` via ${link.relay}` : '');

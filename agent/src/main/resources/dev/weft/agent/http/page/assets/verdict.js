@@ -10,7 +10,7 @@ const MAX_NOTICES = 3;
 const STANDINGS = {
   joining: 'This machine is joining. No member has answered yet.',
   left: 'This machine has left the network.',
-  revoked: 'This machine was thrown out of the network.',
+  revoked: 'This machine was revoked.',
 };
 
 /** What is wrong with the mesh, the worst first. */
@@ -27,8 +27,8 @@ export function showVerdict(members, standing, open) {
   const isPast = standing === null;
   const known = isPast || standing === 'member';
   const headline = !known ? STANDINGS[standing] ?? standing
-    : wrong.length === 0 ? `Nothing ${isPast ? 'was' : 'is'} wrong`
-      : `${wrong.length} of ${words.count(here.length, 'member')} ${isPast ? 'were ' : ''}in trouble`;
+    : wrong.length === 0 ? (isPast ? 'No problems at that time' : 'No problems')
+      : `${wrong.length} of ${words.count(here.length, 'member')} ${isPast ? 'had problems' : wrong.length === 1 ? 'has a problem' : 'have problems'}`;
   byId('verdict').className = `verdict ${known ? wrong[0]?.level ?? 'fine' : 'doubt'}`;
   say(byId('headline'), headline);
   say(byId('facts'), known ? tally(here) : '');
@@ -45,22 +45,40 @@ export function showVerdict(members, standing, open) {
   return known ? wrong.length : 0;
 }
 
-/** Both facts counted: `12 members: 11 alive, 1 dead · tunnels: 10 up`. */
+/** Both facts counted: `12 members: 11 online, 1 offline · tunnels from here: 10 direct`. */
 function tally(here) {
   const of = (values) => {
     const counts = new Map();
     for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
     return [...counts].sort((a, b) => b[1] - a[1]).map(([value, number]) => `${number} ${value}`).join(', ');
   };
-  const tunnels = here.filter((member) => member.tunnel).map((member) => member.tunnel.state);
-  return `${words.count(here.length, 'member')}: ${of(here.map((member) => member.status))}`
+  const tunnels = here.filter((member) => member.tunnel).map(({ tunnel }) => (tunnel.state === 'none' ? 'missing' : words.tunnelLabel(tunnel.state).toLowerCase()));
+  return `${words.count(here.length, 'member')}: ${of(here.map((member) => words.statusLabel(member.status).toLowerCase()))}`
     + (tunnels.length > 0 ? ` · tunnels from here: ${of(tunnels)}` : '');
+}
+
+/** What the other side of a partition saw at the time; members that the same others missed share a line. */
+export function showDisputes(members) {
+  const lines = new Map();
+  for (const { name, dispute } of members.filter((member) => member.dispute).sort(words.byName)) {
+    const line = JSON.stringify([dispute.by, dispute.status]);
+    lines.set(line, { ...dispute, names: [...(lines.get(line)?.names ?? []), name] });
+  }
+  const box = byId('disputes');
+  const sentences = [...lines.values()].map(({ by, status, names }) =>
+    `${by} saw ${words.some(names)} as ${words.statusLabel(status).toLowerCase()}.`);
+  box.hidden = sentences.length === 0;
+  if (box.dataset.shown === sentences.join()) return;
+  box.dataset.shown = sentences.join();
+  box.replaceChildren(el('h2', '', 'Other members saw it differently'),
+    ...sentences.slice(0, MAX_NAMED).map((sentence) => el('p', '', isolated(sentence))),
+    el('p', 'soft', 'They were out of contact with this machine, so it learned this only later. The table shows what it knew then.'));
 }
 
 /** What the agent itself says should be looked at. */
 export function showNotices(status) {
   const notices = [
-    status.interfaceProblem && ['broken', `${status.interfaceName} is not as it should be: ${status.interfaceProblem}`],
+    status.interfaceProblem && ['broken', `${status.interfaceName} has a problem: ${status.interfaceProblem}`],
     status.controlPlane.note && ['doubt', status.controlPlane.note],
     ...status.warnings.map((warning) => ['doubt', warning.text]),
   ].filter(Boolean);
@@ -68,8 +86,8 @@ export function showNotices(status) {
   const text = JSON.stringify(notices);
   if (list.dataset.shown === text) return;
   list.dataset.shown = text;
-  const items = notices.map(([kind, notice]) => el('li', `notice ${kind}`, isolated(notice)));
+  const items = notices.map(([kind, notice]) => el('li', `notice ${kind}`, isolated(words.dated(notice))));
   const rest = items.splice(MAX_NOTICES);
   list.replaceChildren(...items, ...(rest.length === 0 ? [] : [
-    el('li', 'rest', el('details', '', el('summary', '', `${rest.length} more to look at`), el('ul', 'notices', ...rest)))]));
+    el('li', 'rest', el('details', '', el('summary', '', words.count(rest.length, 'more warning')), el('ul', 'notices', ...rest)))]));
 }

@@ -1,24 +1,30 @@
-// How states, sizes and times are said. Words for states are those of 'weft members'.
+// How statuses, sizes and times are worded.
 
-const STATUS_MEANS = {
-  alive: 'Nobody has said that it is unreachable.',
-  suspect: 'A member could not reach it. It is being checked.',
-  dead: 'Members agree that it does not answer, and this machine found the same.',
-  left: 'It said so itself.',
-  revoked: 'An admin has thrown it out.',
-  unknown: 'It is a member. Nobody has looked whether it lives.',
+/** By the codes of 'weft members': the label, and what it means. */
+const STATUSES = {
+  alive: ['Online', 'No member has reported it unreachable.'],
+  suspect: ['Not responding', 'A member could not reach it, and others are checking.'],
+  dead: ['Offline', 'It stopped responding, and this machine cannot reach its agent either.'],
+  left: ['Left', 'It left the network.'],
+  revoked: ['Revoked', 'An admin removed it from the network.'],
+  unknown: ['Unknown', 'Nobody is checking whether it is online.'],
 };
 
-const TUNNEL_MEANS = {
-  up: 'There is a WireGuard session.',
-  relayed: 'There is no direct session. Another member carries the traffic.',
-  down: 'It is tried without success, or nothing comes back.',
-  unknown: 'Nothing has been sent yet.',
-  none: 'This machine has no WireGuard peer for it.',
+const TUNNELS = {
+  up: ['Direct', 'A WireGuard session is established.'],
+  relayed: ['Relayed', 'There is no direct path, so another member relays the traffic.'],
+  down: ['Down', 'Nothing comes back through the tunnel.'],
+  unknown: ['Idle', 'Nothing has been sent yet.'],
+  none: ['–', 'This machine has no WireGuard peer for it.'],
 };
 
+/** In one line. */
+const MAX_NAMED = 4;
+const TIMESTAMP = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g;
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
 const SPANS = [[86_400, 'd'], [3_600, 'h'], [60, 'min'], [1, 's']];
+
+let moment = null;
 
 export const isGone = (member) => member.status === 'left' || member.status === 'revoked';
 
@@ -30,40 +36,61 @@ export function spell(member) {
 
 /** What is wrong with a member as this machine sees it: `bad`, `doubt`, `fine` or `gone`, and why in a few words. */
 export function judge(member) {
-  if (isGone(member)) return { level: 'gone', why: member.status };
+  const label = statusLabel(member.status).toLowerCase();
+  if (isGone(member)) return { level: 'gone', why: label };
   const tunnel = member.self ? undefined : member.tunnel?.state;
   if (member.status === 'dead') {
-    return tunnel === 'up' ? { level: 'doubt', why: 'tunnel up, agent down' } : { level: 'bad', why: 'dead' };
+    return tunnel === 'up' ? { level: 'doubt', why: 'tunnel up, agent offline' } : { level: 'bad', why: label };
   }
-  if (tunnel === 'down') return { level: 'bad', why: `tunnel down, ${member.status}` };
-  if (tunnel === 'none') return { level: 'bad', why: `no WireGuard peer, ${member.status}` };
-  if (member.status === 'suspect') return { level: 'doubt', why: 'suspect' };
+  if (tunnel === 'down') return { level: 'bad', why: `tunnel down, ${label}` };
+  if (tunnel === 'none') return { level: 'bad', why: `no WireGuard peer, ${label}` };
+  if (member.status === 'suspect') return { level: 'doubt', why: label };
   if (member.forked) return { level: 'doubt', why: 'forked' };
+  if (member.self && member.status === 'unknown' && moment !== null) return { level: 'doubt', why: 'off or disconnected' };
   return { level: 'fine', why: '' };
 }
 
-export function status(member) {
-  return member.status + (member.forked ? ' (forked)' : '');
-}
+export const statusLabel = (code) => STATUSES[code]?.[0] ?? code;
+export const tunnelLabel = (code) => TUNNELS[code]?.[0] ?? code;
+export const status = (member) => statusLabel(member.status) + (member.forked ? ' (forked)' : '');
+export const statusMeans = (member) => STATUSES[member.status]?.[1] ?? '';
 
 export function tunnel(member) {
-  if (member.self) return 'this machine';
-  if (!member.tunnel) return '';
+  if (member.self || !member.tunnel) return '';
   const { state, relay } = member.tunnel;
-  if (state === 'none') return '–';
-  if (state === 'up' && member.status === 'dead') return 'up (agent down)';
-  return relay ? `${state} (${relay.name})` : state;
-}
-
-export function statusMeans(member) {
-  return STATUS_MEANS[member.status] ?? '';
+  if (state === 'up' && member.status === 'dead') return 'Direct (agent offline)';
+  return tunnelLabel(state) + (relay ? ` via ${relay.name}` : '');
 }
 
 export function tunnelMeans(member) {
-  if (member.tunnel?.state === 'up' && member.status === 'dead') {
-    return 'Its agent is down. Its machine is reached as before.';
-  }
-  return TUNNEL_MEANS[member.tunnel?.state] ?? '';
+  if (member.tunnel?.state === 'up' && member.status === 'dead') return 'Its agent is offline, but the machine is still reachable.';
+  return TUNNELS[member.tunnel?.state]?.[1] ?? '';
+}
+
+export function lastSeen(member) {
+  if (member.status === 'alive') return moment === null ? 'Now' : '';
+  return member.status === 'unknown' || member.status === 'revoked' ? '' : `${ago(member.since)} ${moment === null ? 'ago' : 'earlier'}`;
+}
+
+/** The one form for dates, as in the commands: `2026-12-18 10:30:00`, local time. */
+export function time(timestamp) {
+  const date = new Date(timestamp);
+  if (Number.isNaN(date.getTime())) return timestamp;
+  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace('T', ' ');
+}
+
+/** A sentence from the agent, with its times in that form. */
+export const dated = (text) => text.replace(TIMESTAMP, time);
+
+/** A ledger entry's text in the page's terms, without the references to other entries. */
+export function plain(text) {
+  return dated(text).replace(/declared (.+) dead, based on .*/, 'marked $1 as offline').replace(/ \(its entries count .*\)$/, '');
+}
+
+/** `a, b, c and 5 more` */
+export function some(names) {
+  const shown = names.length <= MAX_NAMED ? names : [...names.slice(0, MAX_NAMED - 1), `${names.length - MAX_NAMED + 1} more`];
+  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
 }
 
 export function trip(member) {
@@ -80,8 +107,6 @@ export function bytes(count) {
   }
   return `${unit > 0 && rest < 9.95 ? rest.toFixed(1) : Math.round(rest)} ${UNITS[unit]}`;
 }
-
-let moment = null;
 
 /** From now on `ago` counts from this time; null is the present. */
 export function lookFrom(time) {
@@ -105,7 +130,10 @@ export const shortEntry = (entry) => entry.slice(0, 8) + entry.slice(entry.index
 const collator = new Intl.Collator('en', { numeric: true });
 export const byName = (a, b) => collator.compare(a.name, b.name) || (a.id < b.id ? -1 : 1);
 
-/** What a member offers; what its agent says of the mesh itself is none of it. */
-export function offered(member) {
-  return member.services.filter((service) => service.name !== 'weft-mesh');
-}
+/** The service in which an agent describes itself. */
+const MESH = 'weft-mesh';
+
+export const offered = (member) => member.services.filter((service) => service.name !== MESH);
+
+/** Older agents do not announce their version. */
+export const version = (member) => member.services.find((service) => service.name === MESH)?.attributes.version ?? '';

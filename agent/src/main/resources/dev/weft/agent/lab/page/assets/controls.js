@@ -23,13 +23,13 @@ export class Controls {
       { kind: 'start', title: () => 'Start', fits: (nodes) => nodes.some((node) => node.agent === 'ended') },
       {
         kind: 'delay', fits: some, amount: (nodes) => (slower(nodes) ? 0 : DELAY_MILLIS),
-        title: (nodes) => (some(nodes) && slower(nodes) ? 'Not slower' : `Slow down by ${DELAY_MILLIS} ms`),
+        title: (nodes) => (some(nodes) && slower(nodes) ? 'Remove delay' : `Add ${DELAY_MILLIS} ms delay`),
       },
       {
         kind: 'loss', fits: some, amount: (nodes) => (lossy(nodes) ? 0 : LOSS_PERCENT),
-        title: (nodes) => (some(nodes) && lossy(nodes) ? 'Lose nothing' : `Lose ${LOSS_PERCENT} % of packets`),
+        title: (nodes) => (some(nodes) && lossy(nodes) ? 'Remove packet loss' : `Drop ${LOSS_PERCENT}% of packets`),
       },
-      { kind: 'heal', title: () => 'Heal all cables', fits: (nodes, all, seen) => seen.faults !== '' },
+      { kind: 'heal', title: () => 'Heal the network', fits: (nodes, all, seen) => seen.faults !== '' },
     ].map((one) => ({ ...one, element: button(`quiet ${one.kind}`, (event) => this.#press(one, event.currentTarget, act)) }));
     byId('controls').append(el('span', 'for'), ...this.#buttons.map((one) => one.element));
   }
@@ -38,7 +38,7 @@ export class Controls {
     this.#seen = seen;
     this.#chosen = seen.nodes.filter((node) => chosen.includes(node.number));
     const names = this.#chosen.map((node) => node.name).join(', ');
-    byId('controls').querySelector('.for').textContent = names === '' ? 'Tick nodes to break them.' : `${names}:`;
+    byId('controls').querySelector('.for').textContent = names === '' ? 'Select nodes, then choose a fault.' : `${names}:`;
     for (const { element, title, fits } of this.#buttons) {
       element.textContent = title(this.#chosen);
       element.disabled = this.#busy || !fits(this.#chosen, seen.nodes, seen);

@@ -65,9 +65,9 @@ async function look() {
 function stale(error) {
   byId('app').classList.add('stale');
   const refused = error instanceof Refused;
-  say(byId('freshness'), refused ? 'Refused' : 'The lab does not answer');
+  say(byId('freshness'), refused ? 'Refused' : 'The lab is not responding');
   const way = refused && error.status === 401 ? "Open the address that 'weft lab page' prints: it contains the token."
-    : refused ? error.message : "Is it still up? 'weft lab status' tells.";
+    : refused ? error.message : "Is it still up? Check with 'weft lab status'.";
   say(byId('refused'), way);
 }
 

@@ -40,7 +40,7 @@ function chapter({ deed, begun, found }) {
       told.push({ line, heard: [] });
     }
   }
-  return el('li', 'chapter', el('h3', '', el('time', '', clock(begun)), ' ', deed ? deed.text : 'The lab comes up'),
+  return el('li', 'chapter', el('h3', '', el('time', '', clock(begun)), ' ', deed ? deed.text : 'The lab starts'),
     el('ol', '', ...together(told).map((one) => step(one, begun))));
 }
 

@@ -5,8 +5,8 @@ import * as words from './words.js';
 
 const AGENTS = {
   running: '',
-  ended: 'its agent does not run',
-  silent: 'its agent does not answer',
+  ended: 'agent stopped',
+  silent: 'agent not responding',
   left: 'has left the network',
 };
 /** More members than this are shown without words. */
@@ -56,8 +56,8 @@ export class Views {
       else this.#chosen.delete(node.number);
       this.#changed();
     });
-    const notes = [AGENTS[node.agent], node.delayMillis > 0 && `${node.delayMillis} ms slower`,
-      node.lossPercent > 0 && `loses ${node.lossPercent} %`].filter(Boolean);
+    const notes = [AGENTS[node.agent], node.delayMillis > 0 && `${node.delayMillis} ms delay`,
+      node.lossPercent > 0 && `${node.lossPercent}% loss`].filter(Boolean);
     const name = head('row', `node ${node.agent}`, el('label', '', box, ' ', isolated(node.name),
       notes.length > 0 ? el('span', 'soft', ` ${notes.join(', ')}`) : null));
     return el('tr', node.agent, name, ...members.map((member) => cell(node, member, usual.get(member.id))));
@@ -71,7 +71,7 @@ function head(scope, className, ...children) {
 }
 
 function cut(width) {
-  const line = el('td', '', 'no cable');
+  const line = el('td', '', 'partition');
   line.colSpan = width;
   return el('tr', 'cut', line);
 }
@@ -82,7 +82,7 @@ function cell(node, member, usual) {
   if (!sight) return el('td', 'differs', 'unknown');
   const isSelf = sight.tunnel === undefined;
   const differs = sight.status !== usual;
-  const link = isSelf ? 'itself' : sight.relay ? `tunnel by ${sight.relay}` : `tunnel ${sight.tunnel}`;
+  const link = isSelf ? 'this node' : sight.relay ? `relayed via ${sight.relay}` : `tunnel ${sight.tunnel}`;
   const shown = el('td', `${isSelf ? 'self' : ''} ${differs ? 'differs' : ''}`,
     el('span', `mark ${sight.status}`, el('span', 'word', sight.status)),
     el('span', `wire ${sight.tunnel ?? ''}`, el('span', 'word', link)), differs ? aside(', unlike most') : null);
@@ -129,9 +129,9 @@ function headline(seen, members) {
   const sides = [...pictures.values()].sort((a, b) => b.length - a.length);
   const wrong = [...pictures.keys()].some((picture) => /dead|suspect|^,|,,|,$/.test(picture));
   byId('verdict').className = `verdict ${sides.length > 1 ? 'bad' : wrong ? 'doubt' : 'fine'}`;
-  say(byId('headline'), sides.length === 0 ? 'No agent runs'
-    : sides.length === 1 ? `All nodes see the same: ${wrong ? troubles(seen.nodes) : 'everybody is alive'}`
-      : `The nodes see ${sides.length} different networks`);
-  say(byId('facts'), [sides.length > 1 && `Unlike most: ${sides.slice(1).map((names) => names.join(', ')).join('; ')}`,
-    seen.faults === '' ? 'All cables are whole.' : `${seen.faults}.`].filter(Boolean).join(' · '));
+  say(byId('headline'), sides.length === 0 ? 'No agent is running'
+    : sides.length === 1 ? `All nodes agree: ${wrong ? troubles(seen.nodes) : 'everyone is alive'}`
+      : `The nodes disagree: ${sides.length} different views`);
+  say(byId('facts'), [sides.length > 1 && `In the minority: ${sides.slice(1).map((names) => names.join(', ')).join('; ')}`,
+    seen.faults === '' ? 'No network faults.' : `${seen.faults}.`].filter(Boolean).join(' · '));
 }
