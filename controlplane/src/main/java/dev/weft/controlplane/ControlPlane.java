@@ -78,7 +78,7 @@ public interface ControlPlane extends AutoCloseable {
 
     /**
      * Revokes a node. All members stop talking to it, its entries after the cut are void, and nodes that joined with an
-     * invite it issued after the cut are excluded too.
+     * invite it issued after the cut are excluded too. Whatever it has revoked or withdrawn stays so.
      *
      * @param node the node to revoke
      * @param cut the number of its last valid entry, at least 1; if empty, the last entry known locally
@@ -86,6 +86,24 @@ public interface ControlPlane extends AutoCloseable {
      *     {@link ControlPlaneException} if this node may not revoke {@code node}
      */
     CompletableFuture<Snapshot> revoke(NodeId node, OptionalLong cut);
+
+    /**
+     * Revokes a node, and restores some of what it has revoked or withdrawn after the cut.
+     *
+     * @param members those of the {@link #readmissions} that may return
+     * @param invites the names of those invites of the {@link #readmissions} that may reopen
+     */
+    default CompletableFuture<Snapshot> revoke(
+            NodeId node, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
+        return members.isEmpty() && invites.isEmpty()
+                ? revoke(node, cut)
+                : CompletableFuture.failedFuture(new ControlPlaneException("this control plane restores nothing"));
+    }
+
+    /** Returns what a revocation with this cut could restore. Signs nothing. */
+    default CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
+        return CompletableFuture.completedFuture(Readmissions.NONE);
+    }
 
     /**
      * Signs access rules, replacing those that this node signed earlier.

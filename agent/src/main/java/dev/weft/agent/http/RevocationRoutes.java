@@ -3,15 +3,19 @@ package dev.weft.agent.http;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.connection.Times;
 import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.ReadmissionsJson;
 import dev.weft.agent.http.json.RevocationJson;
+import dev.weft.agent.http.json.RevocationPreviewJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Views;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.program.http.Problem;
@@ -20,8 +24,18 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Revokes a member and reports who else is revoked as a result. */
 final class RevocationRoutes {
@@ -35,21 +49,94 @@ final class RevocationRoutes {
 
     void register(RoutesConfig routes) {
         routes.post("/v1/revocations", this::revoke);
+        routes.post("/v1/revocations/preview", this::preview);
+    }
+
+    /** A request with its names resolved. */
+    private record Order(Member target, OptionalLong cut, Readmissions keptOut, Readmissions restored) {}
+
+    private void preview(Context context) throws IOException {
+        Order order = order(context);
+        Answers.json(context, new RevocationPreviewJson(json(order.keptOut()), json(order.restored())));
     }
 
     private void revoke(Context context) throws IOException {
+        Order order = order(context);
+        Snapshot before = agent.controlPlane().snapshot();
+        Snapshot after = Routes.await(agent.controlPlane()
+                .revoke(
+                        order.target().id(),
+                        order.cut(),
+                        order.restored().members().keySet(),
+                        order.restored().invites()));
+        LedgerCopy ledger = Routes.await(agent.controlPlane().ledger());
+        Answers.json(context, json(order, before.view(), after.view(), ledger));
+    }
+
+    private Order order(Context context) throws IOException {
         RevocationRequestJson request =
                 RequestBody.read(context, RevocationRequestJson.class, AgentServer.MAX_BODY_BYTES);
         String node = request.node();
         if (node == null || node.isBlank()) {
             throw Problem.ofField("node", "node is missing: the name or the id of whom to revoke");
         }
-        Snapshot before = agent.controlPlane().snapshot();
-        Member target = Views.find(before, node);
+        Member target = Views.find(agent.controlPlane().snapshot(), node);
         OptionalLong cut = cut(request, target);
-        Snapshot after = Routes.await(agent.controlPlane().revoke(target.id(), cut));
-        LedgerCopy ledger = Routes.await(agent.controlPlane().ledger());
-        Answers.json(context, json(target, before.view(), after.view(), ledger));
+        Readmissions all = Routes.await(agent.controlPlane().readmissions(target.id(), cut));
+        Readmissions restored = named(all, Objects.requireNonNullElse(request.restore(), List.of()), target);
+        Map<NodeId, String> members = new HashMap<>(all.members());
+        members.keySet().removeAll(restored.members().keySet());
+        Set<String> invites = new HashSet<>(all.invites());
+        invites.removeAll(restored.invites());
+        return new Order(target, cut, new Readmissions(members, invites), restored);
+    }
+
+    /** A machine chooses its own name, so a word that could mean two things restores neither. */
+    private static Readmissions named(Readmissions all, List<String> words, Member target) {
+        Map<NodeId, String> members = new HashMap<>();
+        Set<String> invites = new HashSet<>();
+        for (String typed : words) {
+            String word = String.valueOf(typed).strip().toLowerCase(Locale.ROOT);
+            Map<NodeId, String> meant = new TreeMap<>(all.members());
+            if (meant.keySet().stream().anyMatch(id -> id.toString().equals(word))) {
+                meant.keySet().removeIf(id -> !id.toString().equals(word));
+            } else {
+                meant.entrySet()
+                        .removeIf(each -> !each.getValue().equals(word)
+                                && !each.getKey().shortText().equals(word));
+            }
+            boolean isInvite = all.invites().contains(word);
+            int meanings = meant.size() + (isInvite ? 1 : 0);
+            if (meanings == 0) {
+                List<String> possible = Stream.concat(all.members().values().stream(), all.invites().stream())
+                        .sorted()
+                        .toList();
+                throw Problem.ofField(
+                        "restore",
+                        "'" + typed + "' is not among what " + target.name() + " revoked or withdrew after the cut: "
+                                + (possible.isEmpty() ? "there is nothing to restore" : String.join(", ", possible)));
+            }
+            if (meanings > 1) {
+                throw Problem.ofField(
+                        "restore",
+                        "'" + typed + "' has several meanings; name a machine by its id: "
+                                + meant.keySet().stream().map(NodeId::toString).collect(Collectors.joining(", ")));
+            }
+            members.putAll(meant);
+            if (isInvite) {
+                invites.add(word);
+            }
+        }
+        return new Readmissions(members, invites);
+    }
+
+    private static ReadmissionsJson json(Readmissions some) {
+        return new ReadmissionsJson(
+                some.members().entrySet().stream()
+                        .map(each -> new NamedNodeJson(each.getKey().toString(), each.getValue()))
+                        .sorted(Comparator.comparing(NamedNodeJson::name).thenComparing(NamedNodeJson::id))
+                        .toList(),
+                some.invites().stream().sorted().toList());
     }
 
     private OptionalLong cut(RevocationRequestJson request, Member target) {
@@ -76,7 +163,8 @@ final class RevocationRoutes {
         return last;
     }
 
-    private RevocationJson json(Member target, View before, View after, LedgerCopy ledger) {
+    private RevocationJson json(Order order, View before, View after, LedgerCopy ledger) {
+        Member target = order.target();
         Revocation revocation = Revocation.of(ledger, target.id())
                 .orElseThrow(() -> new Problem(
                         409, target.name() + " is out because whoever invited it was revoked: nothing was changed"));
@@ -98,6 +186,8 @@ final class RevocationRoutes {
                 revocation.time().toString(),
                 revocation.cut(),
                 alsoOut,
-                openInvites);
+                openInvites,
+                json(order.keptOut()),
+                json(order.restored()));
     }
 }

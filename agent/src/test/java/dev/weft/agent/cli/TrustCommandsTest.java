@@ -8,11 +8,15 @@ import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.SampleLedger;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.program.command.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +53,42 @@ class TrustCommandsTest {
                 .contains("What it signed up to its entry 1 counts, nothing after that.")
                 .contains("Nobody else is out because of it.");
         assertThat(agent.controlPlane.revoked.values()).containsExactly(OptionalLong.of(2));
+    }
+
+    @Test
+    void revokingListsWhatWouldReturnAndRestoresOnlyWhatIsNamed() {
+        NodeId lost = new NodeId(1L << 60, 1);
+        NodeId victim = new NodeId(2L << 60, 2);
+        agent.controlPlane.readmissions =
+                new Readmissions(Map.of(lost, "lost", victim, "victim"), Set.of("0badcafe", "12345678"));
+
+        assertThat(print("revoke", "node2", "--cut", "1", "--dry-run"))
+                .contains("would bring back: lost (" + lost + "), victim (" + victim
+                        + "), the invite 0badcafe, the invite 12345678.")
+                .contains("Nothing was signed.");
+        assertThat(agent.controlPlane.revoked).isEmpty();
+        assertThat(print("revoke", "node2", "--cut", "1", "--restore", "Victim, 12345678")
+                        .lines())
+                .contains(
+                        "Still out, now by your signature instead of its own: lost (" + lost + "), the invite 0badcafe")
+                .contains("Restored: victim (" + victim + "), the invite 12345678");
+        assertThat(agent.controlPlane.restored).containsExactly(victim, "12345678");
+    }
+
+    @Test
+    void aNameThatMeansNothingOrTwoMachinesRevokesNobody() {
+        NodeId one = new NodeId(1L << 60, 1);
+        NodeId two = new NodeId(2L << 60, 2);
+        agent.controlPlane.readmissions = new Readmissions(Map.of(one, "laptop", two, "laptop"), Set.of());
+
+        assertThat(CommandRun.in(folder, "revoke", "node2", "--restore", "lapotp")
+                        .err())
+                .contains("'lapotp' is not among what node2 revoked or withdrew after the cut: laptop");
+        assertThat(CommandRun.in(folder, "revoke", "node2", "--restore", "laptop")
+                        .err())
+                .contains("several meanings", one.toString(), two.toString());
+        assertThat(agent.controlPlane.revoked).isEmpty();
+        assertThat(print("revoke", "node2", "--restore", two.toString())).contains("Restored: laptop (" + two);
     }
 
     @Test

@@ -183,6 +183,8 @@ class OpenApiTest {
                         "GET|/v1/invites|/v1/invites|",
                         "DELETE|/v1/invites/{name}|/v1/invites/" + FakeControlPlane.INVITE_NAME + "|",
                         "DELETE|/v1/invites/{name}|/v1/invites/nothing|",
+                        "POST|/v1/revocations/preview|/v1/revocations/preview|{}",
+                        "POST|/v1/revocations/preview|/v1/revocations/preview|{\"node\":\"node2\"}",
                         "POST|/v1/revocations|/v1/revocations|{}",
                         "POST|/v1/revocations|/v1/revocations|{\"node\":\"node2\"}",
                         "GET|/healthz|/healthz|",

@@ -189,7 +189,7 @@ class TrustLabTest {
 
         Deadline clock = Deadline.unlimited();
         RevocationJson done = new AgentClient(FOLDER.node("node1").socket())
-                .post("/v1/revocations", new RevocationRequestJson("node4", cut, null), RevocationJson.class);
+                .post("/v1/revocations", new RevocationRequestJson("node4", cut, null, null), RevocationJson.class);
         awaitTrue("no wg0 has them for peers", CUT_OFF_LIMIT, TrustLabTest::isOutOfEveryInterface);
         Figures.tell("revoked: gone from every other wg0 after " + clock.elapsedMillis() + " ms");
 

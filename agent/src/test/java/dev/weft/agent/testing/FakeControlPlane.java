@@ -8,12 +8,14 @@ import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MembershipEvent;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,6 +43,8 @@ public final class FakeControlPlane implements ControlPlane {
     public final AtomicInteger surveys = new AtomicInteger();
     public volatile Map<NodeId, TunnelReport> tunnelReports = Map.of(
             SampleLedger.copy().self(), new TunnelReport(TunnelReport.State.UP, new TreeMap<>(), new TreeMap<>()));
+    public volatile Readmissions readmissions = Readmissions.NONE;
+    public final List<Object> restored = new CopyOnWriteArrayList<>();
     public volatile boolean admin = true;
     public volatile boolean left;
     public volatile boolean closed;
@@ -105,6 +109,18 @@ public final class FakeControlPlane implements ControlPlane {
         revoked.put(node, cut);
         afterRevoke.accept(this);
         return CompletableFuture.completedFuture(snapshot);
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> revoke(NodeId node, OptionalLong cut, Set<NodeId> members, Set<String> names) {
+        restored.addAll(members);
+        restored.addAll(names);
+        return revoke(node, cut);
+    }
+
+    @Override
+    public CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
+        return CompletableFuture.completedFuture(readmissions);
     }
 
     @Override

@@ -176,6 +176,10 @@ public final class Ledger {
         return taken;
     }
 
+    Trust trust() {
+        return trust;
+    }
+
     DroppedFeeds droppedFeeds() {
         return droppedFeeds;
     }

@@ -32,9 +32,19 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
      * @return nearly always one; more where its checkpoints keep more than {@link Cut#MAX_OLDER} entries
      */
     public static List<Revoked> upTo(Ledger ledger, NodeId target, long last) {
-        Cut end =
-                ledger.feeds().exactCut(target, last, Revocation::isWorthNaming).orElse(Cut.at(last));
+        return parts(target, cut(ledger, target, last));
+    }
+
+    static Cut cut(Ledger ledger, NodeId target, long last) {
+        return ledger.feeds().exactCut(target, last, Revocation::isWorthNaming).orElse(Cut.at(last));
+    }
+
+    static List<Revoked> parts(NodeId target, Cut end) {
         int parts = Math.max(1, (end.older().size() + Cut.MAX_OLDER - 1) / Cut.MAX_OLDER);
+        if (parts > Cut.MAX_PARTS) {
+            // Only a cut that a misbehaving admin has signed can name so many.
+            return List.of(new Revoked(target, end.last()));
+        }
         return IntStream.rangeClosed(1, parts)
                 .mapToObj(part -> new Revoked(target, part(end, part), part, parts))
                 .toList();

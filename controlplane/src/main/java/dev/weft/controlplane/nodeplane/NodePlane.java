@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane;
 
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
@@ -309,8 +310,18 @@ public final class NodePlane implements ControlPlane {
 
     @Override
     public CompletableFuture<Snapshot> revoke(NodeId node, OptionalLong cut) {
+        return revoke(node, cut, Set.of(), Set.of());
+    }
+
+    @Override
+    public CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
+        return submit(now -> core.readmissions(node, cut));
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> revoke(NodeId node, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
         return submit(now -> {
-                    core.revoke(node, cut, now);
+                    core.revoke(node, cut, members, invites, now);
                     return publisher;
                 })
                 .thenApply(Publisher::snapshot);

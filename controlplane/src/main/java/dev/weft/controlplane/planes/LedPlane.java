@@ -9,6 +9,7 @@ import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
@@ -187,7 +188,18 @@ abstract class LedPlane implements ControlPlane {
 
     @Override
     public final CompletableFuture<Snapshot> revoke(NodeId member, OptionalLong cut) {
-        return node.revoke(member, cut).thenApply(unused -> shown);
+        return revoke(member, cut, Set.of(), Set.of());
+    }
+
+    @Override
+    public final CompletableFuture<Snapshot> revoke(
+            NodeId member, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
+        return node.revoke(member, cut, members, invites).thenApply(unused -> shown);
+    }
+
+    @Override
+    public final CompletableFuture<Readmissions> readmissions(NodeId member, OptionalLong cut) {
+        return node.readmissions(member, cut);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.planes;
 
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
@@ -270,6 +271,16 @@ public final class PlaneSwitch implements ControlPlane {
     @Override
     public CompletableFuture<Snapshot> revoke(NodeId member, OptionalLong cut) {
         return shown(leader.plane().revoke(member, cut));
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> revoke(NodeId member, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
+        return shown(leader.plane().revoke(member, cut, members, invites));
+    }
+
+    @Override
+    public CompletableFuture<Readmissions> readmissions(NodeId member, OptionalLong cut) {
+        return leader.plane().readmissions(member, cut);
     }
 
     @Override

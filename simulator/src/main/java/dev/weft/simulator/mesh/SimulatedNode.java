@@ -137,7 +137,7 @@ public final class SimulatedNode {
     }
 
     /** A copy of this machine, keys and disk and all. */
-    SimulatedNode copyAs(int copyIndex) {
+    public SimulatedNode copyAs(int copyIndex) {
         mayFork = true;
         return new SimulatedNode(copyIndex, name, crypto, keys, id, network, token, disk.copy(), true);
     }

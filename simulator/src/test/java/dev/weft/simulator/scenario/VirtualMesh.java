@@ -18,6 +18,7 @@ import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.time.Moment;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -92,7 +94,7 @@ final class VirtualMesh {
         }
     }
 
-    private SimulatedNode admit(InviteToken token) {
+    SimulatedNode admit(InviteToken token) {
         IdentityKeys own = IdentityKeys.random(random);
         Entry admission = Enrolment.FirstEntry.admission(crypto, own, token, clock().wallMillis());
         SimulatedNode joining = new SimulatedNode(
@@ -190,7 +192,7 @@ final class VirtualMesh {
         carryOut(node);
     }
 
-    private InviteToken invite(SimulatedNode inviter, Duration validity, boolean admin) {
+    InviteToken invite(SimulatedNode inviter, Duration validity, boolean admin) {
         String text = inviter.core().invite(new InviteRequest(validity, 1_000, admin), clock(inviter));
         carryOut(inviter);
         try {
@@ -233,6 +235,12 @@ final class VirtualMesh {
                 .filter(SimulatedNode::isRunning)
                 .mapToLong(node -> node.core().counters().getOrDefault(counter, 0L))
                 .sum();
+    }
+
+    /** Gives the node a command. */
+    void command(SimulatedNode node, BiConsumer<NodeCore, Moment> command) {
+        command.accept(node.core(), clock(node));
+        carryOut(node);
     }
 
     void leave(SimulatedNode node) {

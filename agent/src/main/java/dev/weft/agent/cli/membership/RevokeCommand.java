@@ -5,10 +5,13 @@ import dev.weft.agent.cli.text.ConfirmationPrompt;
 import dev.weft.agent.cli.text.Query;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.InvitesJson;
 import dev.weft.agent.http.json.LedgerJson;
 import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.http.json.ReadmissionsJson;
 import dev.weft.agent.http.json.RevocationJson;
+import dev.weft.agent.http.json.RevocationPreviewJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;
@@ -33,9 +36,13 @@ import picocli.CommandLine.Parameters;
             "--cut and --since, everything counts that is known of it now. For a stolen machine, say since when it is not",
             "yours. On a terminal the command asks first, and shows who else is revoked with it.",
             "",
+            "Machines that it revoked after the cut stay out, and invites that it withdrew stay withdrawn, for good, unless",
+            "--restore names them. --dry-run lists them.",
+            "",
             "Examples:",
             "  weft revoke node3",
             "  weft revoke node3 --since \"yesterday 18:00\"",
+            "  weft revoke node3 --since \"yesterday 18:00\" --restore node5",
             "  weft revoke node3 --cut 12 --yes --json",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
@@ -60,6 +67,18 @@ public final class RevokeCommand extends WeftCommand {
                     + TimeText.EXAMPLES + ".")
     private TimeConverter.@Nullable Moment since;
 
+    @Option(
+            names = "--restore",
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "A machine that it revoked, or an invite that it withdrew, after the cut, and that may return."
+                            + " Can be repeated.")
+    private @Nullable List<String> restore;
+
+    @Option(names = "--dry-run", description = "Show what would happen, and sign nothing.")
+    private boolean dryRun;
+
     @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
@@ -72,8 +91,20 @@ public final class RevokeCommand extends WeftCommand {
             throw new ParameterException(commandLine(), "--cut and --since exclude each other");
         }
         Instant end = since == null ? null : since.time();
+        RevocationRequestJson request =
+                new RevocationRequestJson(node, cut, end == null ? null : end.toString(), restore);
+        RevocationPreviewJson readmissions = readmissions(request);
+        if (dryRun) {
+            if (json) {
+                printJson(readmissions);
+            } else {
+                out().println(preview(readmissions, end));
+                out().println("Nothing was signed.");
+            }
+            return;
+        }
         if (!yes && Terminal.is(Terminal.INPUT)) {
-            ConfirmationPrompt.ask(weft().input(), err(), preview(end));
+            ConfirmationPrompt.ask(weft().input(), err(), preview(readmissions, end));
         } else {
             err().print(EndingRules.of(this, () -> {
                 MemberJson member = member();
@@ -81,7 +112,6 @@ public final class RevokeCommand extends WeftCommand {
             }));
             err().flush();
         }
-        RevocationRequestJson request = new RevocationRequestJson(node, cut, end == null ? null : end.toString());
         RevocationJson done = ask(agent -> agent.post("/v1/revocations", request, RevocationJson.class));
         if (json) {
             printJson(done);
@@ -97,6 +127,7 @@ public final class RevokeCommand extends WeftCommand {
                                         + done.alsoOut().stream()
                                                 .map(other -> other.name() + " (" + other.id() + ")")
                                                 .collect(Collectors.joining(", ")));
+        ReadmissionText.after(done).forEach(out()::println);
         if (!done.openInvites().isEmpty()) {
             out().println(
                             "Invites that it issued before, or joined with, still let machines in. If they may be in the wrong hands:");
@@ -131,7 +162,24 @@ public final class RevokeCommand extends WeftCommand {
                 : Invited.after(ask(agent -> agent.get("/v1/invites", InvitesJson.class)), member.id(), last);
     }
 
-    private String preview(@Nullable Instant end) {
+    private RevocationPreviewJson readmissions(RevocationRequestJson request) {
+        try {
+            return ask(agent -> agent.post("/v1/revocations/preview", request, RevocationPreviewJson.class));
+        } catch (RefusedException e) {
+            if (e.status() != 404) {
+                throw e;
+            }
+            // Either the member is unknown, which this reports, or the agent is older than the route.
+            MemberJson member = member();
+            if (cut != null || since != null || restore != null) {
+                throw new CliException("the running agent is of an earlier version, and would let those back in whom "
+                        + member.name() + " revoked after the cut: restart it first, or revoke without a cut");
+            }
+            return new RevocationPreviewJson(ReadmissionsJson.NONE, ReadmissionsJson.NONE);
+        }
+    }
+
+    private String preview(RevocationPreviewJson readmissions, @Nullable Instant end) {
         MemberJson member = member();
         List<String> others = invitedSince(member, end);
         return "Revoke " + member.name() + " (" + member.id() + ", " + member.status()
@@ -141,6 +189,7 @@ public final class RevokeCommand extends WeftCommand {
                         ? ""
                         : "This voids everything that it signed after " + since.shown() + ".\n")
                 + EndingRules.of(this, () -> with(member, others))
+                + ReadmissionText.before(readmissions)
                 + (others.isEmpty()
                         ? "Nobody else goes with it."
                         : "Also revoked, because they joined through its later invites: " + String.join(", ", others)

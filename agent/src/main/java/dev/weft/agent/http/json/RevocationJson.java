@@ -12,6 +12,8 @@ import java.util.List;
  * @param cut the number of the member's last entry that counts
  * @param alsoOut the members revoked with it: those it invited after the cut, those they invited, and so on
  * @param openInvites names of the still usable invites that it issued before the cut or joined with
+ * @param keptOut what it had revoked or withdrawn after the cut, and this node has now revoked or withdrawn again
+ * @param restored what it had revoked or withdrawn after the cut, and the request has restored
  */
 public record RevocationJson(
         String id,
@@ -20,4 +22,6 @@ public record RevocationJson(
         String time,
         long cut,
         List<NamedNodeJson> alsoOut,
-        List<String> openInvites) {}
+        List<String> openInvites,
+        ReadmissionsJson keptOut,
+        ReadmissionsJson restored) {}

@@ -1,5 +1,7 @@
 package dev.weft.agent.http.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param node name or id
  * @param cut number of its last entry that counts; the last known one when left out
  * @param since RFC 3339: the last entry that counts is the last one not later than this
+ * @param restore names or ids of machines, and names of invites, that it revoked or withdrew after the cut and that may
+ *     return
  */
 public record RevocationRequestJson(
-        @Nullable String node, @Nullable Long cut, @Nullable String since) {}
+        @Nullable String node,
+        @Nullable Long cut,
+        @Nullable String since,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> restore) {}

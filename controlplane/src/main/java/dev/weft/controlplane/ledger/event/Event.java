@@ -10,6 +10,7 @@ import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The content of an entry. The author, time and signature belong to the enclosing entry. */
 public sealed interface Event {
@@ -167,6 +168,19 @@ public sealed interface Event {
     record InviteWithdrawn(PublicKey32 inviteKey, int part, int parts, List<NodeId> admitted) implements Event {
         public static final int MAX_ADMITTED = 40;
         public static final int MAX_PARTS = Invite.MAX_USES / MAX_ADMITTED;
+
+        /** The entries of one withdrawal. */
+        public static List<InviteWithdrawn> of(PublicKey32 inviteKey, List<NodeId> staying) {
+            int parts = Math.max(1, (staying.size() + MAX_ADMITTED - 1) / MAX_ADMITTED);
+            return IntStream.rangeClosed(1, parts)
+                    .mapToObj(part -> new InviteWithdrawn(
+                            inviteKey,
+                            part,
+                            parts,
+                            List.copyOf(staying.subList(
+                                    (part - 1) * MAX_ADMITTED, Math.min(staying.size(), part * MAX_ADMITTED)))))
+                    .toList();
+        }
 
         @Override
         public EventType type() {

@@ -19,6 +19,9 @@ import java.util.function.Predicate;
 
 /** Tracks who revoked which node, and which of that node's entries still count. */
 final class Revocations {
+    static final Comparator<Fate> STRICTEST = Comparator.comparingLong(Fate::cut)
+            .thenComparing(fate -> !fate.end().isExact());
+
     private final Map<NodeId, List<Entry>> byTarget = new HashMap<>();
 
     /** What the parts of one revocation have in common. Single-part revocations are not grouped. */
@@ -65,9 +68,7 @@ final class Revocations {
             }
         });
         return fates.stream()
-                .min(Comparator.comparingLong(Fate::cut)
-                        .thenComparing(fate -> !fate.end().isExact())
-                        .thenComparing(fate -> Trust.timeOf(fate.cause())))
+                .min(STRICTEST.thenComparing(fate -> Trust.timeOf(fate.cause())))
                 .orElse(Fate.MEMBER);
     }
 

@@ -5,12 +5,14 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,14 +47,17 @@ import org.jspecify.annotations.Nullable;
 public final class Trust {
     private final NodeId self;
     private final FeedSet feeds;
-    private final InviteUses inviteUses = new InviteUses();
-    private final Map<NodeId, Admitted> tree = new HashMap<>();
-    private final Map<NodeId, Set<NodeId>> children = new HashMap<>();
+    private final InviteUses inviteUses;
+    private final Map<NodeId, Admitted> tree;
+    private final Map<NodeId, Set<NodeId>> children;
     /** The invites of nodes with several admissions, one of which could put a node below its own invitee. */
-    private final Map<NodeId, Set<Invite>> admittedTwice = new HashMap<>();
+    private final Map<NodeId, Set<Invite>> admittedTwice;
 
-    private final Revocations revocations = new Revocations();
-    private final Withdrawals withdrawals = new Withdrawals();
+    private final Revocations revocations;
+    private final Withdrawals withdrawals;
+    /** Revocations that nobody has signed yet, see {@link #supposing}. */
+    private final Map<NodeId, Cut> supposed;
+
     private Map<NodeId, Fate> fates = new HashMap<>();
     private boolean active;
 
@@ -101,6 +106,57 @@ public final class Trust {
     public Trust(NodeId self, FeedSet feeds) {
         this.self = self;
         this.feeds = feeds;
+        this.inviteUses = new InviteUses();
+        this.tree = new HashMap<>();
+        this.children = new HashMap<>();
+        this.admittedTwice = new HashMap<>();
+        this.revocations = new Revocations();
+        this.withdrawals = new Withdrawals();
+        this.supposed = Map.of();
+    }
+
+    private Trust(Trust real, Map<NodeId, Cut> supposed) {
+        this.self = real.self;
+        this.feeds = real.feeds;
+        this.inviteUses = real.inviteUses;
+        this.tree = real.tree;
+        this.children = real.children;
+        this.admittedTwice = real.admittedTwice;
+        this.revocations = real.revocations;
+        this.withdrawals = real.withdrawals;
+        this.supposed = Map.copyOf(supposed);
+        this.active = true;
+    }
+
+    /**
+     * The fates and withdrawals that would hold if these nodes were revoked too. The result shares this object's data:
+     * it is for reading, and valid until the next entry.
+     */
+    public Trust supposing(Map<NodeId, Cut> cuts) {
+        Trust then = new Trust(this, cuts);
+        Set<NodeId> unused = then.settle();
+        inviteUses.forgetWhoCounts();
+        return then;
+    }
+
+    /** Every node whose admission is held, void or not. */
+    public Set<NodeId> nodes() {
+        return Collections.unmodifiableSet(tree.keySet());
+    }
+
+    /** The revoked and the void nodes, ordered by id. */
+    public Set<NodeId> overruled() {
+        return new TreeSet<>(fates.keySet());
+    }
+
+    /** The nodes that joined with an invite that has this key, void or not, ordered by id. */
+    public List<NodeId> guests(PublicKey32 inviteKey) {
+        return tree.values().stream()
+                .filter(node ->
+                        node.invite() != null && node.invite().inviteKey().equals(inviteKey))
+                .map(Admitted::node)
+                .sorted()
+                .toList();
     }
 
     /** Records an admission. If a node has two, the one with the lower hash counts. */
@@ -272,6 +328,10 @@ public final class Trust {
     private Fate revokedBelow(NodeId node, Map<NodeId, Fate> above) {
         Set<NodeId> ancestors = revocations.concern(node) ? Set.copyOf(ancestors(node)) : Set.of();
         Fate revoked = revocations.against(node, entry -> ancestors.contains(entry.author()) && counts(entry, above));
+        Cut cut = supposed.get(node);
+        if (cut != null && Revocations.STRICTEST.compare(Fate.cutAt(cut, null), revoked) < 0) {
+            revoked = Fate.cutAt(cut, null);
+        }
         // A cut at the first entry leaves no room for forks, except another first entry. Nor does an exact cut;
         // otherwise the revoked node could still retract those entries by forking.
         return revoked.cut() > 1 && !revoked.end().isExact() && feeds.isFullOfForks(node, revoked.cut())

@@ -1,12 +1,14 @@
 package dev.weft.controlplane.nodeplane.admission;
 
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.Revocation;
+import dev.weft.controlplane.ledger.RevocationPlan;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Revokes members and withdraws invites on behalf of an admin. */
@@ -36,8 +39,20 @@ public final class Authority {
      *
      * @param cut its last entry that counts (the nearest earlier one if that is not held here); if empty, its newest
      *     entry
+     * @param members see {@link RevocationPlan#events}
+     * @param invites see {@link RevocationPlan#events}
      */
-    public void revoke(NodeId target, OptionalLong cut) {
+    public void revoke(NodeId target, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
+        plan(target, cut).ifPresent(plan -> plan.events(members, invites).forEach(intake::publish));
+    }
+
+    /** What {@link #revoke} could restore. */
+    public Readmissions readmissions(NodeId target, OptionalLong cut) {
+        return plan(target, cut).map(RevocationPlan::readmissions).orElse(Readmissions.NONE);
+    }
+
+    /** Empty if a revocation that is at least as strict is in force. */
+    private Optional<RevocationPlan> plan(NodeId target, OptionalLong cut) {
         NodeRecord record = ledger.record(target)
                 .orElseThrow(() -> new ControlPlaneException("there is no node " + target + " in this network"));
         if (target.equals(self)) {
@@ -64,9 +79,9 @@ public final class Authority {
         boolean isMoreExact = parts.get(0).end().isExact()
                 && cause.filter(Revoked.class::isInstance).isPresent()
                 && !ledger.isCutExactly(target);
-        if (cause.isEmpty() || head > last || isMoreExact) {
-            parts.forEach(intake::publish);
-        }
+        return cause.isEmpty() || head > last || isMoreExact
+                ? Optional.of(new RevocationPlan(ledger, target, last))
+                : Optional.empty();
     }
 
     /**
@@ -91,13 +106,7 @@ public final class Authority {
                         .isPresent())
                 .map(NodeRecord::id)
                 .toList();
-        int parts = Math.max(1, (admitted.size() + InviteWithdrawn.MAX_ADMITTED - 1) / InviteWithdrawn.MAX_ADMITTED);
-        for (int part = 1; part <= parts; part++) {
-            List<NodeId> some = admitted.subList(
-                    (part - 1) * InviteWithdrawn.MAX_ADMITTED,
-                    Math.min(admitted.size(), part * InviteWithdrawn.MAX_ADMITTED));
-            intake.publish(new InviteWithdrawn(invite.inviteKey(), part, parts, List.copyOf(some)));
-        }
+        InviteWithdrawn.of(invite.inviteKey(), admitted).forEach(intake::publish);
         return admitted.size();
     }
 

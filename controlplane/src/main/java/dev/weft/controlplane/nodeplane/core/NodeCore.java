@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.core;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot.Standing;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.detector.FailureDetector;
@@ -32,6 +33,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -192,11 +194,22 @@ public final class NodeCore {
         return parts.inviter.issue(request);
     }
 
-    /** See {@code Authority#revoke}. */
+    /** Revokes a node and restores nothing. */
     public void revoke(NodeId target, OptionalLong cut, Moment at) {
+        revoke(target, cut, Set.of(), Set.of(), at);
+    }
+
+    /** See {@code Authority#revoke}. */
+    public void revoke(NodeId target, OptionalLong cut, Set<NodeId> members, Set<String> invites, Moment at) {
         clock.set(at);
         parts.standing.require(phase == Phase.RUNNING, "it cannot revoke anybody");
-        parts.authority.revoke(target, cut);
+        parts.authority.revoke(target, cut, members, invites);
+    }
+
+    /** See {@code Authority#readmissions}. */
+    public Readmissions readmissions(NodeId target, OptionalLong cut) {
+        parts.standing.require(phase == Phase.RUNNING, "it cannot revoke anybody");
+        return parts.authority.readmissions(target, cut);
     }
 
     /** See {@code Authority#withdraw}. */

@@ -1,0 +1,194 @@
+package dev.weft.controlplane.ledger;
+
+import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.feed.Cut;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.Announced;
+import dev.weft.controlplane.ledger.event.Event.InviteIssued;
+import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.trust.Trust;
+import dev.weft.controlplane.ledger.trust.Trust.Fate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Works out what an admin must sign so that a revocation lets nobody back in. A cut voids the target's own revocations
+ * and withdrawals beyond it, and those on other branches of a fork. The admin therefore signs them again, and does so
+ * first: members accept a feed in order, so the copies are in force before the cut voids the originals.
+ */
+public final class RevocationPlan {
+    /** A node can always write this many entries, whatever it has written lately. */
+    static final int MAX_ENTRIES = 1_000;
+
+    /** A thief can invite and revoke any number of nodes after the cut, so not all of those can be signed again. */
+    private static final int MAX_PRECAUTIONS = 100;
+
+    private final Ledger ledger;
+    private final Trust now;
+    private final NodeId target;
+    private final Cut end;
+
+    /**
+     * Plans a revocation. The plan is valid until the ledger changes.
+     *
+     * @param last see {@link Revocation#upTo}
+     */
+    public RevocationPlan(Ledger ledger, NodeId target, long last) {
+        this.ledger = ledger;
+        this.now = ledger.trust();
+        this.target = target;
+        this.end = Revocation.cut(ledger, target, last);
+    }
+
+    /** What would return if nothing but the revocation itself were signed. */
+    public Readmissions readmissions() {
+        Trust then = now.supposing(Map.of(target, end));
+        Map<NodeId, String> members = new HashMap<>();
+        for (NodeId node : now.overruled()) {
+            if (!then.fate(node).isCut() && held(node, EventCodec.LEFT).isEmpty()) {
+                members.put(node, nameOf(node));
+            }
+        }
+        return new Readmissions(
+                members, reopened(then).stream().map(Invite::name).collect(Collectors.toSet()));
+    }
+
+    /**
+     * The events to sign, in this order.
+     *
+     * @param members those of {@link #readmissions} that may return
+     * @param invites the names of those invites of {@link #readmissions} that may reopen
+     */
+    public List<Event> events(Set<NodeId> members, Set<String> invites) {
+        Map<NodeId, Cut> cuts = new LinkedHashMap<>(Map.of(target, end));
+        Trust then = now.supposing(cuts);
+        for (List<NodeId> next = gainers(then, cuts, members); !next.isEmpty(); next = gainers(then, cuts, members)) {
+            next.forEach(node -> cuts.put(node, presentCut(node)));
+            then = now.supposing(cuts);
+        }
+        requireReturn(members, then);
+        List<Event> events = new ArrayList<>();
+        for (Invite invite : reopened(then)) {
+            if (!invites.contains(invite.name())) {
+                events.addAll(InviteWithdrawn.of(invite.inviteKey(), staying(invite, members)));
+            }
+        }
+        cuts.remove(target);
+        cuts.forEach((node, cut) -> events.addAll(Revocation.parts(node, cut)));
+        if (events.size() > MAX_ENTRIES) {
+            String name = nameOf(target);
+            throw new ControlPlaneException("this cut voids " + events.size() + " revocations and withdrawals, and at"
+                    + " most " + MAX_ENTRIES + " can be signed again at once: revoke " + name + " without a cut first,"
+                    + " then move the cut back in steps ('weft ledger --author " + name + "')");
+        }
+        precautions(then).forEach(node -> events.addAll(Revocation.parts(node, presentCut(node))));
+        events.addAll(Revocation.parts(target, end));
+        return events;
+    }
+
+    /**
+     * The topmost nodes of which more would count than now. Those below them have to wait for the next round, because
+     * cutting an inviter may settle their case too.
+     */
+    private List<NodeId> gainers(Trust then, Map<NodeId, Cut> cuts, Set<NodeId> restored) {
+        Set<NodeId> all = new TreeSet<>();
+        for (NodeId node : now.overruled()) {
+            Fate before = now.fate(node);
+            Fate after = then.fate(node);
+            boolean gains = after.cut() >= before.cut() && !after.visible().equals(before.visible());
+            if (gains && !cuts.containsKey(node) && !restored.contains(node)) {
+                all.add(node);
+            }
+        }
+        return all.stream()
+                .filter(node -> now.ancestors(node).stream().noneMatch(all::contains))
+                .toList();
+    }
+
+    /**
+     * The nodes that the target has revoked and that go out with it anyway. A member sees that they do only once it
+     * holds every entry that the cut names.
+     */
+    private Stream<NodeId> precautions(Trust then) {
+        return now.overruled().stream()
+                .filter(node -> then.fate(node).isVoid() && !now.fate(node).isVoid())
+                .filter(node -> ledger.overruledBy(node)
+                        .filter(cause -> cause.author().equals(target))
+                        .isPresent())
+                .limit(MAX_PRECAUTIONS);
+    }
+
+    /** No revocation can make a node void; the nearest is one that leaves only its admission. */
+    private Cut presentCut(NodeId node) {
+        return now.fate(node).isVoid() ? Cut.at(1) : now.fate(node).visible();
+    }
+
+    private void requireReturn(Set<NodeId> members, Trust then) {
+        for (NodeId node : new TreeSet<>(members)) {
+            if (then.fate(node).isCut()) {
+                Optional<NodeId> inviter = now.ancestors(node).stream()
+                        .filter(above ->
+                                !above.equals(target) && then.fate(above).isCut())
+                        .findFirst();
+                throw new ControlPlaneException(nameOf(node) + " cannot be restored"
+                        + inviter.map(above -> " without " + nameOf(above) + ", through whom it joined")
+                                .orElse("")
+                        + ": nothing was signed");
+            }
+        }
+    }
+
+    private List<Invite> reopened(Trust then) {
+        Map<PublicKey32, Invite> found = new LinkedHashMap<>();
+        for (NodeId issuer : now.nodes()) {
+            if (then.fate(issuer).isVoid()) {
+                continue;
+            }
+            for (Entry entry : ledger.feeds().counting(issuer, then.fate(issuer).end())) {
+                if (entry.kind() == EventCodec.INVITE_ISSUED
+                        && EventCodec.decode(entry) instanceof InviteIssued issued
+                        && issued.invite().inviterId().equals(issuer)
+                        && now.withdrawal(issued.invite()).isPresent()
+                        && then.withdrawal(issued.invite()).isEmpty()) {
+                    found.put(issued.invite().inviteKey(), issued.invite());
+                }
+            }
+        }
+        return List.copyOf(found.values());
+    }
+
+    private List<NodeId> staying(Invite invite, Set<NodeId> restored) {
+        return now.guests(invite.inviteKey()).stream()
+                .filter(guest -> !now.fate(guest).isVoid() || restored.contains(guest))
+                .toList();
+    }
+
+    /** Void nodes have no record, so the name comes from the entries that are still held. */
+    private String nameOf(NodeId node) {
+        String name = node.shortText();
+        for (Entry entry : held(node, EventCodec.ANNOUNCED)) {
+            name = EventCodec.decode(entry) instanceof Announced announced ? announced.name() : name;
+        }
+        return name;
+    }
+
+    private List<Entry> held(NodeId node, int kind) {
+        return ledger.feeds().counting(node, Cut.NONE).stream()
+                .filter(entry -> entry.kind() == kind)
+                .toList();
+    }
+}
