@@ -1,12 +1,13 @@
 package dev.weft.agent;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
-import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.program.json.Json;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,13 +34,32 @@ public record Departure(String networkName, String networkId, String at) {
                 since.truncatedTo(ChronoUnit.SECONDS).toString());
     }
 
-    /** Empty if there is no note or this user may not read it. */
+    /**
+     * Empty if there is no note or this user may not read it.
+     *
+     * @throws AgentException if the note is damaged
+     */
     public static Optional<Departure> read(Path stateFolder) {
-        try {
-            return Optional.of(Json.read(SecretFiles.read(stateFolder.resolve(FILE), MAX_BYTES), Departure.class));
-        } catch (IOException | KeyFileException e) {
+        Path file = stateFolder.resolve(FILE);
+        if (!Files.isReadable(file)) {
             return Optional.empty();
         }
+        try {
+            JsonNode note = Json.tree(SecretFiles.read(file, MAX_BYTES));
+            return Optional.of(new Departure(field(note, "networkName"), field(note, "networkId"), field(note, "at")));
+        } catch (IOException e) {
+            throw new AgentException(
+                    file + " is damaged. Delete it: it only notes that this machine has left its network, which the"
+                            + " ledger records too.",
+                    e);
+        }
+    }
+
+    private static String field(JsonNode note, String name) throws IOException {
+        if (!note.path(name).isTextual()) {
+            throw new IOException(name + " is missing");
+        }
+        return note.path(name).textValue();
     }
 
     /** Writes the note. Without it, error messages merely lack the next step. */

@@ -1,39 +1,39 @@
 package dev.weft.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.weft.controlplane.identity.SecretFiles;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DepartureTest {
-    private final Path folder;
+    private final Path state;
 
-    DepartureTest(@TempDir Path parent) throws IOException {
-        folder = Files.createDirectory(
-                parent.resolve("state"),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    DepartureTest(@TempDir Path folder) {
+        state = folder.resolve("state");
+        SecretFiles.makeFolder(state);
     }
 
     @Test
-    void whoReadsItLearnsWhatHappenedAndWhatToDo() {
-        Departure left = new Departure("office", "a".repeat(26), "2026-11-22T01:02:03Z");
-        left.write(folder);
-        assertThat(Departure.read(folder)).contains(left);
-        assertThat(left.text("weft --instance office"))
-                .contains("office", "2026-11-22T01:02:03Z", "weft --instance office join");
+    void theNoteIsReadAsItWasWritten() {
+        assertThat(Departure.read(state)).isEmpty();
+        Departure note = new Departure("office", "a".repeat(26), "2026-01-02T03:04:05Z");
+        note.write(state);
+        assertThat(Departure.read(state)).contains(note);
     }
 
-    @Test
-    void whatIsNotThereOrMakesNoSenseIsNone() throws IOException {
-        assertThat(Departure.read(folder)).isEmpty();
-        new Departure("office", "a".repeat(26), "2026-11-22T01:02:03Z").write(folder);
-        Files.writeString(folder.resolve("left.json"), "{\"at\":");
-        assertThat(Departure.read(folder)).isEmpty();
-        Files.writeString(folder.resolve("left.json"), "x".repeat(100_000));
-        assertThat(Departure.read(folder)).isEmpty();
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{\"networkName\":\"off", "\0\0\0", "{}", "null"})
+    void aDamagedNoteIsRefusedByName(String text) {
+        Path file = state.resolve("left.json");
+        SecretFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
+        assertThatExceptionOfType(AgentException.class)
+                .isThrownBy(() -> Departure.read(state))
+                .withMessageContainingAll(file + " is damaged", "Delete it");
     }
 }

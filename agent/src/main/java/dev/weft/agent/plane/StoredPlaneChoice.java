@@ -2,7 +2,7 @@ package dev.weft.agent.plane;
 
 import dev.weft.agent.config.PlaneSettings;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
-import dev.weft.controlplane.identity.KeyFileException;
+import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.planes.PlaneChoice;
 import dev.weft.controlplane.planes.PlaneKind;
@@ -11,13 +11,13 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The control plane choice, persisted in the state folder.
@@ -38,7 +38,6 @@ record StoredPlaneChoice(
         String settings,
         long followedMillis,
         @Nullable PlaneOrder order) {
-    private static final Logger LOG = LoggerFactory.getLogger(StoredPlaneChoice.class);
     private static final String FILE = "plane.properties";
     private static final String ORDER = "order.";
     private static final int MAX_BYTES = 4_096;
@@ -57,17 +56,28 @@ record StoredPlaneChoice(
                 order);
     }
 
-    /** Reads the stored choice. Falls back to the settings if there is none or they have changed since. */
+    /**
+     * Reads the stored choice. Falls back to the settings if there is none or they have changed since.
+     *
+     * @throws StoreException if the file is damaged
+     */
     static StoredPlaneChoice read(Path stateFolder, PlaneSettings settings) {
-        StoredPlaneChoice fresh = of(settings.choice(settings.plane()), settings, 0, null);
+        Path file = stateFolder.resolve(FILE);
+        PlaneChoice ofSettings = settings.choice(settings.plane());
+        if (Files.notExists(file)) {
+            return of(ofSettings, settings, 0, null);
+        }
         try {
-            StoredPlaneChoice noted = parse(SecretFiles.read(stateFolder.resolve(FILE), MAX_BYTES));
-            return noted.settings().equals(fresh.settings())
+            StoredPlaneChoice noted = parse(new String(SecretFiles.read(file, MAX_BYTES), StandardCharsets.UTF_8));
+            return noted.settings().equals(settings.toString())
                     ? noted
-                    : of(settings.choice(settings.plane()), settings, noted.followedMillis(), noted.order());
-        } catch (IOException | KeyFileException | IllegalArgumentException e) {
-            LOG.debug("no control plane was noted", e);
-            return fresh;
+                    : of(ofSettings, settings, noted.followedMillis(), noted.order());
+        } catch (IOException | IllegalArgumentException e) {
+            throw new StoreException(
+                    file + " is damaged (" + e.getMessage() + "). Nothing was changed. Restore it from a backup, or"
+                            + " delete it: the agent then starts with the control plane of its settings, and 'weft"
+                            + " plane use' chooses another.",
+                    e);
         }
     }
 
@@ -88,7 +98,9 @@ record StoredPlaneChoice(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        SecretFiles.write(stateFolder.resolve(FILE), text.toString().getBytes(StandardCharsets.UTF_8));
+        // Sorting puts a required line last, so that a truncated file never looks complete.
+        String sorted = text.toString().lines().sorted().collect(Collectors.joining("\n", "", "\n"));
+        SecretFiles.write(stateFolder.resolve(FILE), sorted.getBytes(StandardCharsets.UTF_8));
     }
 
     private static void put(Properties lines, String key, @Nullable String value) {
@@ -97,21 +109,39 @@ record StoredPlaneChoice(
         }
     }
 
-    private static StoredPlaneChoice parse(byte[] text) throws IOException {
+    private static StoredPlaneChoice parse(String text) throws IOException {
+        if (!text.endsWith("\n")) {
+            throw new IllegalArgumentException(text.isEmpty() ? "it is empty" : "its last line is incomplete");
+        }
         Properties lines = new Properties();
-        lines.load(new StringReader(new String(text, StandardCharsets.UTF_8)));
+        lines.load(new StringReader(text));
         Map<String, String> order = new TreeMap<>();
         lines.stringPropertyNames().stream()
                 .filter(key -> key.startsWith(ORDER))
                 .forEach(key -> order.put(key.substring(ORDER.length()), lines.getProperty(key)));
-        return new StoredPlaneChoice(
-                lines.getProperty("plane", ""),
+        StoredPlaneChoice noted = new StoredPlaneChoice(
+                required(lines, "plane"),
                 lines.getProperty("coordinator"),
                 lines.getProperty("coordinatorKey"),
                 lines.getProperty("membersFile"),
-                lines.getProperty("settings", ""),
-                Long.parseLong(lines.getProperty("followedMillis", "0")),
+                required(lines, "settings"),
+                Long.parseLong(required(lines, "followedMillis")),
                 PlaneOrder.of(order).orElse(null));
+        if (!noted.choice().kind().word().equals(noted.plane())) {
+            throw new IllegalArgumentException("its lines name different control planes");
+        }
+        if (!order.equals(noted.order == null ? Map.of() : noted.order.attributes())) {
+            throw new IllegalArgumentException("its order for all machines is incomplete");
+        }
+        return noted;
+    }
+
+    private static String required(Properties lines, String key) {
+        String value = lines.getProperty(key);
+        if (value == null) {
+            throw new IllegalArgumentException("the line '" + key + "' is missing");
+        }
+        return value;
     }
 
     PlaneChoice choice() {

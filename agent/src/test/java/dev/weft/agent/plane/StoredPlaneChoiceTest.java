@@ -1,6 +1,7 @@
 package dev.weft.agent.plane;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.weft.agent.config.PlaneSettings;
 import dev.weft.agent.testing.Samples;
@@ -8,17 +9,23 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
+import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.planes.PlaneChoice;
 import dev.weft.controlplane.planes.PlaneKind;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a machine remembers of its control plane, and whose word it follows. */
 class StoredPlaneChoiceTest {
@@ -55,11 +62,51 @@ class StoredPlaneChoiceTest {
         assertThat(after.order()).isEqualTo(order);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "followedMillis=x\n",
+                "\0\0\0\n",
+                "plane=gosip\nsettings=\nfollowedMillis=0\n",
+                "plane=coordinator\nsettings=\nfollowedMillis=0\n",
+                "plane=gossip\nmembersFile=/media/members\nsettings=\nfollowedMillis=0\n",
+                "plane=gossip\nsettings=\nfollowedMillis=0\norder.allUse=gossip\n",
+            })
+    void aNoteThatMakesNoSenseIsRefused(String text) {
+        assertRefused(text.getBytes(StandardCharsets.UTF_8));
+    }
+
     @Test
-    void aNoteThatMakesNoSenseCountsForNothing() {
-        SecretFiles.write(state.resolve("plane.properties"), "followedMillis=x\n".getBytes(StandardCharsets.UTF_8));
+    void soIsOneThatEndsAnywhereBeforeItsEnd() throws IOException {
+        StoredPlaneChoice.of(COORDINATOR, PlaneSettings.DEFAULT, 7, PlaneOrder.of(COORDINATOR, 7))
+                .write(state);
+        byte[] whole = Files.readAllBytes(state.resolve("plane.properties"));
+        for (int length = 0; length < whole.length; length++) {
+            assertRefused(Arrays.copyOf(whole, length));
+        }
+    }
+
+    private void assertRefused(byte[] content) {
+        Path file = state.resolve("plane.properties");
+        SecretFiles.write(file, content);
+        assertThatExceptionOfType(StoreException.class)
+                .isThrownBy(() -> StoredPlaneChoice.read(state, PlaneSettings.DEFAULT))
+                .withMessageContainingAll(file + " is damaged", "delete it");
+        assertThat(file).hasBinaryContent(content);
+    }
+
+    @Test
+    void theUnsortedLinesOfEarlierVersionsAreRead() {
+        String text = """
+                #Fri Dec 18 10:00:00 UTC 2026
+                plane=static
+                settings=PlaneSettings[plane\\=GOSSIP, coordinator\\=null, membersFile\\=/etc/weft/members]
+                membersFile=/media/members
+                followedMillis=7
+                """;
+        SecretFiles.write(state.resolve("plane.properties"), text.getBytes(StandardCharsets.UTF_8));
         assertThat(StoredPlaneChoice.read(state, PlaneSettings.DEFAULT).choice())
-                .isEqualTo(PlaneChoice.GOSSIP);
+                .isEqualTo(PlaneChoice.ofFile(Path.of("/media/members")));
     }
 
     @Test

@@ -46,14 +46,21 @@ public final class SqliteFeedStore implements FeedStore {
     private static final int SQLITE_IOERR = 10;
     private static final int PRIMARY_CODE = 0xff;
 
+    /** What to do about a damaged store of a member. */
+    public static final String MEMBERS_REMEDY =
+            "Restore it from a backup, or move the state folder away and join again with a new invite.";
+
     private final Path file;
+    private final String remedy;
     private final Crypto crypto;
     private final int maxEntryBytes;
     private final Connection connection;
     private final DiskReserve reserve;
     private boolean fullSync = true;
 
-    private SqliteFeedStore(Path file, Crypto crypto, int maxEntryBytes, Connection connection, DiskReserve reserve) {
+    private SqliteFeedStore(
+            Path file, String remedy, Crypto crypto, int maxEntryBytes, Connection connection, DiskReserve reserve) {
+        this.remedy = remedy;
         this.file = file;
         this.crypto = crypto;
         this.maxEntryBytes = maxEntryBytes;
@@ -67,10 +74,17 @@ public final class SqliteFeedStore implements FeedStore {
      * @throws StoreException if the file is damaged or belongs to another program, version or network
      */
     public static SqliteFeedStore open(Path file, NetworkId network, Crypto crypto, int maxEntryBytes) {
-        return open(file, network, crypto, maxEntryBytes, new SQLiteConfig());
+        return open(file, MEMBERS_REMEDY, network, crypto, maxEntryBytes, new SQLiteConfig());
     }
 
-    static SqliteFeedStore open(Path file, NetworkId network, Crypto crypto, int maxEntryBytes, SQLiteConfig config) {
+    /** The same, with a sentence that says what to do if the file is damaged. */
+    public static SqliteFeedStore open(Path file, String remedy, NetworkId network, Crypto crypto, int maxEntryBytes) {
+        return open(file, remedy, network, crypto, maxEntryBytes, new SQLiteConfig());
+    }
+
+    static SqliteFeedStore open(
+            Path file, String remedy, NetworkId network, Crypto crypto, int maxEntryBytes, SQLiteConfig config) {
+        StoreFile.requireHeader(file, remedy);
         DiskReserve reserve = new DiskReserve(file);
         boolean fresh = Files.notExists(file);
         config.setJournalMode(JournalMode.WAL);
@@ -84,14 +98,16 @@ public final class SqliteFeedStore implements FeedStore {
             if (fresh) {
                 create(connection, network);
             } else {
-                check(file, connection, network);
+                check(file, remedy, connection, network);
             }
             execute(connection, "PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
             reserve.keep();
-            return new SqliteFeedStore(file, crypto, maxEntryBytes, connection, reserve);
+            return new SqliteFeedStore(file, remedy, crypto, maxEntryBytes, connection, reserve);
         } catch (SQLException | StoreException e) {
             closeQuietly(connection, e);
-            throw e instanceof StoreException refused ? refused : damaged(file, String.valueOf(e.getMessage()), e);
+            throw e instanceof StoreException refused
+                    ? refused
+                    : StoreFile.damaged(file, remedy, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -126,7 +142,7 @@ public final class SqliteFeedStore implements FeedStore {
         }
     }
 
-    private static void check(Path file, Connection connection, NetworkId network) throws SQLException {
+    private static void check(Path file, String remedy, Connection connection, NetworkId network) throws SQLException {
         if (queryInt(connection, "PRAGMA application_id") != APPLICATION_ID) {
             throw new StoreException(file + " is not a Weft store. Move it away, or name another folder.");
         }
@@ -137,7 +153,7 @@ public final class SqliteFeedStore implements FeedStore {
         }
         String verdict = queryText(connection, "PRAGMA integrity_check(1)");
         if (!"ok".equals(verdict)) {
-            throw damaged(file, String.valueOf(verdict), null);
+            throw StoreFile.damaged(file, remedy, String.valueOf(verdict), null);
         }
         String stored = queryText(connection, "SELECT value FROM meta WHERE key = 'network'");
         if (!network.toString().equals(stored)) {
@@ -172,14 +188,14 @@ public final class SqliteFeedStore implements FeedStore {
                 if (!java.util.Arrays.equals(entry.author().toBytes(), rows.getBytes(1))
                         || entry.sequence() != rows.getLong(2)
                         || entry.shortHash() != rows.getLong(3)) {
-                    throw damaged(file, entry + " is stored under the wrong key", null);
+                    throw StoreFile.damaged(file, remedy, entry + " is stored under the wrong key", null);
                 }
                 refuse(check.next(entry));
                 entries.add(entry);
             }
             refuse(check.finish());
         } catch (SQLException e) {
-            throw damaged(file, String.valueOf(e.getMessage()), e);
+            throw StoreFile.damaged(file, remedy, String.valueOf(e.getMessage()), e);
         }
         return entries;
     }
@@ -197,7 +213,7 @@ public final class SqliteFeedStore implements FeedStore {
 
     private void refuse(String wrong) {
         if (!wrong.isEmpty()) {
-            throw damaged(file, wrong, null);
+            throw StoreFile.damaged(file, remedy, wrong, null);
         }
     }
 
@@ -205,7 +221,7 @@ public final class SqliteFeedStore implements FeedStore {
         try {
             return Entry.decode(wire, maxEntryBytes);
         } catch (MalformedException e) {
-            throw damaged(file, String.valueOf(e.getMessage()), e);
+            throw StoreFile.damaged(file, remedy, String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -330,12 +346,6 @@ public final class SqliteFeedStore implements FeedStore {
     @Override
     public void close() {
         StoreFile.close(connection, file);
-    }
-
-    private static StoreException damaged(Path file, String detail, @Nullable Throwable cause) {
-        String message = file + " is damaged (" + detail + "). Nothing was changed. Restore it from a backup, or move"
-                + " the state folder away and join again with a new invite.";
-        return cause == null ? new StoreException(message) : new StoreException(message, cause);
     }
 
     private static void closeQuietly(@Nullable Connection connection, Exception reason) {

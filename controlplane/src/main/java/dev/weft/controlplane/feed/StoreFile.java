@@ -1,11 +1,18 @@
 package dev.weft.controlplane.feed;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConfig;
 
 /** SQLite file handling shared by all stores. */
 public final class StoreFile {
+    private static final int HEADER_BYTES = 100;
+
     private StoreFile() {}
 
     public static void close(Connection connection, Path file) {
@@ -13,6 +20,34 @@ public final class StoreFile {
             connection.close();
         } catch (SQLException e) {
             throw new StoreException("cannot close " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Refuses a file that is too short to be a database, which SQLite would take for a new one and overwrite. */
+    public static void requireHeader(Path file, String remedy) {
+        long bytes = file.toFile().length();
+        if (Files.isRegularFile(file) && bytes < HEADER_BYTES) {
+            throw damaged(file, remedy, bytes == 0 ? "it is empty" : "it ends within its header", null);
+        }
+    }
+
+    static StoreException damaged(Path file, String remedy, String detail, @Nullable Throwable cause) {
+        String message = file + " is damaged (" + detail + "). Nothing was changed. " + remedy;
+        return cause == null ? new StoreException(message) : new StoreException(message, cause);
+    }
+
+    /** Whether the file is a store with more than the one entry that an interrupted enrolment leaves behind. */
+    public static boolean hasHistory(Path file) {
+        if (Files.notExists(file)) {
+            return false;
+        }
+        try (Connection connection = new SQLiteConfig().createConnection("jdbc:sqlite:" + file);
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT count(*) FROM entry")) {
+            return rows.next() && rows.getLong(1) > 1;
+        } catch (SQLException e) {
+            // The enrolment was interrupted even earlier.
+            return false;
         }
     }
 }

@@ -15,9 +15,9 @@ import java.util.random.RandomGenerator;
 public record IdentityKeys(PrivateKey32 signing, PrivateKey32 control, PrivateKey32 wireguard) {
     public static final String FOLDER = "keys";
     public static final String WIREGUARD_FILE = "wireguard.key";
+    public static final String CONTROL_FILE = "control.key";
+    public static final String SIGNING_FILE = "identity.key";
 
-    private static final String SIGNING_FILE = "identity.key";
-    private static final String CONTROL_FILE = "control.key";
     private static final int MAX_FILE_BYTES = 256;
 
     public static IdentityKeys random(RandomGenerator random) {

@@ -80,7 +80,8 @@ public final class SecretFiles {
             checkMode(folderOf(file), FOLDER_MODE, "700");
             checkMode(file, FILE_MODE, "600");
             if (Files.size(file) > maxBytes) {
-                throw new KeyFileException(file + " is larger than " + maxBytes + " bytes: not a Weft file");
+                throw new KeyFileException(
+                        file + " is larger than " + maxBytes + " bytes: not a Weft file. Restore it from a backup.");
             }
             return Files.readAllBytes(file);
         } catch (IOException e) {

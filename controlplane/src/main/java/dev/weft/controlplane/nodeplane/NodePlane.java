@@ -1,6 +1,5 @@
 package dev.weft.controlplane.nodeplane;
 
-import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
@@ -8,6 +7,7 @@ import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
@@ -89,9 +89,7 @@ public final class NodePlane implements ControlPlane {
             IdentityKeys keys = IdentityKeys.load(stateFolder);
             NodeId self = NodeId.of(crypto.signingPublicKey(keys.signing()));
             if (!folder.hasLedger()) {
-                throw new StoreException(
-                        folder.ledgerFile() + " is missing. Restore it from a backup, or move the state"
-                                + " folder away and join again with a new invite.");
+                throw new StoreException(folder.ledgerFile() + " is missing. " + SqliteFeedStore.MEMBERS_REMEDY);
             }
             store = SqliteFeedStore.open(
                     folder.ledgerFile(), membership.network(), crypto, LedgerLimits.MAX_ENTRY_BYTES);
@@ -99,9 +97,17 @@ public final class NodePlane implements ControlPlane {
             fill(ledger, store.load(), folder.ledgerFile());
             // Entries beyond a cut count as held, so an expelled node starts and reports it.
             if (ledger.feeds().heldSequence(self) == 0) {
+                throw new StoreException(folder.ledgerFile() + " has no feed for the key in "
+                        + stateFolder.resolve(IdentityKeys.FOLDER).resolve(IdentityKeys.SIGNING_FILE)
+                        + ": the keys and the ledger belong to different nodes. Restore both from the same backup.");
+            }
+            PublicKey32 controlKey = crypto.agreementPublicKey(keys.control());
+            if (ledger.record(self)
+                    .filter(own -> !own.controlKey().equals(controlKey))
+                    .isPresent()) {
                 throw new StoreException(
-                        folder.ledgerFile() + " has no feed for the key in " + stateFolder.resolve("keys")
-                                + ": the keys and the ledger belong to different nodes. Restore both from the same backup.");
+                        stateFolder.resolve(IdentityKeys.FOLDER).resolve(IdentityKeys.CONTROL_FILE)
+                                + " is not the key that this machine joined with. " + SqliteFeedStore.MEMBERS_REMEDY);
             }
             RandomGenerator random = Entropy.secure();
             NodeCore core = new NodeCore(config.core(), crypto, keys, ledger, membership.contacts(), random);
@@ -117,11 +123,11 @@ public final class NodePlane implements ControlPlane {
 
     private static void fill(Ledger ledger, List<Entry> entries, Path file) {
         StoredEntries.fill(ledger, entries).ifPresent(misfit -> {
-            throw new StoreException(
-                    misfit.verdict().isEarly()
+            throw new StoreException((misfit.verdict().isEarly()
                             ? file + " lacks entries that " + misfit.entry() + " builds on"
                             : file + " holds an entry that is not allowed (" + misfit.entry() + ": "
-                                    + misfit.verdict().word() + ")");
+                                    + misfit.verdict().word() + ")")
+                    + ". " + SqliteFeedStore.MEMBERS_REMEDY);
         });
     }
 

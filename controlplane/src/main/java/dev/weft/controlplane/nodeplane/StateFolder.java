@@ -3,8 +3,10 @@ package dev.weft.controlplane.nodeplane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.feed.DiskReserve;
+import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.SqliteLibrary;
 import dev.weft.controlplane.feed.StoreException;
+import dev.weft.controlplane.feed.StoreFile;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -97,6 +99,10 @@ final class StateFolder implements AutoCloseable {
 
     /** Removes the leftovers of an interrupted enrolment, which no other node has seen. */
     void removeUnfinished() {
+        if (StoreFile.hasHistory(ledgerFile())) {
+            throw new StoreException(folder.resolve(NETWORK_FILE) + " is missing, but the keys and the ledger beside it"
+                    + " have been in use. Nothing was changed. " + SqliteFeedStore.MEMBERS_REMEDY);
+        }
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(
                             path -> String.valueOf(path.getFileName()).startsWith(LEDGER_FILE))

@@ -262,7 +262,8 @@ class SqliteFeedStoreTest {
         int stored = 0;
         SQLiteConfig small = new SQLiteConfig();
         small.setMaxPageCount(20);
-        try (SqliteFeedStore store = SqliteFeedStore.open(file, NETWORK, Chain.CRYPTO, MAX_ENTRY_BYTES, small)) {
+        try (SqliteFeedStore store = SqliteFeedStore.open(
+                file, SqliteFeedStore.MEMBERS_REMEDY, NETWORK, Chain.CRYPTO, MAX_ENTRY_BYTES, small)) {
             assertThat(reserve()).hasSize(DiskReserve.BYTES);
             assertThat(store.tend()).isEmpty();
             Throwable refused = null;

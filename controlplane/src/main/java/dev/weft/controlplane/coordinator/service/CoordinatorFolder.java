@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 
 /**
  * The coordinator's folder: {@code tls.key}, {@code reader.token}, {@code network}, {@code ledger.db} and
@@ -21,6 +22,7 @@ import java.util.random.RandomGenerator;
  */
 final class CoordinatorFolder implements AutoCloseable {
     private static final int TOKEN_BYTES = 24;
+    private static final Pattern TOKEN = Pattern.compile("[!-~]{16,}");
     private static final int MAX_TEXT_BYTES = 256;
 
     private final Path folder;
@@ -82,7 +84,10 @@ final class CoordinatorFolder implements AutoCloseable {
         try {
             return NetworkId.parse(text(file));
         } catch (IllegalArgumentException e) {
-            throw new StoreException(file + " is damaged: " + e.getMessage() + ". Restore it from a backup.", e);
+            throw new StoreException(
+                    file + " is damaged: " + e.getMessage()
+                            + ". Restore it from a backup, or delete it and name the network again with --network ID.",
+                    e);
         }
     }
 
@@ -103,7 +108,14 @@ final class CoordinatorFolder implements AutoCloseable {
             random.nextBytes(token);
             SecretFiles.write(file, (HexFormat.of().formatHex(token) + "\n").getBytes(StandardCharsets.US_ASCII));
         }
-        return text(file);
+        String line = new String(SecretFiles.read(file, MAX_TEXT_BYTES), StandardCharsets.US_ASCII);
+        String token = line.strip();
+        // An empty token would match every request that has none, and the start of one is easier to guess.
+        if (!TOKEN.matcher(token).matches() || (!line.endsWith("\n") && token.length() < 2 * TOKEN_BYTES)) {
+            throw new StoreException(file + " is damaged: not one line with a token of at least 16 characters. Delete"
+                    + " it: the coordinator then makes a new token, which its readers need.");
+        }
+        return token;
     }
 
     Path ledgerFile() {

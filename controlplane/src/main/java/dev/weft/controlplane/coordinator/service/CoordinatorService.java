@@ -59,8 +59,12 @@ public final class CoordinatorService implements AutoCloseable {
             TlsIdentity tls = CoordinatorFolder.tls(settings.folder());
             Crypto crypto = SodiumCrypto.orPortable();
             RandomGenerator random = Entropy.secure();
-            SqliteFeedStore entries =
-                    SqliteFeedStore.open(folder.ledgerFile(), network, crypto, LedgerLimits.MAX_ENTRY_BYTES);
+            SqliteFeedStore entries = SqliteFeedStore.open(
+                    folder.ledgerFile(),
+                    "Move it away: the machines send their entries again.",
+                    network,
+                    crypto,
+                    LedgerLimits.MAX_ENTRY_BYTES);
             RegistrationStore registrations = registrations(folder, entries);
             stores = new Stores(entries, registrations);
             CoordinatorCore core = new CoordinatorCore(

@@ -35,6 +35,7 @@ final class RegistrationStore implements AutoCloseable {
     }
 
     static RegistrationStore open(Path file) {
+        StoreFile.requireHeader(file, "Move it away: the machines register again by themselves.");
         SQLiteConfig config = new SQLiteConfig();
         config.setJournalMode(JournalMode.WAL);
         config.setSynchronous(SynchronousMode.NORMAL);

@@ -75,10 +75,13 @@ final class TlsIdentity {
         try {
             KeyFactory factory = KeyFactory.getInstance("EC");
             Base64.Decoder base64 = Base64.getDecoder();
-            return new TlsIdentity(new KeyPair(
+            TlsIdentity identity = new TlsIdentity(new KeyPair(
                     factory.generatePublic(new X509EncodedKeySpec(base64.decode(lines.length > 1 ? lines[1] : ""))),
                     factory.generatePrivate(new PKCS8EncodedKeySpec(base64.decode(lines[0])))));
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            // Fails if the two halves do not belong together.
+            identity.certificate().verify(identity.keys.getPublic());
+            return identity;
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new KeyFileException(
                     file + " is damaged. Restore it from a backup: without it the machines do not know this coordinator"
                             + " any more, and each has to be told the new key.",
