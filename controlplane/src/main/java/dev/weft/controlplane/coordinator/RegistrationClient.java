@@ -4,6 +4,7 @@ import dev.weft.controlplane.coordinator.Outgoing.Answer;
 import dev.weft.controlplane.coordinator.Outgoing.Ask;
 import dev.weft.controlplane.coordinator.Outgoing.Failure;
 import dev.weft.controlplane.coordinator.protocol.Bodies.Problem;
+import dev.weft.controlplane.coordinator.protocol.Bodies.Register;
 import dev.weft.controlplane.coordinator.protocol.Bodies.Registered;
 import dev.weft.controlplane.coordinator.protocol.JsonText;
 import dev.weft.controlplane.coordinator.protocol.Reason;
@@ -41,6 +42,13 @@ final class RegistrationClient {
     private final LocalEntries local;
     private final NodeId self;
     private long lastNumber;
+    /** Whether the last request was a visit with a statement of its own. */
+    private boolean signedVisit;
+    /**
+     * Whether the coordinator knows only the statement for sessions. Nobody else can claim that: its answers come over
+     * TLS with a pinned key.
+     */
+    private boolean isEarlierVersion;
 
     /**
      * The result of a registration.
@@ -78,11 +86,10 @@ final class RegistrationClient {
     Ask request(boolean visit, Moment now) {
         lastNumber = Math.max(lastNumber + 1, now.wallMillis());
         List<byte[]> shown = local.read(feeds -> lineage(feeds, self));
-        return new Ask(
-                PATH,
-                JsonText.write(Registration.sign(
-                        crypto, keys.signing(), network, coordinator.key(), lastNumber, visit, shown)),
-                "");
+        signedVisit = visit && !isEarlierVersion;
+        Register signed =
+                Registration.sign(crypto, keys.signing(), network, coordinator.key(), lastNumber, signedVisit, shown);
+        return new Ask(PATH, JsonText.write(visit && !signedVisit ? Registration.asVisit(signed) : signed), "");
     }
 
     /** Returns the first entries of this machine, its inviter, that node's inviter, and so on. */
@@ -135,7 +142,11 @@ final class RegistrationClient {
                 lastNumber = Math.max(lastNumber, isHigher ? problem.number() : 0);
                 yield new Outcome(Optional.empty(), CoordinatorState.Phase.AWAY, text, isHigher);
             }
-            case OTHER_NETWORK, STRANGER, OUT, FORGED -> Outcome.failed(CoordinatorState.Phase.REFUSED, text);
+            case FORGED -> {
+                isEarlierVersion |= signedVisit;
+                yield new Outcome(Optional.empty(), CoordinatorState.Phase.REFUSED, text, signedVisit);
+            }
+            case OTHER_NETWORK, STRANGER, OUT -> Outcome.failed(CoordinatorState.Phase.REFUSED, text);
             default -> Outcome.failed(CoordinatorState.Phase.AWAY, coordinator + ": " + problem.detail());
         };
     }

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.planes;
 
-import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.encoding.MalformedException;
@@ -16,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * A text file that lists all members of a network and is signed by one of them. It has human-readable lines, one line
@@ -71,14 +71,22 @@ public record MembersFile(NetworkId network, NodeId exporter, Instant exportedAt
     }
 
     /**
-     * Parses a members file.
+     * Parses a members file. Line ends, blanks around lines and empty lines do not matter, because copying changes
+     * them.
      *
-     * @throws ControlPlaneException when the text is not a members file, or was changed after signing
+     * @throws MalformedException when the text is not a members file, or was changed after signing
      */
-    public static MembersFile parse(String text, Crypto crypto) {
+    public static MembersFile parse(String copy, Crypto crypto) throws MalformedException {
+        String text = copy.lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n", "", "\n"));
+        if (!text.startsWith(TITLE + '\n')) {
+            throw new MalformedException(text.isBlank() ? "it is empty" : "its first line is not '" + TITLE + "'");
+        }
         int last = text.lastIndexOf('\n' + SIGNATURE) + 1;
-        if (!text.startsWith(TITLE + '\n') || last == 0 || !text.endsWith("\n")) {
-            throw damaged("its header or signature line is missing");
+        if (last == 0) {
+            throw new MalformedException("it ends before its signature");
         }
         List<Entry> entries = new ArrayList<>();
         NetworkId network = null;
@@ -96,33 +104,30 @@ public record MembersFile(NetworkId network, NodeId exporter, Instant exportedAt
                 } else if (line.startsWith(AT)) {
                     at = Instant.parse(line.substring(AT.length()));
                 } else if (!line.isEmpty() && !line.startsWith(COMMENT)) {
-                    throw damaged("it has a line of no known kind");
+                    throw new MalformedException(
+                            "it has a line of no known kind, perhaps the rest of one that was wrapped");
                 }
             }
             if (network == null || exporter == null || at == null) {
-                throw damaged("its network, exporter or date is missing");
+                throw new MalformedException("its network, exporter or date is missing");
             }
             byte[] signature = Base64.getDecoder().decode(text.substring(last + SIGNATURE.length(), text.length() - 1));
             requireSignature(text.substring(0, last), signature, exporter, entries, crypto);
-        } catch (MalformedException | IllegalArgumentException | DateTimeException e) {
-            throw damaged(String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new MalformedException("a line of it is damaged (" + e.getMessage() + ")", e);
         }
         return new MembersFile(network, exporter, at, entries);
     }
 
     private static void requireSignature(
-            String signed, byte[] signature, NodeId exporter, List<Entry> entries, Crypto crypto) {
+            String signed, byte[] signature, NodeId exporter, List<Entry> entries, Crypto crypto)
+            throws MalformedException {
         Entry own = entries.stream()
                 .filter(entry -> entry.author().equals(exporter))
                 .findFirst()
-                .orElseThrow(() -> damaged("it has no entry by the member that wrote it"));
+                .orElseThrow(() -> new MalformedException("it has no entry by the member that wrote it"));
         if (!crypto.verify(own.authorKey(), signed.getBytes(StandardCharsets.UTF_8), signature)) {
-            throw damaged("it was changed after " + exporter.shortText() + " signed it");
+            throw new MalformedException("it was changed after " + exporter.shortText() + " signed it");
         }
-    }
-
-    private static ControlPlaneException damaged(String cause) {
-        return new ControlPlaneException(
-                "this is not a complete members file: " + cause + ". Write one with 'weft export' and copy it again");
     }
 }

@@ -1,9 +1,9 @@
 package dev.weft.controlplane.planes;
 
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.encoding.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -36,7 +36,7 @@ final class MembersFileReader {
                 throw new ControlPlaneException(
                         file + " is larger than " + maxBytes + " bytes: it is not a members file");
             }
-            return new String(bytes, StandardCharsets.UTF_8);
+            return SavedText.decode(bytes);
         } catch (NoSuchFileException e) {
             throw new ControlPlaneException(
                     "there is no members file " + file

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.planes;
 
-import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
@@ -8,6 +7,7 @@ import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -62,17 +63,20 @@ public final class PlaneSwitch implements ControlPlane {
     private final Comparer comparer;
     private final SnapshotForwarder relay;
     private final ReentrantLock changing = new ReentrantLock();
-    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "weft-planes");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService worker;
     private volatile Consumer<PlaneKind> announcer = kind -> {};
     private volatile Leader leader;
 
-    private record Leader(PlaneState state, ControlPlane plane, Subscription subscription) {}
+    private record Leader(
+            PlaneState state, ControlPlane plane, SnapshotForwarder.Source source, Subscription subscription) {}
 
-    private PlaneSwitch(NodePlane node, PlaneChoice first, InstantSource clock, Duration readyLimit) {
+    private PlaneSwitch(
+            NodePlane node,
+            PlaneChoice first,
+            InstantSource clock,
+            Duration readyLimit,
+            ScheduledExecutorService worker) {
+        this.worker = worker;
         this.node = node;
         this.clock = clock;
         this.readyLimit = readyLimit;
@@ -88,13 +92,22 @@ public final class PlaneSwitch implements ControlPlane {
      * @param clock for times shown to the user
      */
     public static PlaneSwitch of(NodePlane node, PlaneChoice first, InstantSource clock) {
-        return of(node, first, clock, READY_LIMIT);
+        return of(node, first, clock, READY_LIMIT, new ScheduledThreadPoolExecutor(1, task -> {
+            Thread thread = new Thread(task, "weft-planes");
+            thread.setDaemon(true);
+            return thread;
+        }));
     }
 
-    /** Like the public factory, with a custom timeout for a new plane to become ready. */
-    static PlaneSwitch of(NodePlane node, PlaneChoice first, InstantSource clock, Duration readyLimit) {
+    /** Like the public factory, with a custom timeout for a new plane to become ready, and the thread for timers. */
+    static PlaneSwitch of(
+            NodePlane node,
+            PlaneChoice first,
+            InstantSource clock,
+            Duration readyLimit,
+            ScheduledExecutorService worker) {
         var unused = node.setPassive(first.kind() != PlaneKind.GOSSIP);
-        return new PlaneSwitch(node, first, clock, readyLimit);
+        return new PlaneSwitch(node, first, clock, readyLimit, worker);
     }
 
     private ControlPlane make(PlaneChoice choice) {
@@ -108,7 +121,8 @@ public final class PlaneSwitch implements ControlPlane {
 
     private Leader lead(PlaneChoice choice, ControlPlane plane) {
         SnapshotForwarder.Source source = relay.next();
-        return new Leader(new PlaneState(choice, clock.instant(), Freshness.LIVE), plane, plane.subscribe(source));
+        return new Leader(
+                new PlaneState(choice, clock.instant(), Freshness.LIVE), plane, source, plane.subscribe(source));
     }
 
     /** Starts the node, and has the leading plane start following its source. */
@@ -187,7 +201,7 @@ public final class PlaneSwitch implements ControlPlane {
                 .addKeyValue("before", before.state().choice())
                 .log();
         announcer.accept(choice.kind());
-        var unusedToo = worker.schedule(relay::trustLeader, INHERITED_SECONDS, TimeUnit.SECONDS);
+        var unusedToo = worker.schedule(leader.source()::trust, INHERITED_SECONDS, TimeUnit.SECONDS);
         before.subscription().close();
         retire(before.plane());
         return comparison;
@@ -274,7 +288,8 @@ public final class PlaneSwitch implements ControlPlane {
     }
 
     @Override
-    public CompletableFuture<Snapshot> revoke(NodeId member, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
+    public CompletableFuture<Snapshot> revoke(
+            NodeId member, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
         return shown(leader.plane().revoke(member, cut, members, invites));
     }
 

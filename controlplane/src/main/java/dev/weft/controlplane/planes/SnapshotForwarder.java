@@ -45,6 +45,10 @@ final class SnapshotForwarder {
         public void changed(Snapshot snapshot, List<MembershipEvent> events) {
             pass(number, snapshot, events);
         }
+
+        void trust() {
+            SnapshotForwarder.this.trust(number);
+        }
     }
 
     synchronized Source next() {
@@ -82,9 +86,12 @@ final class SnapshotForwarder {
     }
 
     /** Drops the inherited statuses once the leading plane has had time to check the members itself. */
-    synchronized void trustLeader() {
-        inheritedDoubts.forget();
-        show(List.of());
+    private synchronized void trust(int source) {
+        // After another switch the statuses belong to a later plane, which gets its own time.
+        if (source == leading) {
+            inheritedDoubts.forget();
+            show(List.of());
+        }
     }
 
     private void show(List<MembershipEvent> events) {

@@ -3,6 +3,7 @@ package dev.weft.controlplane.planes;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.SodiumCrypto;
 import dev.weft.controlplane.nodeplane.NodePlane;
@@ -44,8 +45,15 @@ public final class StaticPlane extends LedPlane {
      * @throws ControlPlaneException when it is unreadable, damaged, or from another network
      */
     static MembersFile read(Path file, NetworkId network) {
-        MembersFile members =
-                MembersFile.parse(MembersFileReader.read(file, MembersFile.MAX_BYTES), SodiumCrypto.orPortable());
+        MembersFile members;
+        try {
+            members = MembersFile.parse(MembersFileReader.read(file, MembersFile.MAX_BYTES), SodiumCrypto.orPortable());
+        } catch (MalformedException e) {
+            throw new ControlPlaneException(
+                    file + " is not a complete members file: " + e.getMessage()
+                            + ". Write one with 'weft export' and copy it again",
+                    e);
+        }
         if (!members.network().equals(network)) {
             throw new ControlPlaneException(file + " belongs to another network, " + members.network()
                     + "; this machine is in " + network + ". Export it on a member of this one");

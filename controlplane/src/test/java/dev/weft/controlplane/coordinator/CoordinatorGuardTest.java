@@ -2,9 +2,12 @@ package dev.weft.controlplane.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.coordinator.Outgoing.Answer;
+import dev.weft.controlplane.coordinator.Outgoing.Failure;
 import dev.weft.controlplane.coordinator.protocol.Bodies;
 import dev.weft.controlplane.coordinator.protocol.Bodies.Entries;
 import dev.weft.controlplane.coordinator.protocol.Bodies.Problem;
+import dev.weft.controlplane.coordinator.protocol.Bodies.Register;
 import dev.weft.controlplane.coordinator.protocol.Bodies.Registered;
 import dev.weft.controlplane.coordinator.protocol.Bodies.Taken;
 import dev.weft.controlplane.coordinator.protocol.JsonText;
@@ -18,6 +21,8 @@ import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.ledger.Author;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -159,6 +164,88 @@ class CoordinatorGuardTest {
                 register(world.machine(2).author, world.network, Long.MAX_VALUE / 4, List.of()),
                 Reason.REPLAYED,
                 "has registered with number");
+    }
+
+    private Register signed(long number, boolean visit) {
+        return Registration.sign(
+                world.crypto,
+                world.machine(2).author.keys.signing(),
+                world.network,
+                SimulatedCoordinator.TLS_KEY,
+                number,
+                visit,
+                List.of());
+    }
+
+    private Map.Entry<Integer, byte[]> send(Register signed, boolean visit) {
+        return post(
+                "/v1/register",
+                JsonText.write(new Register(
+                        signed.network(), signed.key(), signed.number(), visit, signed.signature(), List.of())));
+    }
+
+    @Test
+    void aVisitThatIsPassedOffAsASession() throws MalformedException {
+        Register visit = signed(Long.MAX_VALUE / 3, true);
+        refused(send(visit, false), Reason.FORGED);
+        assertThat(send(visit, true).getKey()).isEqualTo(200);
+        refused(send(visit, true), Reason.REPLAYED);
+    }
+
+    /** Earlier versions sign a visit as they sign a session. */
+    @Test
+    void aVisitOfAnEarlierVersionThatComesAgainAsASession() throws MalformedException {
+        Register visit = signed(Long.MAX_VALUE / 3, false);
+        assertThat(send(visit, true).getKey()).isEqualTo(200);
+        refused(send(visit, false), Reason.REPLAYED);
+    }
+
+    @Test
+    void aVisitIsSignedInTheEarlierFormOnlyForACoordinatorThatKnowsNoOther() throws CoordinatorException {
+        List<Register> sent = new ArrayList<>();
+        preview(sent, false);
+        assertThat(sent).singleElement().matches(visit -> !isSignedAsASession(visit));
+
+        sent.clear();
+        preview(sent, true);
+        assertThat(sent).allMatch(Register::visit).map(this::isSignedAsASession).containsExactly(false, true);
+    }
+
+    private boolean isSignedAsASession(Register request) {
+        return Arrays.equals(
+                request.signature(), signed(request.number(), false).signature());
+    }
+
+    /** The machine's first number is too low, so it also needs the retry for that. */
+    private void preview(List<Register> sent, boolean isEarlierCoordinator) throws CoordinatorException {
+        SimulatedMachine machine = world.machine(2);
+        CoordinatorAddress address = new CoordinatorAddress("coordinator.example", 1, SimulatedCoordinator.TLS_KEY);
+        Previewer previewer = new Previewer(address, world.network, machine, ask -> {
+            byte[] body = ask.body();
+            if (ask.path().equals(RegistrationClient.PATH)) {
+                Register request = read(body);
+                if (isEarlierCoordinator && !isSignedAsASession(request)) {
+                    body = JsonText.write(new Register(
+                            request.network(), request.key(), request.number(), true, new byte[64], List.of()));
+                }
+                sent.add(request);
+            }
+            var reply = coordinator.ask("POST", ask.path(), ask.token(), body, world.now());
+            if (reply.getKey() == Reason.REPLAYED.status()) {
+                sent.remove(sent.size() - 1);
+            }
+            return new Answer(reply.getKey(), reply.getValue(), Failure.NONE, "");
+        });
+        var client = new RegistrationClient(address, machine.author.keys, world.network, world.crypto, machine);
+        assertThat(previewer.look(client, world.now()).members()).isEqualTo(3);
+    }
+
+    private static Register read(byte[] body) {
+        try {
+            return JsonText.read(body, Register.class);
+        } catch (MalformedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     @Test

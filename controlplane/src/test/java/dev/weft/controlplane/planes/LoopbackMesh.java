@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -43,7 +44,8 @@ public final class LoopbackMesh implements AutoCloseable {
     }
 
     /** One machine. */
-    public record Machine(String name, Path state, NodePlane node, PlaneSwitch planes, int port) {
+    public record Machine(
+            String name, Path state, NodePlane node, PlaneSwitch planes, int port, ScheduledThreadPoolExecutor timers) {
         LocalFacts facts(Service... services) {
             return new LocalFacts(
                     name,
@@ -78,9 +80,10 @@ public final class LoopbackMesh implements AutoCloseable {
         int port = freePort();
         NodePlane node = NodePlane.open(
                 state, NodePlaneConfig.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-        PlaneSwitch plane = PlaneSwitch.of(node, choice, InstantSource.system(), readyLimit);
+        ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1);
+        PlaneSwitch plane = PlaneSwitch.of(node, choice, InstantSource.system(), readyLimit, timers);
         planes.add(plane);
-        Machine machine = new Machine(name, state, node, plane, port);
+        Machine machine = new Machine(name, state, node, plane, port, timers);
         plane.onChange(machine::announcePlane);
         plane.start(machine.facts());
         if (token.isEmpty()) {

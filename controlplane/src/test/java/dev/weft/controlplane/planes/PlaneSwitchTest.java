@@ -18,6 +18,7 @@ import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.invite.NamedCoordinator;
 import dev.weft.controlplane.planes.LoopbackMesh.Machine;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -168,13 +169,34 @@ class PlaneSwitchTest {
 
             List<Snapshot> heard = new CopyOnWriteArrayList<>();
             var unused = first.planes().subscribe((snapshot, events) -> heard.add(snapshot));
+            List<Runnable> timersOfTheFirstSwitch = List.copyOf(first.timers().getQueue());
+            assertThat(timersOfTheFirstSwitch).hasSize(1);
             first.planes().use(PlaneChoice.GOSSIP);
+            timersOfTheFirstSwitch.forEach(Runnable::run);
             await(first.node(), snapshot -> snapshot.view().count(MemberStatus.DEAD) == 1);
             assertThat(heard)
                     .as("it is not alive again because another plane leads")
                     .allSatisfy(snapshot ->
                             assertThat(snapshot.view().count(MemberStatus.DEAD)).isEqualTo(1));
         }
+    }
+
+    @Test
+    void aFileMayBeCopiedInAnyWay() throws IOException {
+        String whole = Files.readString(LoopbackMesh.export(first, folder.resolve("members")));
+        String windows = "\uFEFF" + whole.replace("\n", "\r\n");
+        for (byte[] copy : List.of(
+                windows.getBytes(StandardCharsets.UTF_8),
+                windows.getBytes(StandardCharsets.UTF_16LE),
+                whole.replace("\n", " \t\n").getBytes(StandardCharsets.UTF_8),
+                whole.strip().getBytes(StandardCharsets.UTF_8),
+                ("\n" + whole.indent(4) + "\n\n").getBytes(StandardCharsets.UTF_8))) {
+            Path file = Files.write(folder.resolve("copy"), copy);
+            assertThat(second.planes().check(PlaneChoice.ofFile(file)).members())
+                    .isEqualTo(2);
+        }
+        Path half = Files.writeString(folder.resolve("half"), whole.substring(0, whole.length() / 2));
+        refuses(half, half + " is not a complete members file: it ends before its signature");
     }
 
     @Test

@@ -1,14 +1,13 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.encoding.SavedText;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -46,13 +45,7 @@ final class TokenInput {
         if (bytes.length > MAX_BYTES) {
             throw new CliException("there are more than " + MAX_BYTES + " bytes in " + from + ": that is not a token");
         }
-        return in(new String(bytes, charset(bytes)), from);
-    }
-
-    /** Editors on other systems write UTF-16 with a byte-order mark. */
-    private static Charset charset(byte[] bytes) {
-        boolean isMarked = bytes.length >= 2 && (bytes[0] & bytes[1] & 0xFE) == 0xFE && bytes[0] != bytes[1];
-        return isMarked ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        return in(SavedText.decode(bytes), from);
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.TestHttp;
+import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.PrometheusText;
 import dev.weft.agent.testing.Samples;
@@ -14,6 +15,7 @@ import dev.weft.controlplane.MembershipEvent.Kind;
 import dev.weft.controlplane.Snapshot;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,14 @@ class MetricsTest {
                 .as("neither this node nor the dead one")
                 .filteredOn(sample -> sample.startsWith("weft_tunnel_up"))
                 .hasSize(1);
+    }
+
+    @Test
+    void aRelayedTunnelIsUp() {
+        agent.tunnels = Map.of(Samples.key(2), new TunnelJson(TunnelJson.RELAYED, null, null, 3L, 10, 20));
+
+        assertThat(metrics().value("weft_tunnel_up{id=" + Samples.node(2) + ", name=node2}"))
+                .isEqualTo(1);
     }
 
     @Test

@@ -27,7 +27,7 @@ public final class Bodies {
      * @param network the machine's network
      * @param key its Ed25519 key
      * @param number higher than in its previous registration
-     * @param visit whether it only wants read access for a minute, in which case nothing is stored about it
+     * @param visit whether it only wants read access for a minute, in which case it does not become known
      * @param signature made with {@code key}
      * @param entries its admission and those of its inviters, for a coordinator that does not know them
      */

@@ -10,10 +10,12 @@ import java.util.List;
 
 /**
  * The statement that a machine signs to prove its identity to one coordinator: four lines of text that include the
- * network, a number and the coordinator's key. It is not valid for any other coordinator and cannot be replayed.
+ * network, a number and the coordinator's key. It is not valid for any other coordinator. The first line says whether
+ * the machine asks for a session or only for a visit.
  */
 public final class Registration {
-    private static final String DOMAIN = "weft-coordinator-register-1";
+    private static final String SESSION = "weft-coordinator-register-1";
+    private static final String VISIT = "weft-coordinator-visit-statement-1";
 
     private Registration() {}
 
@@ -30,18 +32,32 @@ public final class Registration {
             long number,
             boolean visit,
             List<byte[]> entries) {
-        byte[] signature = crypto.sign(key, signedBytes(network, coordinatorKey, number));
+        byte[] signature = crypto.sign(key, signedBytes(visit ? VISIT : SESSION, network, coordinatorKey, number));
         String publicKey = crypto.signingPublicKey(key).toString();
         return new Register(network.toString(), publicKey, number, visit, signature, entries);
     }
 
-    public static boolean isSigned(
-            Crypto crypto, PublicKey32 key, NetworkId network, String coordinatorKey, long number, byte[] signature) {
-        return crypto.verify(key, signedBytes(network, coordinatorKey, number), signature);
+    /** A visit signed as a session, which is the only form that earlier coordinators accept. */
+    public static Register asVisit(Register session) {
+        return new Register(
+                session.network(), session.key(), session.number(), true, session.signature(), session.entries());
     }
 
-    private static byte[] signedBytes(NetworkId network, String coordinatorKey, long number) {
-        return String.join("\n", DOMAIN, network.toString(), Long.toString(number), coordinatorKey, "")
+    /**
+     * A statement for a session is good for a visit too, because earlier machines sign no other. The reverse is not.
+     */
+    public static boolean isSigned(
+            Crypto crypto, PublicKey32 key, NetworkId network, String coordinatorKey, Register request) {
+        return (request.visit() ? List.of(VISIT, SESSION) : List.of(SESSION))
+                .stream()
+                        .anyMatch(purpose -> crypto.verify(
+                                key,
+                                signedBytes(purpose, network, coordinatorKey, request.number()),
+                                request.signature()));
+    }
+
+    private static byte[] signedBytes(String purpose, NetworkId network, String coordinatorKey, long number) {
+        return String.join("\n", purpose, network.toString(), Long.toString(number), coordinatorKey, "")
                 .getBytes(StandardCharsets.US_ASCII);
     }
 }

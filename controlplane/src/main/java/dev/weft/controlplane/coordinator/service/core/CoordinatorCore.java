@@ -65,6 +65,7 @@ public final class CoordinatorCore {
     private final EntryLog log = new EntryLog();
     private final StatusLog statuses = new StatusLog();
     private final Map<NodeId, Machine> machines = new TreeMap<>();
+    private final UsedNumbers usedNumbers = new UsedNumbers();
     private final Heartbeats heartbeats;
     private final EntryReceiver receiver;
     private final RegistrationCheck registrationCheck;
@@ -257,16 +258,15 @@ public final class CoordinatorCore {
         }
         NodeId node = registrationCheck.identify(request);
         Machine machine = machines.get(node);
-        if (machine != null && request.number() <= machine.registration) {
-            throw new RefusedException(
-                    Reason.REPLAYED,
-                    "machine " + node.shortText() + " has registered with number " + machine.registration + " before",
-                    machine.registration);
-        }
+        usedNumbers.use(node, request.number(), machine == null ? Long.MIN_VALUE : machine.registration);
         long number = (now.wallMillis() << RANDOM_BITS) | random.nextInt(1 << RANDOM_BITS);
         Session session = Session.derive(crypto, secret, node, number);
         if (request.visit()) {
             effects.count("visits");
+            if (machine != null) {
+                machine.registration = request.number();
+                effects.register(node, new Saved(machine.session.number(), request.number()));
+            }
             return registered(session, access.visitorToken(session));
         }
         if (machine == null) {

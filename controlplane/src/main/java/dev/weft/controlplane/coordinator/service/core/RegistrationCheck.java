@@ -39,7 +39,7 @@ final class RegistrationCheck {
                     "this coordinator serves network " + ledger.network() + ", not " + safe(request.network()));
         }
         PublicKey32 key = key(request.key());
-        if (!Registration.isSigned(crypto, key, ledger.network(), tlsKey, request.number(), request.signature())) {
+        if (!Registration.isSigned(crypto, key, ledger.network(), tlsKey, request)) {
             throw new RefusedException(
                     Reason.FORGED,
                     "the signature does not match the machine's key, this coordinator's key and the number");

@@ -1,0 +1,36 @@
+package dev.weft.controlplane.coordinator.service.core;
+
+import dev.weft.controlplane.coordinator.protocol.Reason;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.LedgerLimits;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Accepts each signed statement once, also from machines that only visit or have ended their session. */
+final class UsedNumbers {
+    private static final int MAX_MACHINES = LedgerLimits.MAX_MEMBERS;
+
+    /** The least recently used come first. */
+    private final Map<NodeId, Long> highest = new LinkedHashMap<>();
+
+    /**
+     * Notes the number of a statement.
+     *
+     * @param stored the highest number that the machine's session has recorded, which outlasts a restart
+     * @throws RefusedException unless the number is higher than all before
+     */
+    void use(NodeId node, long number, long stored) throws RefusedException {
+        long before = Math.max(stored, highest.getOrDefault(node, Long.MIN_VALUE));
+        if (number <= before) {
+            throw new RefusedException(
+                    Reason.REPLAYED,
+                    "machine " + node.shortText() + " has registered with number " + before + " before",
+                    before);
+        }
+        highest.remove(node);
+        highest.put(node, number);
+        if (highest.size() > MAX_MACHINES) {
+            highest.remove(highest.keySet().iterator().next());
+        }
+    }
+}
