@@ -62,10 +62,13 @@ power_cut() { # nodes…: what the disk was not told to keep is lost
 ssh_options=(-i "$image/key" -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR -o ConnectTimeout=30
     -o ServerAliveInterval=20 -o ServerAliveCountMax=6 -o ControlMaster=auto -o ControlPersist=yes)
 
+# Relative, because the path of a socket is limited to about 100 bytes, and ssh splits the option at a blank.
+ssh_socket() { realpath --relative-to=. "$machines/$1/ssh"; } # node
+
 feed() { # node, command for its shell, which reads our input
     local node=$1
     shift
-    ssh "${ssh_options[@]}" -o ControlPath="$machines/$node/ssh" "root@$(address "$node")" "$*"
+    ssh "${ssh_options[@]}" -o ControlPath="$(ssh_socket "$node")" "root@$(address "$node")" "$*"
 }
 
 on() { # node, command for its shell
@@ -73,7 +76,7 @@ on() { # node, command for its shell
 }
 
 hang_up() { # node
-    ssh -O exit -o ControlPath="$machines/$1/ssh" "root@$(address "$1")" 2>/dev/null || true
+    ssh -O exit -o ControlPath="$(ssh_socket "$1")" "root@$(address "$1")" 2>/dev/null || true
     rm -f "$machines/$1/ssh"
 }
 

@@ -1,9 +1,10 @@
 # shellcheck shell=bash
-# The parts of ./run vm, in the order in which they run. Each finds the mesh whole and leaves it whole.
+# The parts of ./run vm, in the order in which they run. Each finds the mesh whole, and all but the last leave it whole.
 
-parts=(mesh upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput)
+parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput revoke)
 declare -A about=(
     [mesh]="three machines with the package join: every pair pings"
+    [rule]="an access rule closes a port to one member, and is withdrawn"
     [upgrade]="the package is upgraded on each in turn, over the mesh itself, with pings and ssh sessions open"
     [restart]="the agent of one is restarted"
     [kill]="the agent of one is killed (SIGKILL)"
@@ -16,6 +17,7 @@ declare -A about=(
     [pause]="the agent of one stands still for 60 s (SIGSTOP)"
     [clock]="a clock is set 10 minutes ahead, and back"
     [throughput]="beside a WireGuard interface that is set up by hand"
+    [revoke]="one is revoked, and the others drop its tunnel"
 )
 
 part_mesh() {
@@ -37,6 +39,20 @@ part_mesh() {
 }
 invite() { on node1 "weft invite --valid 1h" >"$work/token"; }
 join() { feed "$1" weft join - <"$work/token"; } # node
+
+connects() { on "$1" "timeout 5 bash -c ': </dev/tcp/$2.weft/22'"; } # from, to: its ssh port, over the mesh
+is_refused() { on "$1" "! timeout 5 bash -c ': </dev/tcp/$2.weft/22'"; } # not "! connects", which a broken ssh to the node satisfies
+apply_rules() { on node1 "echo '$1' >/run/lab.rules && weft rules apply /run/lab.rules"; }
+
+part_rule() {
+    check "without rules node3 reaches node2's port 22" within "$settle_seconds" connects node3 node2
+    check "node1 signs a rule" apply_rules "allow node1 to node2 port 22"
+    check "node3 no longer reaches it" within "$settle_seconds" is_refused node3 node2
+    check "node1 still does" within "$settle_seconds" connects node1 node2
+    check "node1 withdraws the rule" apply_rules ""
+    check "node3 reaches it again" within "$settle_seconds" connects node3 node2
+    await_whole
+}
 
 part_upgrade() {
     local node by session sessions=(node1-node2 node1-node3 node2-node1) pairs=(node1-node2 node2-node3 node3-node1)
@@ -245,4 +261,17 @@ part_throughput() {
     figure "Weft's share of it" "$(awk "BEGIN { printf \"%.2f\", $(median "$run" <"$work/weft") / $(median "$run" <"$work/hand") }")" "" ">= 0.8"
     on node2 "pkill -x iperf3"
     for node in node1 node2; do on "$node" "ip link del hand0; rm /run/hand.key"; done
+}
+
+part_revoke() {
+    local node key address
+    key=$(on node3 "wg show wg0 public-key")
+    check "node1 revokes node3" on node1 "weft revoke node3 --yes"
+    for node in node1 node2; do
+        address=$(member "$node" "$node" .meshIp4)
+        check "$node has one peer left, which is not node3" within "$settle_seconds" on "$node" \
+            "[ \$(wg show wg0 peers | wc -l) = 1 ] && ! wg show wg0 peers | grep -F '$key'"
+        check "node3's pings to $node get no answer" on node3 "[ -n '$address' ] && ! ping -n -q -c 2 -W 2 $address"
+    done
+    check "node1 still reaches node2" within "$settle_seconds" reaches node1 node2
 }
