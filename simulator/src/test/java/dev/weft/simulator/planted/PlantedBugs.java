@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 public abstract class PlantedBugs {
     private static final int SEARCHED_IN_EVERY_BUILD = 2;
+    private static final int SEEDS_WITHOUT_BUG_IN_EVERY_BUILD = 10;
     private static final boolean SEARCH_ALL = Boolean.getBoolean("planted.all");
 
     private final int maxSeedsWithBug;
@@ -56,8 +57,9 @@ public abstract class PlantedBugs {
 
     @Test
     protected void nothingIsFoundWithoutABug() throws Exception {
+        int seeds = SEARCH_ALL ? seedsWithoutBug : SEEDS_WITHOUT_BUG_IN_EVERY_BUILD;
         for (Class<?> runner : runners) {
-            assertThat(PlantedSource.runSeeds(folder, runner, seedsWithoutBug)).isEmpty();
+            assertThat(PlantedSource.runSeeds(folder, runner, seeds)).isEmpty();
         }
     }
 }
