@@ -22,7 +22,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- The lab has an execution of its own in agent/pom.xml; long simulations run by ./run soak. -->
+    <!-- For plain Maven, the lab has an execution of its own in agent/pom.xml; long simulations run by ./run soak. -->
     <excludedGroups>lab,soak</excludedGroups>
     <test.javaOptions/>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -293,4 +293,41 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- One pass of ./run test, over classes that are built already. Passes run at the same time, so none may write classes. -->
+      <id>test-pass</id>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+        <maven.main.skip>true</maven.main.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <reportsDirectory>${maven.multiModuleProjectDirectory}/target/test-reports/${test.pass}</reportsDirectory>
+              <tempDir>surefire-${test.pass}</tempDir>
+              <runOrder>alphabetical</runOrder>
+              <!-- RunSummary judges the reports when all passes are over. A JVM that crashes still fails its pass. -->
+              <testFailureIgnore>true</testFailureIgnore>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,6 +1,11 @@
 # shellcheck shell=bash
 # ./run test: runs the tests, and checks that they leave nothing behind.
 
+# How many labs run side by side. With 1, no test runs beside another.
+jobs=${WEFT_TEST_JOBS:-3}
+reports=target/test-reports
+all_tests='*Test'
+
 lab_folders() {
     local place
     for place in /run/weft-lab/*/; do
@@ -27,69 +32,153 @@ needs_old_versions() { # options of Maven; a pattern may select any class
     [[ "$*" != *-Dtest=* || "$*" == *MixedVersions* || "$*" == *-Dtest=*[*?!%]* ]]
 }
 
+compile_tests() { # options of Maven
+    step "Compiling the tests" test-compile "mend the errors above; ./run format mends the layout" maven -T 2 test-compile "$@"
+}
+
 build_for_tests() { # options of Maven
-    if ! needs_old_versions "$@"; then
-        build_jar
-        return
+    local builder code=0
+    if needs_old_versions "$@"; then
+        tool versions 2>"$logs/versions.log" &
+        builder=$!
     fi
-    tool versions 2>"$logs/versions.log" &
-    local builder=$! code=0
     build_jar
+    compile_tests "$@"
+    [[ -n ${builder:-} ]] || return 0
     wait "$builder" || code=$?
     cat "$logs/versions.log" >&2
     return "$code"
 }
 
-run_tests() { # mark, options of Maven
-    local mark=$1 code=0
-    shift
-    WEFT_TEST_RUN=$mark maven -ntp "${quiet[@]}" verify "$@" </dev/null || code=$?
-    sources_hash >"$logs/built"
+# Surefire announces every module, also those in which a pass has nothing to run.
+without_banners() { sed -uE 's/\x1b\[0m//g; /^\[INFO\] *(-*|T E S T S|Results:|Tests run: 0, .*)$/d'; }
+
+# A test that fails does not fail its pass; a JVM that crashes does. Each JVM takes one class after the other.
+pass() { # name, how many JVMs, an expression of JUnit tags, patterns of classes, options of Maven
+    local name=$1 forks=$2 tags=$3 classes=$4 started=$SECONDS
+    shift 4
+    local folder=$reports/$name code=0
+    mkdir -p "$folder"
+    # A job in the background would otherwise ignore Ctrl-C.
+    env --default-signal=INT nice -n "${niceness:-0}" mvn -B -Dstyle.color=never -ntp "${quiet[@]}" -Ptest-pass "$@" \
+        "-Dtest.pass=$name" "-DforkCount=$forks" "-Dgroups=$tags" -DexcludedGroups= ${classes:+"-Dtest=$classes"} test </dev/null |
+        tee "$folder/maven.log" | without_banners || code=$?
+    say "The pass \"$name\" took $((SECONDS - started)) s."
+    if ((code != 0)); then
+        printf '%s\n' "the pass \"$name\" broke off; $folder/maven.log says why" >"$folder/broken"
+        sed -n '/Crashed tests:/{n;s/^\[ERROR\] /     crashed: /p;}' "$folder/maven.log" | sort -u >>"$folder/broken"
+    elif grep -qE '<<< (FAILURE|ERROR)!' "$folder/maven.log" && [[ -z $(summary failed "$folder") ]]; then
+        printf '%s\n' "a test failed in the pass \"$name\", but no report says so; see $folder/maven.log" >"$folder/broken"
+    fi
+}
+
+# The optimising compiler would only take the processors from the agents, and the tests themselves mostly wait.
+lab_pass() { pass "$@" -Dtest.javaOptions=-XX:TieredStopAtLevel=1; }
+
+simulator_pass() { # options of Maven
+    niceness=19 pass simulator 1 '!lab & !soak' "$all_tests,!dev/weft/controlplane/**/*,!dev/weft/program/**/*,!dev/weft/chat/**/*" \
+        -pl simulator -am "$@"
+}
+
+# The simulators run in virtual time, so they can live on what the labs leave of the processors. Tests that assert real time run alone.
+all_passes() { # options of Maven
+    local processors simulator
+    processors=$(nproc)
+    ((processors <= jobs)) || processors=$jobs
+    pass unit "$processors" '!lab & !soak' "$all_tests,!dev/weft/simulator/**/*" "$@"
+    simulator_pass "$@" &
+    simulator=$!
+    ((jobs > 1)) || wait "$simulator"
+    lab_pass lab-chat-page "$processors" 'lab & !timing & !soak' "$all_tests,!dev/weft/agent/**/*" "$@"
+    lab_pass lab-agent "$jobs" 'lab & !timing & !soak' "$all_tests,!dev/weft/chat/**/*" -pl agent -am "$@"
+    wait "$simulator"
+    lab_pass lab-timing 1 'lab & timing & !soak' "$all_tests" "$@"
+}
+
+selected_passes() { # options of Maven, among them -Dtest, -Dgroups or -DexcludedGroups
+    local option wanted="" unwanted=soak
+    for option; do
+        case $option in
+            -Dgroups=?*) wanted=" & (${option#*=})" ;;
+            -DexcludedGroups=*) unwanted=${option#*=} ;;
+        esac
+    done
+    wanted+=${unwanted:+" & !($unwanted)"}
+    pass unit 1 "!lab${wanted//,/|}" "" "$@"
+    lab_pass lab 1 "lab${wanted//,/|}" "" "$@"
+}
+
+summary() { "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp agent/target/test-classes dev.weft.house.RunSummary "$@"; }
+
+# The tests of a lab depend on each other's state, so the whole class runs again, with the machine to itself.
+second_try() { # options of Maven
+    local failed
+    failed=$(summary failed "$reports"/lab*)
+    [[ -n $failed ]] || return 0
+    say "Once more, alone: $failed"
+    lab_pass second-try 1 'lab & !soak' "${failed//.//}" "$@"
+}
+
+# Maven's own last lines are advice about Maven; these say what became of the tests.
+conclude() { # seconds
+    local lines code=0 broken
+    lines=$(summary verdict "$reports" "$1") || code=$?
+    broken=$(find "$reports" -name broken -exec cat {} +)
+    say "The reports, and what each class printed, are in $reports."
+    if [[ -n $broken ]]; then
+        say "$(sed '$d' <<<"$lines")" # without the verdict, which knows only the tests that were reported
+        fail "$broken"
+    fi
+    say "$lines"
     return "$code"
 }
 
-quick_tests() {
-    local code=0 started=$SECONDS
-    require_build_tools
+quick_tests() { # options of Maven
+    local started=$SECONDS
+    compile_tests "$@"
+    rm -rf "$reports"
     # The optimising compiler costs more than it saves in so short a run.
-    locked maven -ntp -T 2 "${quiet[@]}" -DexcludedGroups=lab,soak,slow -Dspotless.check.skip=true \
-        -Dtest.javaOptions=-XX:TieredStopAtLevel=1 -Dsimulator.seeds=15 "$@" test </dev/null || code=$?
-    ((code == 0)) || fail "tests failed after $((SECONDS - started)) s (Maven's exit code $code)" \
-        "the report of each test is in */target/surefire-reports"
-    say "The quick tests passed in $((SECONDS - started)) s; ./run test runs all."
+    pass quick 1 '!lab & !soak & !slow' "" -T 2 -Dtest.javaOptions=-XX:TieredStopAtLevel=1 -Dsimulator.seeds=15 "$@"
+    say "These were the quick tests; ./run test runs all."
+    conclude $((SECONDS - started))
+}
+
+run_tests() { # options of Maven
+    local started=$SECONDS tries left before
+    build_for_tests "$@"
+    say "Testing with $("$JAVA_HOME/bin/java" -version 2>&1 | head -n 1)"
+    rm -rf "$reports"
+    before=$(lab_folders)
+    local -x WEFT_TEST_RUN=$$.$RANDOM
+    if [[ " $*" =~ \ -D(test|groups|excludedGroups)= ]]; then selected_passes "$@"; else all_passes "$@"; fi
+    second_try "$@"
+    export -n WEFT_TEST_RUN
+    for ((tries = 0; tries < 5; tries++)); do
+        left=$(left_over "$WEFT_TEST_RUN" "$before")
+        [[ -n $left ]] || break
+        sleep 1
+    done
+    [[ -z $left ]] || printf 'the tests left this behind (./run lab down takes a lab away):\n%s\n' "$left" >"$reports/broken"
+    conclude $((SECONDS - started))
 }
 
 tests() {
-    local code=0 started=$SECONDS mark=$$.$RANDOM tries left before
+    [[ $jobs =~ ^[1-9][0-9]?$ ]] || fail "WEFT_TEST_JOBS is \"$jobs\"" "set it to a number from 1 to 99"
     if [[ ${1:-} == --quick ]]; then
         shift
-        quick_tests "$@"
+        require_build_tools
+        locked quick_tests "$@"
         return
     fi
     if ((EUID != 0)); then
         require_root
         say "The lab's tests make network namespaces: going on as root."
-        exec sudo env "PATH=$PATH" ${JAVA_HOME:+"JAVA_HOME=$JAVA_HOME"} ${CI:+"CI=$CI"} "$root/run" test "$@"
+        exec sudo env "PATH=$PATH" ${JAVA_HOME:+"JAVA_HOME=$JAVA_HOME"} ${CI:+"CI=$CI"} "WEFT_TEST_JOBS=$jobs" "$root/run" test "$@"
     fi
     require_build_tools
     require_lab_tools
     require_browser
     require_test_programs
     trap give_back EXIT
-    locked build_for_tests "$@"
-    say "Testing with $("$JAVA_HOME/bin/java" -version 2>&1 | head -n 1)"
-    before=$(lab_folders)
-    locked run_tests "$mark" "$@" || code=$?
-    for ((tries = 0; tries < 5; tries++)); do
-        left=$(left_over "$mark" "$before")
-        [[ -n $left ]] || break
-        sleep 1
-    done
-    ((code == 0)) || fail "tests failed after $((SECONDS - started)) s (Maven's exit code $code)" \
-        "the report of each test is in */target/surefire-reports"
-    if [[ -n $left ]]; then
-        say "$left"
-        fail "the tests left this behind" "./run lab down takes a lab away"
-    fi
-    say "All tests passed in $((SECONDS - started)) s; nothing was left over."
+    locked run_tests "$@"
 }

@@ -23,7 +23,10 @@ build_version() { # name, commit
     rm -rf "$work"
 }
 
+# It runs in the background, and so may outlive a run whose own build failed.
 versions() {
+    exec 8>"$logs/versions.lock"
+    flock 8
     build_version 0.1 6020012cc5490542cb2f9fc4c319af81fb8dab04
     build_version 0.2 50f948f67dd5d26ff3ffb1969d34dcd7219aae76
 }

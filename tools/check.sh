@@ -1,0 +1,55 @@
+# shellcheck shell=bash
+# ./run check: everything that has to pass before a release, with the long forms of the tests.
+
+long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120)
+check_parts=(test soak demo planes observe package container ansible vm vagrant bench)
+declare -A arguments_of=(
+    [test]="test ${long_forms[*]}"
+    [soak]="soak"
+    [demo]="demo"
+    [planes]="demo --planes"
+    [observe]="observe --check"
+    [package]="package --check"
+    [container]="container"
+    [ansible]="ansible"
+    [vm]="vm"
+    [vagrant]="vagrant"
+    [bench]="bench --check"
+)
+
+check_usage() {
+    local part
+    printf 'Usage: ./run check [PART…]\n\nParts, all by default:\n'
+    for part in "${check_parts[@]}"; do printf '  %-10s ./run %s\n' "$part" "${arguments_of[$part]}"; done
+}
+
+# A part that fails does not stop the others: one run shows everything that stands before a release.
+check() { # parts…
+    local part arguments started log result results=() failed=()
+    for part; do
+        case $part in
+            --help | -h) check_usage; return ;;
+            *) [[ -n $part && -n ${arguments_of[$part]:-} ]] || fail "check has no part \"$part\"" "./run check --help lists them" ;;
+        esac
+    done
+    (($# > 0)) || set -- "${check_parts[@]}"
+    if ((EUID != 0)); then # sudo would ask for the password again in the middle of a long run
+        require_root
+        exec sudo env "PATH=$PATH" ${JAVA_HOME:+"JAVA_HOME=$JAVA_HOME"} ${CI:+"CI=$CI"} \
+            ${WEFT_TEST_JOBS:+"WEFT_TEST_JOBS=$WEFT_TEST_JOBS"} "$root/run" check "$@"
+    fi
+    trap give_back EXIT
+    for part; do
+        read -ra arguments <<<"${arguments_of[$part]}"
+        started=$SECONDS log=$logs/check-$part.log result=passed
+        (step "./run ${arguments[*]}" "check-$part" "the other parts go on" "$root/run" "${arguments[@]}") ||
+            result=FAILED failed+=("$part")
+        if [[ $result == passed ]] && grep -q '^Passed with flakes' "$log"; then
+            sed -n '/^Flakes (/,$p' "$log" >&2
+            result="passed with flakes"
+        fi
+        results+=("$(printf '  %-10s %-18s %5d s  %s' "$part" "$result" $((SECONDS - started)) "$log")")
+    done
+    printf '%s\n' "The parts of the check:" "${results[@]}" >&2
+    ((${#failed[@]} == 0)) || fail "these parts failed: ${failed[*]}" "./run check ${failed[*]} runs them again"
+}
