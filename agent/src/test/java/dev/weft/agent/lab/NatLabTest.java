@@ -37,6 +37,7 @@ class NatLabTest {
     }
 
     @Test
+    @Tag("timing") // an agent that stalls for half a second is suspected
     void twoBehindNatsThatMapAlikeForAllReachEachOtherDirectly() {
         NatLab lab = up("nat", Kind.ENDPOINT_INDEPENDENT, "");
         joinAndPing(lab, BEHIND_A, OPEN, "public and NAT");
@@ -113,6 +114,7 @@ class NatLabTest {
     }
 
     @Test
+    @Tag("timing") // an agent that stalls for half a second is suspected
     void aDirectWayThatBreaksIsLeftForTheRelayLongBeforeItsSessionEnds() {
         NatLab lab = up("broken", Kind.ENDPOINT_INDEPENDENT, "relay = true\n");
         joinAndPing(lab, BEHIND_A, OPEN, "public and NAT");

@@ -15,8 +15,8 @@ class SimulatorTest {
         910406, 1702743, 1711835, 1712948, 1714822, 1720631, 1721393, 1740039, 1751075, 1763448
     };
 
-    /** Among so many each kind of fault has to occur; a quick run of fewer may miss a rare one. */
-    private static final int SEEDS_FOR_EVERY_FAULT = 100;
+    /** Among so many each kind of fault has to occur; the rarest comes about once in 100 seeds. */
+    private static final int SEEDS_FOR_EVERY_FAULT = 300;
 
     @Test
     void everySeedKeepsTheOraclesAndConverges() throws Exception {
