@@ -107,7 +107,7 @@ class ChatLabTest {
         for (int node : List.of(1, 2)) {
             String peer = node == 1 ? "node2" : "node1";
             Matcher told = Pattern.compile((node == 1 ? "received " : "sent ") + peer + " over connection (\\d+)")
-                    .matcher(chat(node, "explain", id));
+                    .matcher(chat(node, "explain", "--verbose", id));
             assertThat(told.find()).isTrue();
             assertThat(Files.readString(lab.folder().node("node" + node).chatLog()))
                     .containsPattern("event=connected connection=" + told.group(1) + " peer=\\S+ name=" + peer + " ");
@@ -219,12 +219,11 @@ class ChatLabTest {
 
         awaitState(1, waiting, "expired");
         assertThat(item(1, waiting).path("stateReason").asText()).contains("reinstalled and has another key");
-        assertThat(chat(1, "explain", waiting))
+        assertThat(chat(1, "explain", "--verbose", waiting))
                 .contains("member-replaced: node3")
                 .contains("expired: replaced");
         assertThat(Deadline.of(SOON)
-                        .until(() ->
-                                chat(1, "members").lines().anyMatch(line -> line.matches("node3 .* connected .*"))))
+                        .until(() -> chat(1, "members").lines().anyMatch(line -> line.matches("node3 .* online .*"))))
                 .as("%s", chat(1, "members"))
                 .isTrue();
         String anew = chat(1, "dm", "node3", "for the new one");

@@ -10,11 +10,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "dm",
         preprocessor = TextArguments.class,
-        description = "Write a message to one machine, which alone can read it.",
+        description = "Send a direct message, which only its recipient can read.",
         footer = {
             "",
-            "When this command returns, the message is stored here. It is sent as soon as the receiver can be reached.",
-            "Prints its id; 'log' and 'explain' show what became of it.",
+            "When this command returns, the message is stored here. It is sent as soon as the recipient is online.",
+            "Prints its id; 'log' and 'explain' show whether it was delivered.",
             "",
             "Examples:",
             "  weft-chat dm node2 \"your disk is full\"",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.terminal.DaemonClient;
+import dev.weft.chat.terminal.model.Wording;
 import dev.weft.chat.text.SafeText;
 import dev.weft.program.json.Json;
 import java.util.Map;
@@ -14,11 +15,11 @@ import picocli.CommandLine.Parameters;
 /** Shows the history of a message. */
 @Command(
         name = "explain",
-        description = "Tell what happened to a message, in order, with the membership events in between.",
+        description = "Show a message's details and delivery history.",
         footer = {
             "",
-            "An id is what 'send' and 'dm' print, and what 'log --json' has. Connections have the same numbers as in",
-            "the daemon's log. Entries are the agent's: 'weft ledger' and 'weft explain' tell more about them.",
+            "'send', 'dm' and 'log --verbose' print ids. With --verbose, connections have the same numbers as in the",
+            "daemon's log, and entries are the agent's: 'weft ledger' and 'weft explain' tell more about them.",
             "",
             "Examples:",
             "  weft-chat explain 0123456789abcdef0123456789abcdef",
@@ -31,6 +32,9 @@ final class ExplainCommand extends ChatCommand {
     @Option(names = "--json", description = "Print the daemon's answer as JSON.")
     private boolean json;
 
+    @Option(names = "--verbose", description = "Show event codes, reasons, connections and ledger entries.")
+    private boolean isVerbose;
+
     @Override
     protected void run() throws Exception {
         JsonNode answer = daemon().get("/v1/messages/" + DaemonClient.encoded(id) + "/explain", Map.of());
@@ -40,15 +44,13 @@ final class ExplainCommand extends ChatCommand {
         }
         out().println(ItemLine.of(answer.path("item")));
         for (JsonNode event : answer.path("events")) {
-            out().println(SafeText.line(line(event)));
+            out().println(SafeText.line("  " + ItemLine.time(event.path("at").asText()) + "  "
+                    + (isVerbose ? line(event) : Wording.step(event))));
         }
     }
 
     private static String line(JsonNode event) {
-        StringBuilder line = new StringBuilder("  ");
-        line.append(ItemLine.time(event.path("at").asText()))
-                .append("  ")
-                .append(event.path("what").asText());
+        StringBuilder line = new StringBuilder(event.path("what").asText());
         if (event.has("peer")) {
             line.append(' ').append(ItemLine.where(event.path("peer")));
         }

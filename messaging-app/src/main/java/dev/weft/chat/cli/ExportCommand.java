@@ -15,13 +15,15 @@ import picocli.CommandLine.Option;
 /** Exports the whole locally stored conversation. */
 @Command(
         name = "export",
-        description = "Print the whole conversation that this machine keeps, oldest first.",
+        description = "Print all messages that this machine keeps, including direct messages and rooms.",
         footer = {
             "",
-            "One line of JSON for each item, as 'log --json' prints them; or a page that any browser shows.",
+            "One line of JSON for each item, as 'log --json' prints them, or a web page. Before you share an export,",
+            "limit it to one conversation with --with.",
             "",
             "Examples:",
             "  weft-chat export > chat.jsonl",
+            "  weft-chat export --with everyone --html > everyone.html",
             "  weft-chat export --with node2 --html > node2.html",
         })
 final class ExportCommand extends ChatCommand {
@@ -29,10 +31,13 @@ final class ExportCommand extends ChatCommand {
     /** A cursor that sorts before every item. */
     private static final String BEGINNING = "0".repeat(64);
 
-    @Option(names = "--with", paramLabel = "NAME", description = "Only direct messages with this member, or a '#room'.")
+    @Option(
+            names = "--with",
+            paramLabel = "NAME",
+            description = "Only one conversation: a member's name, a '#room', or 'everyone' (also 'group').")
     private @Nullable String with;
 
-    @Option(names = "--html", description = "Print a page for browsers.")
+    @Option(names = "--html", description = "Print a web page.")
     private boolean html;
 
     @Override
@@ -43,9 +48,10 @@ final class ExportCommand extends ChatCommand {
             place.put("with", ConversationResolver.chatId(daemon, with));
         }
         if (html) {
-            out().println(HtmlLog.head(daemon.get("/v1/status", Map.of())));
+            out().println(HtmlLog.head(daemon.get("/v1/status", Map.of()), contents(place.get("with"))));
         }
         String after = BEGINNING;
+        boolean hasPrivate = false;
         for (boolean more = true; more && !out().checkError(); ) {
             place.put("after", after);
             JsonNode page = daemon.get("/v1/conversation", place);
@@ -54,11 +60,24 @@ final class ExportCommand extends ChatCommand {
                     out().println(html ? HtmlLog.row(item) : item.toString());
                 }
                 after = item.path("order").asText();
+                hasPrivate |= item.has("to") || item.has("room");
             }
             more = page.path("more").asBoolean();
         }
         if (html) {
             out().println(HtmlLog.END);
         }
+        if (hasPrivate && with == null) {
+            err().println("weft-chat: this export includes direct messages or rooms; --with everyone leaves them out");
+        }
+    }
+
+    private String contents(@Nullable String conversation) {
+        if (conversation == null) {
+            return "Private: all conversations, including direct messages and rooms.";
+        }
+        return conversation.equals(ConversationResolver.GROUP)
+                ? "Messages to Everyone."
+                : "Private: the conversation with " + with + ".";
     }
 }

@@ -11,6 +11,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -20,11 +21,11 @@ import picocli.CommandLine.Option;
 /** Prints items as they arrive, including those missed while the daemon restarted. */
 @Command(
         name = "follow",
-        description = "Print messages, and what becomes of them, as it happens; until interrupted.",
+        description = "Print messages as they arrive or change, until interrupted.",
         footer = {
             "",
             "A message is printed again when something about it changes, such as its delivery. When the daemon restarts,",
-            "messages that arrived in the meantime are printed too.",
+            "all messages that arrived in the meantime are printed too.",
             "",
             "Examples:",
             "  weft-chat follow",
@@ -32,9 +33,10 @@ import picocli.CommandLine.Option;
         })
 final class FollowCommand extends ChatCommand {
     /** The most items in one response from the daemon. */
-    private static final int MAX_MISSED = 500;
+    private static final int PAGE_ITEMS = 500;
 
-    private static final int MAX_KNOWN = 4 * MAX_MISSED;
+    private static final int MAX_UNNUMBERED = 100_000;
+    private static final long UNKNOWN = -1;
     private static final int LOOKS_PER_SECOND = 2;
     private static final long LOOK_MILLIS = 1_000 / LOOKS_PER_SECOND;
 
@@ -48,34 +50,79 @@ final class FollowCommand extends ChatCommand {
             description = "How long the daemon may be away (default: ${DEFAULT-VALUE}).")
     private int waitSeconds;
 
-    /** Ids of the newest items that were there at the start, or were printed. */
-    private final Set<String> known = new LinkedHashSet<>();
+    /** The arrival number up to which all items were printed, or were there at the start. */
+    private long arrival = UNKNOWN;
+
+    /** Ids of the gaps and room changes that need no printing; they have no arrival number. */
+    private Set<String> unnumbered = new HashSet<>();
+
+    /** The newest items of the last catch-up, which the stream may repeat. */
+    private final Set<JsonNode> caughtUp = new LinkedHashSet<>();
 
     @Override
     protected void run() throws Exception {
         DaemonClient daemon = daemon();
-        BufferedReader events = open(daemon);
-        for (JsonNode item : newest(daemon)) {
-            know(item);
-        }
-        while (follow(events)) {
+        catchUp(daemon);
+        while (true) {
+            // The stream is opened first, so that nothing falls between the two.
+            BufferedReader events = open(daemon);
+            catchUp(daemon);
+            if (!follow(events)) {
+                return;
+            }
             daemon = awaitDaemon();
-            events = open(daemon);
-            for (JsonNode item : newest(daemon)) {
-                if (!known.contains(item.path("id").asText())) {
-                    print(item);
+            if (arrival == UNKNOWN) {
+                err().println("weft-chat: the daemon was too old to tell what arrived meanwhile; see 'weft-chat log'");
+            }
+        }
+    }
+
+    /** Prints all that arrived since the last item. The first call only finds out where to start. */
+    private void catchUp(DaemonClient daemon) throws DaemonException {
+        boolean isStart = arrival == UNKNOWN;
+        Set<String> present = new HashSet<>();
+        JsonNode page;
+        do {
+            try {
+                page = daemon.get(
+                        "/v1/arrivals",
+                        Map.of("after", isStart ? "" : Long.toString(arrival), "limit", Integer.toString(PAGE_ITEMS)));
+            } catch (DaemonException e) {
+                if (e.status() != 404) {
+                    throw e;
+                }
+                arrival = UNKNOWN;
+                return;
+            }
+            for (JsonNode item : page.path("items")) {
+                String id = item.path("id").asText();
+                if (!isStart && !unnumbered.contains(id)) {
+                    printMissed(daemon, item);
+                }
+                if (!item.has("arrival")) {
+                    present.add(id);
                 }
             }
+            arrival = page.path("last").asLong();
+        } while (page.path("more").asBoolean());
+        unnumbered = present;
+    }
+
+    private void printMissed(DaemonClient daemon, JsonNode item) throws DaemonException {
+        print(item);
+        caughtUp.add(item);
+        if (caughtUp.size() > PAGE_ITEMS) {
+            caughtUp.remove(caughtUp.iterator().next());
+        }
+        String changed = item.at("/operation/target").asText();
+        if (!changed.isEmpty()) {
+            print(daemon.get("/v1/messages/" + DaemonClient.encoded(changed) + "/explain", Map.of())
+                    .path("item"));
         }
     }
 
     private static BufferedReader open(DaemonClient daemon) throws DaemonException, InterruptedException {
         return new BufferedReader(new InputStreamReader(daemon.events(""), StandardCharsets.UTF_8));
-    }
-
-    private static JsonNode newest(DaemonClient daemon) throws DaemonException {
-        return daemon.get("/v1/conversation", Map.of("limit", Integer.toString(MAX_MISSED)))
-                .path("items");
     }
 
     /** Prints events until the stream ends; returns false when the output has been closed. */
@@ -86,7 +133,7 @@ final class FollowCommand extends ChatCommand {
                 if (line.startsWith("event: ")) {
                     event = line.substring(7);
                 } else if (line.startsWith("data: ") && event.equals("item")) {
-                    print(DaemonClient.parse(line.substring(6)));
+                    came(DaemonClient.parse(line.substring(6)));
                     if (out().checkError()) {
                         return false;
                     }
@@ -100,19 +147,20 @@ final class FollowCommand extends ChatCommand {
         return true;
     }
 
-    private void print(JsonNode item) {
-        know(item);
-        if (json || ItemLine.isShown(item)) {
-            out().println(json ? item.toString() : ItemLine.of(item));
+    private void came(JsonNode item) {
+        if (item.has("arrival")) {
+            arrival = Math.max(arrival, item.path("arrival").asLong());
+        } else if (unnumbered.size() < MAX_UNNUMBERED) {
+            unnumbered.add(item.path("id").asText());
+        }
+        if (!caughtUp.remove(item)) {
+            print(item);
         }
     }
 
-    private void know(JsonNode item) {
-        String id = item.path("id").asText();
-        known.remove(id);
-        known.add(id);
-        if (known.size() > MAX_KNOWN) {
-            known.remove(known.iterator().next());
+    private void print(JsonNode item) {
+        if (json || ItemLine.isShown(item)) {
+            out().println(json ? item.toString() : ItemLine.of(item));
         }
     }
 

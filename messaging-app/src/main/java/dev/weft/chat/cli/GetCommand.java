@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Saves the files of a message. */
 @Command(
         name = "get",
-        description = "Save the files that a message offers, and wait for those that are still coming.",
+        description = "Save a message's files, downloading them first if needed.",
         footer = {
             "",
             "Prints where they are. Nothing is overwritten.",
@@ -26,7 +26,11 @@ final class GetCommand extends ChatCommand {
     @Parameters(index = "0", paramLabel = "MESSAGE", description = "The id of a message.")
     private String id;
 
-    @Option(names = "--into", paramLabel = "FOLDER", defaultValue = ".", description = "Where to (default: here).")
+    @Option(
+            names = "--into",
+            paramLabel = "FOLDER",
+            defaultValue = ".",
+            description = "Where to save them (default: the current folder).")
     private Path folder;
 
     @Option(names = "--json", description = "Print the paths as a JSON array.")

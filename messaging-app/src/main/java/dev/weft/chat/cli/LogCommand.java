@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 /** Shows the conversation. */
 @Command(
         name = "log",
-        description = "Show the newest messages, oldest first, with what is missing between them.",
+        description = "Show the newest messages, oldest first.",
         footer = {
             "",
             "Consecutive membership changes share a line, except with --events. With --json each item is one",
@@ -46,7 +46,7 @@ final class LogCommand extends ChatCommand {
     @Option(
             names = "--with",
             paramLabel = "NAME",
-            description = "Only direct messages with this member, or a '#room'; 'group': only messages to everyone.")
+            description = "Only one conversation: a member's name, a '#room', or 'everyone' (also 'group').")
     private @Nullable String with;
 
     @Option(
@@ -55,7 +55,7 @@ final class LogCommand extends ChatCommand {
             description = "Show what comes before a message, named by its id, or before a time.")
     private @Nullable String before;
 
-    @Option(names = "--events", description = "Show each arrival and departure of a machine, with its reason.")
+    @Option(names = "--events", description = "Show each membership change on its own line, with its reason.")
     private boolean events;
 
     @Override
@@ -65,7 +65,7 @@ final class LogCommand extends ChatCommand {
         Map<String, String> parameters = new LinkedHashMap<>();
 
         if (with != null) {
-            parameters.put("with", with.equals("group") ? with : ConversationResolver.chatId(daemon, with));
+            parameters.put("with", ConversationResolver.chatId(daemon, with));
         }
         if (before != null) {
             parameters.put("before", PositionArgument.order(daemon, before));
@@ -80,7 +80,7 @@ final class LogCommand extends ChatCommand {
                 run.add(item);
             } else {
                 printRun(run);
-                out().println(ItemLine.of(item));
+                out().println(list.line(item));
             }
         }
         printRun(run);
@@ -112,7 +112,7 @@ final class LogCommand extends ChatCommand {
 
     private void printRun(List<JsonNode> run) {
         if (run.size() == 1) {
-            out().println(ItemLine.of(run.get(0)));
+            out().println(list.line(run.get(0)));
         } else if (!run.isEmpty()) {
             MembershipSummary changes = new MembershipSummary();
             run.forEach(item -> changes.add(

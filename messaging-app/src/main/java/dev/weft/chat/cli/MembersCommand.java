@@ -3,6 +3,7 @@ package dev.weft.chat.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.text.ItemLine;
+import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.text.SafeText;
 import dev.weft.program.json.Json;
 import java.util.Map;
@@ -12,13 +13,22 @@ import picocli.CommandLine.Option;
 /** Lists the members. */
 @Command(
         name = "members",
-        description = "Show who is in the network, and whose chat is connected.",
+        description = "Show the members, and who is online.",
         footer = {"", "Examples:", "  weft-chat members"})
 final class MembersCommand extends ChatCommand {
     private static final int MIN_NAME_COLUMNS = 16;
 
     @Option(names = "--json", description = "Print the daemon's answer as JSON.")
     private boolean json;
+
+    @Option(names = "--verbose", description = "Show the agent's status and the chat connection separately.")
+    private boolean isVerbose;
+
+    private static String connection(JsonNode member) {
+        return member.path("self").asBoolean()
+                ? "this one"
+                : member.path("chat").asText();
+    }
 
     @Override
     protected void run() throws Exception {
@@ -31,16 +41,14 @@ final class MembersCommand extends ChatCommand {
         for (JsonNode member : answer.path("members")) {
             names = Math.max(names, ItemLine.where(member).length());
         }
-        String columns = "%-" + names + "s %-8s %-12s %-7s %s%s%n";
-        out().printf(columns, "NAME", "STATUS", "CHAT", "WAITING", "UNREAD", "");
+        String columns = "%-" + names + (isVerbose ? "s %-8s %-12s" : "s %-14s %-19s") + " %-7s %s%s%n";
+        out().printf(columns, "NAME", "STATUS", isVerbose ? "CHAT" : "LAST SEEN", "QUEUED", "UNREAD", "");
         for (JsonNode member : answer.path("members")) {
             out().printf(
                             columns,
                             SafeText.line(ItemLine.where(member)),
-                            SafeText.line(member.path("status").asText()),
-                            member.path("self").asBoolean()
-                                    ? "this one"
-                                    : member.path("chat").asText(),
+                            isVerbose ? SafeText.line(member.path("status").asText()) : Member.state(member),
+                            isVerbose ? connection(member) : Member.lastSeen(member),
                             member.path("queued").asLong(),
                             member.path("unread").asLong(),
                             member.path("forked").asBoolean() ? "  has signed two histories" : "");

@@ -13,10 +13,10 @@ import picocli.CommandLine.Parameters;
 /** Mutes or unmutes a conversation. A muted conversation notifies only on mentions. */
 @Command(
         name = "mute",
-        description = "Get notifications of a conversation only when somebody mentions this machine.",
+        description = "Mute a conversation, so that only mentions notify you.",
         footer = {
             "",
-            "Without a name it shows what is muted. Unread messages are counted all the same.",
+            "Without a name it shows what is muted. Unread messages are still counted.",
             "",
             "Examples:",
             "  weft-chat mute everyone",
@@ -26,7 +26,7 @@ final class MuteCommand extends ChatCommand {
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "A member's name, a '#room', or 'everyone'.")
     private @Nullable String name;
 
-    @Option(names = "--off", description = "Get all notifications of it again.")
+    @Option(names = "--off", description = "Unmute it.")
     private boolean off;
 
     @Option(names = "--json", description = "Print what is muted as JSON.")

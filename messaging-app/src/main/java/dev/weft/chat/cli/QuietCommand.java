@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** Pauses and resumes notifications. */
 @Command(
         name = "quiet",
-        description = "Pause notifications in all pages, terminals and programs.",
+        description = "Pause all notifications.",
         footer = {
             "",
             "Without an argument it shows whether notifications are on.",

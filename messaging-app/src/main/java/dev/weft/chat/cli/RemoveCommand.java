@@ -36,7 +36,7 @@ final class RemoveCommand extends ChatCommand {
         String message = "/v1/messages/" + DaemonClient.encoded(id);
         JsonNode item = daemon.get(message + "/explain", Map.of()).path("item");
         if (item.path("files").isEmpty()) {
-            throw new CliException("this message offers no file");
+            throw new CliException("this message has no files");
         }
         boolean isOwn = item.at("/author/self").asBoolean() && !isHereAlone;
         if (isOwn && !item.path("takenBack").asBoolean()) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, creates and changes rooms. */
 @Command(
         name = "room",
-        description = "Make a room for some members, change who is in one or its name, leave it, or show all.",
+        description = "Create, list, rename or leave rooms, or change their members.",
         footer = {
             "",
             "Only members of a room get what is written there. Whoever is added reads what follows, and nothing before;",
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  weft-chat room                      the rooms of this machine",
-            "  weft-chat room ops node2 node3      make the room, or add these members to it",
+            "  weft-chat room ops node2 node3      create the room, or add these members to it",
             "  weft-chat send --room ops \"backup done\"",
             "  weft-chat log --with '#ops' --json",
             "  weft-chat room ops --remove node3",
@@ -34,16 +34,16 @@ import picocli.CommandLine.Parameters;
             "  weft-chat room operations --leave",
         })
 final class RoomCommand extends ChatCommand {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "ROOM", description = "What it is called.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ROOM", description = "The room's name.")
     private @Nullable String name;
 
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "MEMBER", description = "The members to add.")
     private List<String> members = List.of();
 
-    @Option(names = "--leave", description = "Leave the room. Its messages stay here; new ones do not come any more.")
+    @Option(names = "--leave", description = "Leave the room. Its messages stay here; you get no new ones.")
     private boolean isLeaving;
 
-    @Option(names = "--remove", paramLabel = "MEMBER", description = "Take a member out of the room.")
+    @Option(names = "--remove", paramLabel = "MEMBER", description = "Remove a member from the room.")
     private @Nullable String removed;
 
     @Option(names = "--rename", paramLabel = "NAME", description = "The room's new name.")
@@ -60,7 +60,7 @@ final class RoomCommand extends ChatCommand {
             if (json) {
                 out().println(Json.pretty(answer));
             } else if (answer.path("rooms").isEmpty()) {
-                out().println("no rooms yet; 'weft-chat room NAME MEMBER' makes one");
+                out().println("no rooms yet; 'weft-chat room NAME MEMBER' creates one");
             }
             if (!json) {
                 answer.path("rooms").forEach(room -> out().println(Rooms.line(room)));

@@ -3,7 +3,6 @@ package dev.weft.chat.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.command.ListOptions;
-import dev.weft.chat.cli.text.ItemLine;
 import dev.weft.chat.cli.text.TextArguments;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,7 @@ final class SearchCommand extends ChatCommand {
         requireLimit(list.limit);
         Map<String, String> parameters = Map.of("q", String.join(" ", words), "limit", Integer.toString(list.limit));
         for (JsonNode item : daemon().get("/v1/search", parameters).path("items")) {
-            out().println(list.json ? item.toString() : ItemLine.of(item));
+            out().println(list.line(item));
         }
     }
 }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "send",
         preprocessor = TextArguments.class,
-        description = "Write a message to everybody, or to a room.",
+        description = "Send a message to Everyone or to a room, or edit or delete one.",
         footer = {
             "",
             "When this command returns, the message is stored here and on its way. Prints its id, which 'explain' takes,",
@@ -36,7 +36,10 @@ final class SendCommand extends WritingCommand {
     @Option(names = "--room", paramLabel = "NAME", description = "Only to the members of this room.")
     private @Nullable String room;
 
-    @Option(names = "--edit", paramLabel = "MESSAGE", description = "Replace the text of one of your messages.")
+    @Option(
+            names = "--edit",
+            paramLabel = "MESSAGE",
+            description = "Edit one of your messages; TEXT replaces its text.")
     private @Nullable String edited;
 
     @Option(

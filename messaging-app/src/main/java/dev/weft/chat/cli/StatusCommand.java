@@ -15,10 +15,10 @@ import picocli.CommandLine.Option;
 /** Shows the chat's status. */
 @Command(
         name = "status",
-        description = "Show the state of the chat: who can be reached, what is waiting, what is wrong.",
+        description = "Show who is online, what is unread or queued, and any problems.",
         footer = {
             "",
-            "'refused' counts what others sent and should not have, since the daemon started.",
+            "With --verbose, 'refused' counts the invalid input from other machines since the daemon started.",
             "",
             "Examples:",
             "  weft-chat status",
@@ -54,6 +54,9 @@ final class StatusCommand extends ChatCommand {
     @Option(names = "--json", description = "Print the daemon's answer as JSON.")
     private boolean json;
 
+    @Option(names = "--verbose", description = "Also show ids, the start number and refused input.")
+    private boolean isVerbose;
+
     @Override
     protected void run() throws Exception {
         JsonNode status = daemon().get("/v1/status", Map.of());
@@ -64,33 +67,40 @@ final class StatusCommand extends ChatCommand {
         JsonNode self = status.path("self");
         line(
                 "chat",
-                ItemLine.name(self) + " (" + self.path("chatId").asText() + "), start "
-                        + self.path("startNumber").asLong());
+                ItemLine.name(self)
+                        + details(" (" + self.path("chatId").asText() + "), start "
+                                + self.path("startNumber").asLong()));
         line(
                 "network",
-                status.path("network").path("name").asText() + " ("
-                        + status.path("network").path("id").asText() + ")");
+                status.at("/network/name").asText()
+                        + details(" (" + status.at("/network/id").asText() + ")"));
         JsonNode agent = status.path("agent");
-        line("agent", agent.path("reachable").asBoolean() ? "answers" : "does not answer");
+        line("agent", agent.path("reachable").asBoolean() ? "running" : "not responding");
         problem(agent.path("problem").asText());
         problem(status.path("problem").asText());
         JsonNode members = status.path("members");
         line(
-                "reachable",
+                "online",
                 members.path("reachable").asInt() + " of "
                         + members.path("total").asInt() + " others");
         line(
                 "messages",
                 status.path("unread").asLong() + " unread, "
                         + mentions(status.path("mentions").asInt())
-                        + status.path("queued").asInt() + " waiting, "
-                        + status.path("unknown").asInt() + " not confirmed, "
+                        + status.path("queued").asInt() + " queued, "
+                        + status.path("unknown").asInt() + " unconfirmed, "
                         + status.path("gaps").asInt() + " gaps");
         if (status.at("/preferences/quiet").asBoolean()) {
             line("quiet", PreferencesText.quiet(status.path("preferences")));
         }
-        refused(status.path("counters"));
+        if (isVerbose) {
+            refused(status.path("counters"));
+        }
         problem(status.path("banner").asText());
+    }
+
+    private String details(String text) {
+        return isVerbose ? text : "";
     }
 
     private static String mentions(int count) {

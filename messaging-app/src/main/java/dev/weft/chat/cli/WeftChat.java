@@ -56,15 +56,15 @@ import picocli.CommandLine.Mixin;
         },
         footer = {
             "",
-            "Without a command it shows the chat on the whole terminal.",
+            "Without a command it opens the chat in the terminal.",
             "Exit codes: 0 done, 1 failed, 2 wrong usage.",
             "",
             "Examples:",
             "  weft-chat run &                 run the daemon; it needs a running weft agent",
-            "  weft-chat send \"hello\"          to everybody",
-            "  weft-chat dm node2 \"psst\"       to one machine, which alone can read it",
+            "  weft-chat send \"hello\"          to Everyone",
+            "  weft-chat dm node2 \"psst\"       a direct message",
             "  weft-chat log                   the newest messages",
-            "  weft-chat                       talk",
+            "  weft-chat                       open the chat in this terminal",
         })
 public final class WeftChat extends ProgramContext implements Callable<Integer>, Invocation {
     static final String DEFAULT_INSTANCE = "weft";

@@ -4,12 +4,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.cli.command.ChatCommand;
 import dev.weft.chat.cli.text.TextInput;
 import dev.weft.chat.cli.text.WritingOptions;
+import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.terminal.DaemonException;
-import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +23,7 @@ abstract class WritingCommand extends ChatCommand {
     /** Adds the text to a request, sends it to the daemon, and prints the response. */
     final void write(String path, ObjectNode request, List<String> words) throws Exception {
         if (words.isEmpty() && writing.files().isEmpty()) {
-            throw new ParameterException(spec().commandLine(), "say something, or name a --file");
+            throw new ParameterException(spec().commandLine(), "give a text or a --file");
         }
         List<String> parts = new ArrayList<>();
         if (!words.isEmpty()) {
@@ -48,10 +46,8 @@ abstract class WritingCommand extends ChatCommand {
         if (file.equals(Path.of("-"))) {
             return daemon().upload("output.txt", parent().input());
         }
-        try (InputStream content = Files.newInputStream(file)) {
+        try (InputStream content = DaemonClient.read(file)) {
             return daemon().upload(String.valueOf(file.getFileName()), content);
-        } catch (NoSuchFileException e) {
-            throw new CliException("there is no file " + file, e);
         }
     }
 }

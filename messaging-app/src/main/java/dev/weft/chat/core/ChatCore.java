@@ -277,6 +277,11 @@ public final class ChatCore {
         return step;
     }
 
+    /** The arrival number of the newest item. */
+    public long lastArrival() {
+        return context.lastArrival();
+    }
+
     /** Event counts since this core started, by name. */
     public Map<String, Long> counters() {
         return context.counters.all();

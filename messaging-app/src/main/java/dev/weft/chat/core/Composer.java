@@ -102,7 +102,8 @@ public final class Composer {
 
     private List<Message> ownText(Message part) throws ChatRefusedException {
         if (!part.author().equals(context.self) || parts.additions.isOne(part)) {
-            throw new ChatRefusedException(Reason.CONFLICT, "only messages that were written here can be changed");
+            throw new ChatRefusedException(
+                    Reason.CONFLICT, "you can edit and delete only messages that you sent from this machine");
         }
         return longTexts.from(longTexts.first(part));
     }
@@ -192,7 +193,8 @@ public final class Composer {
         parts.ownFeed.look(now);
         if (!parts.ownFeed.isSettled()) {
             throw new ChatRefusedException(
-                    Reason.STARTING, "still asking the others what they have of this node's messages; try again soon");
+                    Reason.STARTING,
+                    "still asking the others what they have of this machine's messages; try again soon");
         }
     }
 }

@@ -4,15 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.terminal.drawing.Glyphs;
 import dev.weft.chat.terminal.drawing.MemberLines;
+import dev.weft.chat.terminal.model.Input;
 import dev.weft.chat.terminal.model.Item;
 import dev.weft.chat.terminal.model.Member;
 import dev.weft.chat.terminal.model.Overlay;
 import dev.weft.chat.terminal.model.ScreenState;
+import dev.weft.chat.terminal.model.Times;
+import dev.weft.chat.terminal.model.Wording;
 import dev.weft.chat.text.SafeText;
 import dev.weft.chat.text.Span;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Executes a line of input. */
 final class Commands {
     private static final String FOUND_AT_MOST = "50";
-    private static final int MAX_NUMBER_DIGITS = 6;
+    private static final int MAX_NUMBER_DIGITS = 7;
     /** A text of this size always fits in the number of messages that may be sent at once. */
     private static final int MAX_SAID_BYTES = 32_000;
 
@@ -49,25 +51,23 @@ final class Commands {
         } else if (input instanceof Input.Answer answer) {
             answer(answer, line);
         } else if (input instanceof Input.Amend amend) {
-            amend(amend, line);
+            if (amend.text().isEmpty()) {
+                operate(amend.number(), "delete", DaemonClient.object(), line);
+            } else {
+                operate(amend.number(), "edit", DaemonClient.object().put("text", amend.text()), line);
+            }
         } else if (input instanceof Input.React react) {
-            screenState
-                    .talk(react.ago())
-                    .ifPresent(item -> requests.post(
-                            "/v1/messages/" + DaemonClient.encoded(item.id()) + "/react",
-                            DaemonClient.object().put("emoji", react.emoji()),
-                            json -> {},
-                            why -> refused(why, line)));
+            operate(react.number(), "react", DaemonClient.object().put("emoji", react.emoji()), line);
         } else if (input instanceof Input.SendFile file) {
             Member to = screenState.aim;
             Path path = Path.of(file.path().replaceFirst("^~(?=/)", System.getProperty("user.home")));
             requests.upload(
                     String.valueOf(path.getFileName()),
-                    () -> Files.newInputStream(path),
+                    () -> DaemonClient.read(path),
                     link -> send(to, link, line),
                     why -> refused("not sent: " + why, line));
         } else if (input instanceof Input.GetFiles files) {
-            message(files.which())
+            message(files.which(), line)
                     .ifPresent(id -> requests.save(id, words -> screenState.notice = words, why -> refused(why, line)));
         } else if (input instanceof Input.Aim aim) {
             aim(aim.name(), line);
@@ -82,7 +82,7 @@ final class Commands {
         } else if (input instanceof Input.Search search) {
             search(search.words());
         } else if (input instanceof Input.Explain explain) {
-            explain(explain.which());
+            message(explain.which(), line).ifPresent(this::explained);
         } else if (input instanceof Input.Mute mute) {
             mute(mute, line);
         } else if (input instanceof Input.Quiet quiet) {
@@ -105,9 +105,8 @@ final class Commands {
 
     /** Replies in the same conversation as the original message. */
     private void answer(Input.Answer answer, String line) {
-        Item item = screenState.talk(answer.ago()).orElse(null);
+        Item item = numbered(answer.number(), line).orElse(null);
         if (item == null) {
-            refused("there are not that many messages here", line);
             return;
         }
         ObjectNode body = DaemonClient.object()
@@ -122,19 +121,21 @@ final class Commands {
         post(body, line);
     }
 
-    private void amend(Input.Amend amend, String line) {
-        Item item = screenState.talk(amend.ago()).orElse(null);
-        if (item == null) {
-            refused("there are not that many messages here", line);
-            return;
+    private void operate(int number, String operation, ObjectNode body, String line) {
+        numbered(number, line)
+                .ifPresent(item -> requests.post(
+                        "/v1/messages/" + DaemonClient.encoded(item.id()) + "/" + operation,
+                        body,
+                        json -> {},
+                        why -> refused(why, line)));
+    }
+
+    private Optional<Item> numbered(int number, String line) {
+        Optional<Item> item = screenState.numbered(number);
+        if (item.isEmpty()) {
+            refused("no message has the number " + number + "; each message shows its number on the left", line);
         }
-        ObjectNode body = DaemonClient.object();
-        requests.post(
-                "/v1/messages/" + DaemonClient.encoded(item.id())
-                        + (amend.text().isEmpty() ? "/delete" : "/edit"),
-                amend.text().isEmpty() ? body : body.put("text", amend.text()),
-                json -> screenState.notice = amend.text().isEmpty() ? "taken back" : "changed",
-                why -> refused(why, line));
+        return item;
     }
 
     /** Uploads a text that is too long for a message as a file; {@code then} receives the link. */
@@ -179,7 +180,7 @@ final class Commands {
         }
         Optional<Member> member = called.stream().filter(Member::hasChat).findFirst();
         if (member.isEmpty()) {
-            refused("nobody here with a chat is called " + name + ": /members shows who is", line);
+            refused("there is nobody called " + name + "; /members lists everyone", line);
         } else if (member.get().standing() == Member.Standing.GONE) {
             refused(
                     "nothing can be delivered to " + member.get().name() + " any more ("
@@ -213,7 +214,7 @@ final class Commands {
                         screenState.aim = Member.readRooms(
                                         DaemonClient.object().putArray("rooms").add(json))
                                 .get(0);
-                        screenState.notice = "made " + screenState.aim.name() + "; what you write goes there now";
+                        screenState.notice = "created " + screenState.aim.name() + "; you are now writing there";
                     },
                     why -> refused(why, line));
         }
@@ -228,8 +229,8 @@ final class Commands {
                     screenState.aim = isLeft && room.equals(screenState.aim) ? null : screenState.aim;
                     screenState.notice = switch (what) {
                         case "/members" -> "added to " + room.name();
-                        case "/remove" -> "removed from " + room.name() + ": what was said before stays there";
-                        case "/name" -> room.name() + " has a new name";
+                        case "/remove" -> "removed from " + room.name() + "; they keep the earlier messages";
+                        case "/name" -> "renamed " + room.name();
                         default -> "you have left " + room.name();
                     };
                 },
@@ -241,13 +242,13 @@ final class Commands {
         Optional<Member> member = isAll ? Optional.empty() : named(mute.name(), line);
         if (isAll || member.isPresent()) {
             String with = member.map(Member::chatId).orElse("group");
-            String name = member.map(Member::name).orElse("everyone");
+            String name = member.map(Member::name).orElse("Everyone");
             requests.post(
                     "/v1/mute",
                     DaemonClient.object().put("with", with).put("muted", mute.isMuted()),
                     json -> screenState.notice = mute.isMuted()
                             ? name + " is muted: only mentions notify you. /unmute " + name + " ends it"
-                            : "everything from " + name + " notifies you again",
+                            : name + " is no longer muted",
                     why -> refused(why, line));
         }
     }
@@ -266,7 +267,7 @@ final class Commands {
                 "/v1/quiet",
                 body,
                 json -> screenState.notice = json.path("quiet").asBoolean()
-                        ? "notifications are off in all pages and terminals; /quiet off restores them"
+                        ? "notifications are paused; /quiet off resumes them"
                         : "notifications are on",
                 why -> refused(why, line));
     }
@@ -290,20 +291,18 @@ final class Commands {
         return new Overlay(count + " for: " + SafeText.line(words), lines);
     }
 
-    /** Resolves a message id, given either literally or as a count back from the newest message. */
-    private Optional<String> message(String which) {
-        if (which.length() > MAX_NUMBER_DIGITS || !which.chars().allMatch(Character::isDigit)) {
-            return Optional.of(which);
+    /** Resolves a message's id from its number, from the id itself, or from nothing for the newest. */
+    private Optional<String> message(String which, String line) {
+        if (which.isEmpty()) {
+            Optional<Item> newest = screenState.newestMessage();
+            if (newest.isEmpty()) {
+                screenState.notice = "there are no messages yet";
+            }
+            return newest.map(Item::id);
         }
-        Optional<Item> item = screenState.talk(Math.max(1, Integer.parseInt(which)));
-        if (item.isEmpty()) {
-            screenState.notice = "there are not that many messages here";
-        }
-        return item.map(Item::id);
-    }
-
-    private void explain(String which) {
-        message(which).ifPresent(this::explained);
+        return which.length() > MAX_NUMBER_DIGITS || !which.chars().allMatch(Character::isDigit)
+                ? Optional.of(which)
+                : numbered(Integer.parseInt(which), line).map(Item::id);
     }
 
     private void explained(String id) {
@@ -323,20 +322,12 @@ final class Commands {
         }
         lines.add(new Overlay.Line("id", SafeText.line(item.id())));
         json.path("events").forEach(event -> lines.add(step(event)));
-        return new Overlay("What became of " + item.author() + "'s message", lines);
+        return new Overlay("Details of " + item.author() + "'s message", lines);
     }
 
     private static Overlay.Line step(JsonNode event) {
-        List<String> parts = new ArrayList<>();
-        parts.add((event.path("what").asText() + " " + Member.nameOf(event.path("peer"))).strip());
-        for (String field : List.of("detail", "connection", "entry")) {
-            String value = event.path(field).asText();
-            if (!value.isEmpty()) {
-                parts.add(field.equals("detail") ? value : field + " " + value);
-            }
-        }
         String at = Times.text(Item.time(event.path("at").asText()));
-        return new Overlay.Line(at, SafeText.line(String.join("; ", parts)));
+        return new Overlay.Line(at, SafeText.line(Wording.step(event)));
     }
 
     private static Overlay help() {
@@ -347,6 +338,6 @@ final class Commands {
         lines.add(new Overlay.Line("PgUp, PgDn, End", "back through the conversation, and to its end"));
         lines.add(new Overlay.Line("Alt-Enter", "a line break in the message"));
         lines.add(new Overlay.Line("Ctrl-C", "clears the line; on an empty line it quits"));
-        return new Overlay("Anything but a command goes to everyone, or to the recipient set with /to", lines);
+        return new Overlay("The prompt shows who will get your line; /to changes that", lines);
     }
 }

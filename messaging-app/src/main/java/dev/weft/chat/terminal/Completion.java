@@ -1,5 +1,6 @@
 package dev.weft.chat.terminal;
 
+import dev.weft.chat.terminal.model.Input;
 import dev.weft.chat.text.Mentions;
 import java.util.ArrayList;
 import java.util.List;

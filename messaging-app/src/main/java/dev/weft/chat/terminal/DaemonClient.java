@@ -17,7 +17,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -57,6 +59,20 @@ public final class DaemonClient {
         return ask("POST", path, body.toString().getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Opens a file for {@link #upload}; a failure names the cause. */
+    public static InputStream read(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new IOException(file + " is a folder: send the files in it, or an archive of it");
+        }
+        try {
+            return Files.newInputStream(file);
+        } catch (NoSuchFileException e) {
+            throw new IOException("there is no file " + file, e);
+        } catch (AccessDeniedException e) {
+            throw new IOException("you have no permission to read " + file, e);
+        }
+    }
+
     /** Uploads a file to the daemon, which keeps a copy; returns the link to use in a message. */
     public String upload(String name, InputStream content) throws DaemonException {
         try {
@@ -67,11 +83,22 @@ public final class DaemonClient {
             connection.setDoOutput(true);
             connection.setChunkedStreamingMode(CHUNK_BYTES);
             try (OutputStream out = connection.getOutputStream()) {
-                long unused = content.transferTo(out);
+                for (byte[] chunk = chunk(name, content); chunk.length > 0; chunk = chunk(name, content)) {
+                    out.write(chunk);
+                }
             }
             return answer(connection).path("link").asText();
         } catch (IOException e) {
             throw unreachable(e);
+        }
+    }
+
+    /** Keeps a failure to read the file apart from a failure to reach the daemon. */
+    private static byte[] chunk(String name, InputStream content) throws DaemonException {
+        try {
+            return content.readNBytes(CHUNK_BYTES);
+        } catch (IOException e) {
+            throw new DaemonException(400, SafeText.line("cannot read " + name + ": " + e.getMessage()));
         }
     }
 

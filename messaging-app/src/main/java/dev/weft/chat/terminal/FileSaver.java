@@ -29,7 +29,7 @@ public final class FileSaver {
         List<Path> saved = new ArrayList<>();
         int count = files(message).size();
         if (count == 0) {
-            throw new DaemonException(404, "this message offers no file");
+            throw new DaemonException(404, "this message has no files");
         }
         for (int place = 0; place < count; place++) {
             JsonNode file = await(message, place);

@@ -3,6 +3,7 @@ package dev.weft.chat.terminal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.terminal.drawing.Glyphs;
+import dev.weft.chat.terminal.model.Input;
 import dev.weft.chat.terminal.model.Item;
 import dev.weft.chat.terminal.model.LineEditor;
 import dev.weft.chat.terminal.model.Member;

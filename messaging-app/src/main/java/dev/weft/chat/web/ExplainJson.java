@@ -10,16 +10,24 @@ import dev.weft.chat.conversation.MessageId;
 import dev.weft.chat.conversation.Origin;
 import dev.weft.chat.store.StoreWrite;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.program.http.Problem;
 import dev.weft.program.json.Json;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The causal chain of one message: what happened to it, and to the members meanwhile. */
 final class ExplainJson {
     private static final int MAX_MEMBERSHIPS = 200;
+    /** Items other than messages, which have no history. */
+    private static final Pattern EVENT_ID = Pattern.compile("(membership|gap|room)-.*");
+
+    private static final Pattern MEMBERSHIP_ID = Pattern.compile("membership-([0-9]{1,18})");
 
     private final ChatAccess chat;
     private final Names names;
@@ -33,7 +41,28 @@ final class ExplainJson {
         this.names = new Names(chat.view());
     }
 
-    static ObjectNode of(ChatAccess chat, ConversationItem.Message item) {
+    /** @throws Problem when no item has this id */
+    static ObjectNode of(ChatAccess chat, String id) {
+        if (!EVENT_ID.matcher(id).matches()) {
+            return of(chat, MessageLookup.find(chat, "id", id));
+        }
+        Matcher membership = MEMBERSHIP_ID.matcher(id);
+        Stream<ObjectNode> candidates = membership.matches()
+                ? chat.store().arrivedAfter(Long.parseLong(membership.group(1)) - 1, 1).stream()
+                        .map(new ItemJson(chat)::of)
+                : ConversationJson.unstored(chat);
+        ObjectNode answer = Json.object();
+        answer.set(
+                "item",
+                candidates
+                        .filter(item -> item.path("id").asText().equals(id))
+                        .findFirst()
+                        .orElseThrow(() -> new Problem(404, "there is no item " + id + " here any more")));
+        answer.set("events", Json.array());
+        return answer;
+    }
+
+    private static ObjectNode of(ChatAccess chat, ConversationItem.Message item) {
         ExplainJson explain = new ExplainJson(chat);
         explain.collect(item, item.id());
         ObjectNode answer = Json.object();

@@ -9,6 +9,7 @@ import dev.weft.chat.conversation.ConversationItem;
 import dev.weft.chat.conversation.DirectState;
 import dev.weft.chat.conversation.Evidence;
 import dev.weft.chat.conversation.Gap;
+import dev.weft.chat.conversation.Labels;
 import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.StoredDirect;
 import dev.weft.chat.store.ChatStore;
@@ -61,7 +62,7 @@ final class ItemJson {
             membership(json, membership);
         }
 
-        return json.put("order", item.position().text());
+        return json.put("order", item.position().text()).put("arrival", item.arrival());
     }
 
     private ObjectNode person(NodeId chatId) {
@@ -119,12 +120,13 @@ final class ItemJson {
             return "its chat is too old for rooms";
         }
         if (other.isConnected()) {
-            return "connected, but has not confirmed it yet";
+            return "online, but has not confirmed it yet";
         }
         if (other.status().isPresent()) {
             return "not connected";
         }
-        return other.status().word() + (other.reason().isEmpty() ? "" : ": " + PlainReason.of(other.reason()));
+        return (Labels.isGone(other) ? other.status().word() : "offline")
+                + (other.reason().isEmpty() ? "" : ": " + PlainReason.of(other.reason()));
     }
 
     private static String clockOff(long millis) {
@@ -202,10 +204,10 @@ final class ItemJson {
         return switch (change) {
             case JOINED -> "joined";
             case LEFT -> "left";
-            case FAILED -> "failed";
-            case BACK -> "is back";
+            case FAILED -> "went offline";
+            case BACK -> "is back online";
             case REVOKED -> "was removed";
-            case REPLACED -> "has a new key: it was reinstalled";
+            case REPLACED -> "was reinstalled";
         };
     }
 

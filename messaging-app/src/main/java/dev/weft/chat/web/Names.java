@@ -197,10 +197,8 @@ final class Names {
 
     private static String standing(MemberView member) {
         if (member.isConnected()) {
-            return "connected";
+            return "online";
         }
-        return member.chatId() == null
-                ? "no chat there"
-                : member.status().isPresent() ? "not connected" : "not reachable";
+        return member.chatId() == null ? "no chat" : member.status().isPresent() ? "not connected" : "offline";
     }
 }

@@ -44,6 +44,6 @@ final class NotificationJson {
                     ? " to you"
                     : (notified.isMention() ? " mentions you in " : " in ") + RoomLabels.SIGN + labels.of(room);
         }
-        return peer != null ? " to you" : notified.isMention() ? " mentions you" : " to everyone";
+        return peer != null ? " to you" : notified.isMention() ? " mentions you" : " to Everyone";
     }
 }

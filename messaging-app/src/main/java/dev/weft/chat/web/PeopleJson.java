@@ -127,7 +127,11 @@ final class PeopleJson {
         ArrayNode missing = json.putArray("unreachable");
         unreachable.forEach(other -> missing.add(names.of(other)));
         ChatStore.Unread unread = chat.store().unread();
-        json.put("banner", banner(chat, names, unread.givenUp(), others, unreachable));
+        String warning = warning(chat, names, unread.givenUp());
+        json.put("warning", warning)
+                .put(
+                        "banner",
+                        view.outBecause().isEmpty() ? (warning + " " + offline(names, unreachable)).strip() : warning);
         json.put("queued", view.queued()).put("unknown", view.unknown());
         json.put(
                 "unread",
@@ -143,43 +147,37 @@ final class PeopleJson {
         return json;
     }
 
-    /** Explains in plain words how current problems affect a message sent now. */
-    private static String banner(
-            ChatAccess chat,
-            Names names,
-            Map<NodeId, Long> givenUp,
-            List<MemberView> others,
-            List<MemberView> unreachable) {
+    /** The problems that need the user's attention. Machines that are offline are normal, and not among them. */
+    private static String warning(ChatAccess chat, Names names, Map<NodeId, Long> givenUp) {
         StringBuilder text = new StringBuilder();
         givenUp.forEach((to, count) -> text.append(count == 1 ? "A message" : count + " messages")
                 .append(" to ")
                 .append(names.of(to))
-                .append(" alone ")
-                .append(count == 1 ? "was" : "were")
-                .append(" given up and never arrived. "));
+                .append(" could not be delivered. "));
         if (!chat.view().outBecause().isEmpty()) {
             return text.append(capital(chat.view().outBecause()))
-                    .append(". What was said stays here to read; nothing that is written now reaches anybody.")
+                    .append(". You can still read its messages, but not send any.")
                     .toString();
         }
         if (!chat.view().isAgentReachable()) {
-            text.append("The agent of this machine does not answer, so nobody knows who has come or gone since. ");
+            text.append("The Weft agent on this machine is not responding, so the member list may be out of date. ");
         }
         if (!chat.surroundings().listenProblem().isEmpty()) {
             text.append("Others cannot connect to this chat: ")
                     .append(chat.surroundings().listenProblem())
                     .append(". ");
         }
-        if (!unreachable.isEmpty()) {
-            text.append(unreachable.size() == others.size() ? "Nobody" : "Not everybody")
-                    .append(" can be reached now: ")
-                    .append(unreachable.stream().map(names::of).sorted().collect(Collectors.joining(", ")))
-                    .append(unreachable.size() == 1 ? " is" : " are")
-                    .append(" away. A message to all reaches ")
-                    .append(unreachable.size() == 1 ? "it" : "them")
-                    .append(" later, from anybody who has it; a direct message waits here.");
-        }
         return text.toString().strip();
+    }
+
+    private static String offline(Names names, List<MemberView> unreachable) {
+        if (unreachable.isEmpty()) {
+            return "";
+        }
+        return unreachable.stream().map(names::of).sorted().collect(Collectors.joining(", "))
+                + (unreachable.size() == 1
+                        ? " is offline. Messages wait until it is back."
+                        : " are offline. Messages wait until they are back.");
     }
 
     private static String capital(String text) {

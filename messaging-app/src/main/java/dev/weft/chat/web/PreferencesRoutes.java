@@ -39,7 +39,7 @@ final class PreferencesRoutes {
     }
 
     private static Scope conversation(ChatAccess chat, String with) {
-        return with.equals(Scope.GROUP.text()) || with.equals(EVERYONE)
+        return with.equals(Scope.GROUP.text()) || with.equalsIgnoreCase(EVERYONE)
                 ? Scope.GROUP
                 : Scope.with(receiver(chat, with));
     }

@@ -96,12 +96,12 @@ final class RoomJson {
         return switch (event.kind()) {
             case MADE ->
                 by
-                        + (talks.with(room).isPresent() ? " began " : " made the room ")
+                        + (talks.with(room).isPresent() ? " started " : " created ")
                         + name
                         + (others.isEmpty() ? "" : " with " + others);
             case ADDED -> by + " added " + others + " to " + name + "; new members read from here on";
             case LEFT -> by + " left " + name;
-            case REMOVED -> by + " removed " + others + " from " + name + "; what was said before stays there";
+            case REMOVED -> by + " removed " + others + " from " + name + "; they keep the earlier messages";
             case RENAMED -> {
                 Room.Event before = room.events().get(Math.max(0, room.events().indexOf(event) - 1));
                 yield by + " renamed " + called(room, before.name()) + " to " + name;

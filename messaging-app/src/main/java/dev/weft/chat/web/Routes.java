@@ -19,6 +19,8 @@ import dev.weft.program.json.Json;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +30,6 @@ final class Routes {
     static final int MAX_LIMIT = 500;
 
     static final int USUAL_LIMIT = 50;
-
-    private static final NodeId NOBODY = new NodeId(0, 0);
 
     private final ChatDaemon daemon;
     private final String version;
@@ -45,6 +45,7 @@ final class Routes {
         routes.get("/v1/status", context -> answer(context, 200, chat -> PeopleJson.status(chat, version)));
         routes.get("/v1/members", context -> answer(context, 200, PeopleJson::members));
         routes.get("/v1/conversation", this::conversation);
+        routes.get("/v1/arrivals", this::arrivals);
         routes.get("/v1/search", this::search);
         routes.get("/v1/messages/{id}/explain", this::explain);
         new WritingRoutes(daemon).register(routes);
@@ -58,25 +59,38 @@ final class Routes {
 
     private void conversation(Context context) {
         String with = context.queryParam("with");
-        boolean isPerson = with != null && with.startsWith(Mentions.SIGN);
-        Scope named = isPerson ? Scope.ALL : scope(with);
         Position before = parsed(context.queryParam("before"), "before", Position::parse);
         Position after = parsed(context.queryParam("after"), "after", Position::parse);
         int limit = limit(context);
-        answer(context, 200, chat -> {
-            Scope scope = with != null && isPerson ? talk(chat, with) : named;
-            return ConversationJson.of(chat, scope, before, after, limit);
-        });
+        answer(context, 200, chat -> ConversationJson.of(chat, scopes(chat, with), before, after, limit));
     }
 
-    /** The conversation with a person across all machines; it is empty before the first message. */
-    private static Scope talk(ChatAccess chat, String typed) {
+    /**
+     * The parts of a conversation. That with a person, named as {@code @ann} or by its room, includes the direct
+     * messages exchanged with each of the person's machines.
+     */
+    private static List<Scope> scopes(ChatAccess chat, @Nullable String with) {
         ChatView view = chat.view();
-        return new Names(view)
-                .otherPerson(typed)
-                .flatMap(person -> new PersonConversations(view.self(), view.rooms(), view.people()).with(person))
-                .map(room -> Scope.with(room.id()))
-                .orElse(Scope.with(NOBODY));
+        PersonConversations talks = new PersonConversations(view.self(), view.rooms(), view.people());
+        if (with != null && with.startsWith(Mentions.SIGN)) {
+            return new Names(view).otherPerson(with).map(talks::scopes).orElse(List.of());
+        }
+        Scope scope = scope(with);
+        return Optional.ofNullable(scope.peer())
+                .flatMap(new RoomLabels(view)::get)
+                .flatMap(talks::with)
+                .map(talks::scopes)
+                .orElse(List.of(scope));
+    }
+
+    private void arrivals(Context context) {
+        Long after = parsed(context.queryParam("after"), "after", Long::valueOf);
+        int limit = limit(context);
+        answer(
+                context,
+                200,
+                chat -> ConversationJson.arrivedAfter(
+                        chat, after == null ? chat.core().lastArrival() : after, limit));
     }
 
     private void search(Context context) {
@@ -98,18 +112,18 @@ final class Routes {
 
     private void explain(Context context) {
         String id = context.pathParam("id");
-        answer(context, 200, chat -> ExplainJson.of(chat, MessageLookup.find(chat, "id", id)));
+        answer(context, 200, chat -> ExplainJson.of(chat, id));
     }
 
     private void markRead(Context context) throws IOException {
         JsonNode body = body(context);
         Position upTo = parsed(text(body, "upTo"), "upTo", Position::parse);
-        Scope scope = scope(body.path("with").isTextual() ? body.path("with").asText() : null);
+        String with = body.path("with").isTextual() ? body.path("with").asText() : null;
         if (upTo == null) {
             throw new Problem(400, "give the position to mark as read: upTo");
         }
         boolean unused = Answers.await(daemon.ask(chat -> {
-            chat.core().markRead(scope, upTo, chat.now());
+            scopes(chat, with).forEach(scope -> chat.core().markRead(scope, upTo, chat.now()));
             return true;
         }));
         context.status(204);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.cli.command.DaemonFile;
+import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.web.Await;
 import dev.weft.chat.web.FakeDaemon;
 import dev.weft.chat.web.Scene;
@@ -13,6 +14,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,30 +63,54 @@ class CommandsTest extends CommandRunning {
         assertThat(id).matches("[0-9a-f]{32}");
         Await.until(
                 "it is delivered", () -> run("log", "--with", "beta").output().contains("psst  [delivered]"));
-        List<String> lines = done("explain", id).output().lines().toList();
+        List<String> lines = done("explain", "--verbose", id).output().lines().toList();
         assertThat(lines.get(0)).contains("alpha → beta: psst  [delivered]");
         assertThat(lines.get(1)).contains("written beta");
         assertThat(lines.get(2)).containsPattern("sent beta over connection \\d+");
         assertThat(lines.get(3)).containsPattern("receipt beta over connection \\d+: stored there at ");
         assertThat(done("explain", "--json", id).json().path("events").findValuesAsText("what"))
                 .containsExactly("written", "sent", "receipt");
+        assertThat(done("explain", id).output())
+                .containsSubsequence("written", "sent to beta", "delivered to beta")
+                .doesNotContain("connection");
     }
 
     @Test
     void explainTellsOverWhichConnectionAMessageToAllWentAndCame() throws Exception {
         String id = done("send", "hello everyone").output().strip();
         Await.until(
-                () -> "beta has it: " + run("explain", id),
-                () -> run("explain", id).output().contains("stored-by beta"));
-        List<String> lines = done("explain", id).output().lines().toList();
+                () -> "beta has it: " + run("explain", "--verbose", id),
+                () -> run("explain", "--verbose", id).output().contains("stored-by beta"));
+        List<String> lines = done("explain", "--verbose", id).output().lines().toList();
         assertThat(lines.get(1)).contains("written");
         String connection = lines.get(2).replaceFirst(".*sent beta over connection (\\d+)$", "$1");
         assertThat(lines.get(3)).contains("stored-by beta over connection " + connection + ": ");
 
         String answer = beta.send("and back").toString();
         Await.until("it is here", () -> run("explain", answer).exitCode() == 0);
-        assertThat(done("explain", answer).output())
+        assertThat(done("explain", "--verbose", answer).output())
                 .contains("received beta over connection " + connection + ": its signature was verified");
+    }
+
+    @Test
+    void explainTakesEveryIdThatLogPrints() throws Exception {
+        done("send", "to everyone");
+        done("dm", "beta", "psst");
+        done("room", "ops", "beta");
+        List<String> lines =
+                done("log", "--verbose", "--events").output().lines().toList();
+        List<String> items = done("log", "--json").output().lines().toList();
+        assertThat(lines).hasSameSizeAs(items).hasSizeGreaterThanOrEqualTo(4);
+        for (int place = 0; place < lines.size(); place++) {
+            String id = JSON.readTree(items.get(place)).path("id").asText();
+            for (String printed : List.of(id, lines.get(place).replaceFirst(".*\\((.*)\\)$", "$1"))) {
+                assertThat(done("explain", "--json", printed)
+                                .json()
+                                .at("/item/id")
+                                .asText())
+                        .isEqualTo(id);
+            }
+        }
     }
 
     @Test
@@ -94,9 +121,12 @@ class CommandsTest extends CommandRunning {
         beta.becomes("dead", "no answer for 3 s; gamma confirmed it");
         for (String each : List.of(id, toAll)) {
             Await.until(
-                    () -> "the failure is told: " + run("explain", each),
-                    () -> run("explain", each).output().contains("member-failed: beta: no answer for 3 s; gamma"));
-            List<String> lines = done("explain", each).output().lines().toList();
+                    () -> "the failure is told: " + run("explain", "--verbose", each),
+                    () -> run("explain", "--verbose", each)
+                            .output()
+                            .contains("member-failed: beta: no answer for 3 s; gamma"));
+            List<String> lines =
+                    done("explain", "--verbose", each).output().lines().toList();
             assertThat(lines.get(1)).contains("  written");
             // As the agent's own commands and its log name it.
             assertThat(lines.get(lines.size() - 1)).containsPattern("\\(entry [a-z0-9]{8}/\\d+\\)$");
@@ -105,15 +135,17 @@ class CommandsTest extends CommandRunning {
 
     @Test
     void statusSaysWhoIsThereWhatWaitsAndWhatWasRefused() throws Exception {
-        assertThat(done("status").output())
+        assertThat(done("status").output()).doesNotContain(alpha.chatId().toString());
+        assertThat(done("status", "--verbose").output())
                 .contains("chat       alpha (" + alpha.chatId() + "), start 1")
-                .contains("reachable  1 of 1 others")
-                .contains("0 unread, 0 waiting, 0 not confirmed, 0 gaps");
+                .contains("online     1 of 1 others")
+                .contains("0 unread, 0 queued, 0 unconfirmed, 0 gaps");
         beta.close();
         Await.until("it is seen", () -> run("status").output().contains("0 of 1 others"));
         done("dm", "beta", "later");
-        assertThat(done("status").output()).contains("1 waiting").contains("Nobody can be reached now: beta is away");
+        assertThat(done("status").output()).contains("1 queued").contains("beta is offline");
         assertThat(done("status", "--json").json().path("queued").asInt()).isEqualTo(1);
+        assertThat(done("status", "--json").json().path("warning").asText()).isEmpty();
         // Who dialled before this one's agent had told of it was counted, too.
         long before = alpha.counted("closed.not-a-member");
         try (var stranger = new java.net.Socket()) {
@@ -121,18 +153,29 @@ class CommandsTest extends CommandRunning {
             stranger.connect(new java.net.InetSocketAddress(alpha.address(), alpha.port()));
             Await.until(
                     () -> "it is counted: " + run("status"),
-                    () -> run("status").output().contains("refused    closed.not-a-member " + (before + 1)));
+                    () -> run("status", "--verbose")
+                            .output()
+                            .contains("refused    closed.not-a-member " + (before + 1)));
         }
     }
 
     @Test
     void membersAreListedWithTheirState() throws Exception {
-        assertThat(done("members").output().lines().toList())
+        assertThat(done("members").output())
+                .containsPattern("beta +online +0 +0")
+                .containsPattern("alpha +this machine");
+        assertThat(done("members", "--verbose").output().lines().toList())
                 .hasSize(3)
                 .anyMatch(line -> line.matches("beta +alive +connected +0 +0"))
                 .anyMatch(line -> line.matches("alpha +alive +this one +0 +0"));
         assertThat(done("members", "--json").json().path("members").findValuesAsText("name"))
                 .containsExactlyInAnyOrder("alpha", "beta");
+        beta.close();
+        beta.becomes("dead", "no answer");
+        Pattern offline = Pattern.compile("beta +offline +\\d{4}-\\d\\d-\\d\\d \\d\\d:");
+        Await.until(
+                () -> "it was last seen: " + run("members"),
+                () -> offline.matcher(run("members").output()).find());
     }
 
     @Test
@@ -162,6 +205,9 @@ class CommandsTest extends CommandRunning {
         web.close();
         var unused = beta.send("missed");
         Await.until("it is here", () -> alpha.texts().contains("missed"));
+        List<String> many =
+                IntStream.range(0, 700).mapToObj(number -> "burst " + number).toList();
+        var unusedToo = alpha.ask(chat -> chat.core().composer(chat.now()).say(Scope.GROUP, many));
         assertThat(following.output.toString()).doesNotContain("missed");
         DaemonFile file = new DaemonFile(state());
         web = WebServer.start(alpha.daemon(), file.token(), DaemonFile.newRun(), "test", 0);
@@ -169,6 +215,9 @@ class CommandsTest extends CommandRunning {
         Await.until("it is told", () -> following.output.toString().contains("beta: missed"));
         following.awaitMore();
         assertThat(following.output.toString()).containsOnlyOnce("beta: missed");
+        Await.until(
+                "all are told",
+                () -> many.stream().allMatch(text -> following.output.toString().contains(text + " ")));
     }
 
     /** The command on a thread of its own; it follows once this is made. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.chat.ChatAccess;
 import dev.weft.chat.TestDaemon;
+import dev.weft.chat.cli.command.DaemonFile;
 import dev.weft.chat.conversation.ChatRefusedException;
+import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.web.Await;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +29,7 @@ class PersonCommandsTest extends CommandRunning {
                 .isEqualTo("weft-chat: give the name of the person who uses both machines\n");
         assertThat(done("person", "link", "beta", "--name", "ann").output()).isEqualTo("""
                         others see this machine by its own name
-                        beta has not said yet that it is yours: use 'weft-chat person link' there
+                        beta has not confirmed the link yet: use 'weft-chat person link' there
                         """);
         link(beta, alpha, "");
         Await.until("both say so", () -> run("person").output().equals("ann (you): alpha, beta\n"));
@@ -40,9 +42,37 @@ class PersonCommandsTest extends CommandRunning {
         assertThat(people.at("/0/you").asBoolean()).isTrue();
         assertThat(done("members").output()).contains("ann (alpha)", "ann (beta)");
         assertThat(done("person", "unlink", "beta").output())
-                .isEqualTo("others see this machine by its own name\nbeta says that it is yours and that you are called"
-                        + " ann: if so, 'weft-chat person link beta' confirms it\n");
+                .isEqualTo("others see this machine by its own name\nbeta asks to be linked with this machine as"
+                        + " ann: if it is yours, 'weft-chat person link beta' confirms it\n");
         assertThat(done("log").output()).contains("beta: from the other one");
+    }
+
+    @Test
+    void linkingMachinesKeepsTheDirectMessagesExchangedBefore() throws Exception {
+        try (TestDaemon gamma = join("gamma")) {
+            done("dm", "beta", "first");
+            beta.awaitTexts("first");
+            var unused = gamma.tell(alpha.chatId(), "second");
+            alpha.awaitTexts("first", "second");
+            link(beta, gamma, "ann");
+            link(gamma, beta, "");
+            Await.until("they are linked", () -> run("person").output().equals("ann: beta, gamma\n"));
+            assertThat(done("log", "--with", "ann").output()).containsSubsequence("first", "second");
+
+            JsonNode sent = done("dm", "--json", "ann", "third").json();
+            assertThat(done("log", "--with", "ann").output()).containsSubsequence("first", "second", "third");
+            assertThat(done("log", "--with", "ann", "--limit", "2").output())
+                    .containsSubsequence("second", "third")
+                    .doesNotContain("first");
+            assertThat(done("status").output()).contains("1 unread");
+            JsonNode unusedAnswer = new DaemonClient(new DaemonFile(state()).read())
+                    .post(
+                            "/v1/read",
+                            DaemonClient.object()
+                                    .put("upTo", sent.path("order").asText())
+                                    .put("with", sent.at("/room/id").asText()));
+            assertThat(done("status").output()).contains("0 unread");
+        }
     }
 
     @Test
@@ -60,7 +90,7 @@ class PersonCommandsTest extends CommandRunning {
                     "both have it",
                     () -> run("log", "--with", "ann")
                             .output()
-                            .contains("alpha (with ann): lunch?  [stored by 2 of 2]"));
+                            .contains("alpha (with ann): lunch?  [delivered to 2 of 2]"));
             assertThat(done("dm", "ann", "again").exitCode()).isZero();
             assertThat(done("room").output()).isEqualTo("with ann: alpha, ann (beta), ann (gamma)\n");
             assertThat(run("dm", "zeta", "hello").errors()).contains("there are: ann (beta), ann (gamma)");

@@ -24,7 +24,7 @@ class RoomCommandsTest extends CommandRunning {
 
     @Test
     void aBotWritesToARoomAndReadsFromIt() throws Exception {
-        assertThat(done("room").output()).isEqualTo("no rooms yet; 'weft-chat room NAME MEMBER' makes one\n");
+        assertThat(done("room").output()).isEqualTo("no rooms yet; 'weft-chat room NAME MEMBER' creates one\n");
         assertThat(done("room", "Küche & <b>Co</b> 🍲", "beta").output())
                 .isEqualTo("#Küche & <b>Co</b> 🍲: alpha, beta\n");
         Room room = roomOfBeta();
@@ -34,7 +34,7 @@ class RoomCommandsTest extends CommandRunning {
         assertThat(sent.at("/room/name").asText()).isEqualTo("Küche & <b>Co</b> 🍲");
         Await.until(
                 "beta has it",
-                () -> run("log", "--with", "#" + room.id()).output().contains("the log  [stored by 1 of 1]"));
+                () -> run("log", "--with", "#" + room.id()).output().contains("the log  [delivered to 1 of 1]"));
         MessageId answer = beta.ask(chat -> chat.core()
                 .sendDirect(room.id(), "@alpha thanks", chat.now())
                 .message()
@@ -46,7 +46,7 @@ class RoomCommandsTest extends CommandRunning {
                 .toList();
         assertThat(items).hasSize(3);
         assertThat(JSON.readTree(items.get(0)).path("text").asText())
-                .isEqualTo("alpha made the room #Küche & <b>Co</b> 🍲 with beta");
+                .isEqualTo("alpha created #Küche & <b>Co</b> 🍲 with beta");
         assertThat(JSON.readTree(items.get(2)).path("id").asText()).isEqualTo(answer.toString());
         assertThat(JSON.readTree(items.get(2)).path("mentionsYou").asBoolean()).isTrue();
         assertThat(done("log", "--with", "group").output()).doesNotContain("the log", "thanks", "Küche");
@@ -54,7 +54,7 @@ class RoomCommandsTest extends CommandRunning {
         assertThat(done("search", "thanks").output()).contains("beta in #Küche & <b>Co</b> 🍲: @alpha thanks");
         assertThat(done("export", "--html", "--with", "#" + room.id()).output())
                 .contains("beta in #Küche &amp; &lt;b&gt;Co&lt;/b&gt; 🍲");
-        assertThat(done("explain", sent.path("id").asText()).output()).contains("stored-by");
+        assertThat(done("explain", sent.path("id").asText()).output()).contains("delivered to beta");
         assertThat(done("mute", "#" + room.id()).output()).isEqualTo("muted: #Küche & <b>Co</b> 🍲\n");
     }
 
@@ -89,9 +89,9 @@ class RoomCommandsTest extends CommandRunning {
         Await.until("beta hears it", () -> roomOfBeta().isRemoved(beta.chatId()));
         assertThat(done("log", "--with", "#operations").output())
                 .contains(
-                        "alpha made the room #ops with beta",
+                        "alpha created #ops with beta",
                         "alpha renamed #ops to #operations",
-                        "alpha removed beta from #operations; what was said before stays there");
+                        "alpha removed beta from #operations; they keep the earlier messages");
     }
 
     @Test
@@ -130,6 +130,6 @@ class RoomCommandsTest extends CommandRunning {
         var said = beta.send("mine");
         Await.until("it came", () -> run("log").output().contains("mine"));
         assertThat(run("send", "--edit", said.toString(), "yours").errors())
-                .contains("only messages that were written here can be changed");
+                .contains("only messages that you sent from this machine");
     }
 }

@@ -1,10 +1,13 @@
 package dev.weft.chat.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.chat.cli.command.DaemonFile;
 import dev.weft.chat.conversation.FileId;
 import dev.weft.chat.core.files.FileState;
+import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.web.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,14 +19,14 @@ class SharingCommandsTest extends CommandRunning {
     @Test
     void whatIsToldCanBeChosen() throws Exception {
         assertThat(done("mute").output()).isEqualTo("nothing is muted\n");
-        assertThat(done("mute", "everyone").output()).isEqualTo("muted: everyone\n");
+        assertThat(done("mute", "everyone").output()).isEqualTo("muted: Everyone\n");
         assertThat(done("mute", "beta", "--json").json().path("muted"))
                 .extracting(JsonNode::asText)
                 .containsExactlyInAnyOrder("group", beta.chatId().toString());
         assertThat(done("mute", "everyone", "--off").output()).isEqualTo("muted: beta\n");
-        assertThat(done("quiet", "2h").output()).startsWith("no notifications until 2");
+        assertThat(done("quiet", "2h").output()).startsWith("notifications are paused until 2");
         assertThat(done("quiet", "on").output()).contains("until 'weft-chat quiet off'");
-        assertThat(done("status").output()).contains("quiet      no notifications");
+        assertThat(done("status").output()).contains("quiet      notifications are paused");
         assertThat(done("quiet", "off").output()).isEqualTo("notifications are on\n");
         assertThat(run("quiet", "soon").errors()).contains("30m, 2h or 1d");
         assertThat(run("mute", "zeta").errors()).contains("nobody is called 'zeta'");
@@ -88,6 +91,34 @@ class SharingCommandsTest extends CommandRunning {
         assertThat(runWith("from a pipe", "dm", "beta", "--file", "-").exitCode())
                 .isZero();
         assertThat(done("log", "--limit", "1").output()).contains("[output.txt, 11 bytes]");
+    }
+
+    @Test
+    void anExportSaysWhenItHoldsPrivateMessages() {
+        done("send", "in public");
+        done("dm", "beta", "between us");
+        done("room", "vault", "beta");
+        Outcome all = run("export", "--html");
+        assertThat(all.output()).containsSubsequence("including direct messages and rooms", "in public", "between us");
+        assertThat(all.errors()).contains("includes direct messages or rooms", "--with everyone");
+        assertThat(run("export").errors()).isEqualTo(all.errors());
+        for (String name : List.of("group", "everyone", "Everyone")) {
+            assertThat(done("export", "--html", "--with", name).output()
+                            + done("log", "--with", name).output())
+                    .containsSubsequence("Messages to Everyone.", "in public", "in public")
+                    .doesNotContain("between us", "vault");
+        }
+    }
+
+    @Test
+    void aFileThatCannotBeReadIsNotBlamedOnTheDaemon() {
+        assertThat(run("send", "--file", folder.toString()).errors())
+                .contains(folder + " is a folder")
+                .doesNotContain("daemon");
+        assertThatThrownBy(() ->
+                        new DaemonClient(new DaemonFile(state()).read()).upload("input", Files.newInputStream(folder)))
+                .hasMessageStartingWith("cannot read input: ");
+        assertThat(alpha.texts()).isEmpty();
     }
 
     @Test

@@ -104,7 +104,7 @@ class TypedTest {
                     .asString()
                     .endsWith("beta: number 3");
             assertThat(run("log"))
-                    .contains("* delta joined; gamma cannot be reached")
+                    .contains("* delta joined; gamma went offline")
                     .doesNotContain("invited by");
             assertThat(run("log", "--events")).contains("invited by beta");
             assertThat(run("log", "--before", "nonsense")).contains("neither a message's id nor a time");

@@ -64,7 +64,7 @@ class WhoIsMeantTest {
     @Test
     void whoIsGoneTakesNoNameAwayAndGetsNothing() {
         first.becomes("revoked", "admin threw it out");
-        Await.until("it is known", () -> alpha.done("members").contains("revoked"));
+        Await.until("it is known", () -> alpha.done("members").contains("removed"));
         alpha.done("dm", "vm", "to who is left");
         second.awaitTexts("to who is left");
         Outcome outcome = alpha.run("dm", "vm-" + first.member().shortText(), "in vain");
@@ -75,14 +75,14 @@ class WhoIsMeantTest {
     @Test
     void whatWasGivenUpIsSaidUntilItWasRead() {
         second.close();
-        Await.until("it is away", () -> alpha.done("status").contains("reachable  1 of 2 others"));
+        Await.until("it is away", () -> alpha.done("status").contains("online     1 of 2 others"));
         String name = "vm-" + second.member().shortText();
         alpha.done("dm", name, "psst");
-        assertThat(alpha.done("status")).contains("1 waiting").doesNotContain("given up");
+        assertThat(alpha.done("status")).contains("1 queued").doesNotContain("could not be delivered");
         second.becomes("left", "it left for good");
         Await.until(
                 () -> "it is said: " + alpha.done("status"),
-                () -> alpha.done("status").contains("A message to " + name + " alone was given up and never arrived."));
+                () -> alpha.done("status").contains("A message to " + name + " could not be delivered."));
     }
 
     @Test

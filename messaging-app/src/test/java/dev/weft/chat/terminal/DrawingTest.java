@@ -16,17 +16,17 @@ class DrawingTest {
     @Test
     void showsWhoSaidWhat() {
         test.put(TestTalk.message(1, "beta", "The switch is back."));
-        assertThat(test.lines(80, 24).get(0)).startsWith(" workshop | alpha | 3 of 3 reachable");
+        assertThat(test.lines(80, 24).get(0)).startsWith(" workshop | alpha | 3 of 3 online");
         assertThat(test.screen(80, 24)).contains("18:01 beta The switch is back.");
-        assertThat(test.lines(80, 24).get(23)).isEqualTo("❯");
+        assertThat(test.lines(80, 24).get(23)).isEqualTo("Everyone ❯");
     }
 
     @Test
     void deliveryMarksSayWhoIsMissing() {
         test.put(Scene.marks(TestTalk.message(1, Scene.SELF, "Hello"), 1, 3, "gamma", "gone", "delta", "gone"));
-        assertThat(test.screen(80, 24)).contains("Hello  ◔ 1 of 3, not gamma and delta");
+        assertThat(test.screen(110, 24)).contains("Hello  ◔ delivered to 1 of 3, not yet to gamma and delta");
         test.put(Scene.marks(TestTalk.message(1, Scene.SELF, "Hello"), 3, 3));
-        assertThat(test.screen(80, 24)).contains("Hello  ✓ all 3").doesNotContain("◔");
+        assertThat(test.screen(80, 24)).contains("Hello  ✓ delivered").doesNotContain("◔");
     }
 
     @Test
@@ -35,12 +35,11 @@ class DrawingTest {
                 .put("text", "Are you there?")
                 .put("state", "unknown")
                 .put("stateReason", "the connection broke"));
-        assertThat(test.screen(130, 24))
-                .contains("you→gamma Are you there?  ? not known whether it arrived: the connection broke");
+        assertThat(test.screen(130, 24)).contains("you→gamma Are you there?  ? unconfirmed: the connection broke");
         test.put(Scene.to(Scene.item("direct", "1", "d1", Scene.SELF), "gamma")
                 .put("text", "Are you there?")
                 .put("state", "delivered"));
-        assertThat(test.screen(130, 24)).contains("✓ delivered").doesNotContain("not known");
+        assertThat(test.screen(130, 24)).contains("✓ delivered").doesNotContain("unconfirmed");
     }
 
     @Test
@@ -50,9 +49,7 @@ class DrawingTest {
                 .put(Scene.note("000003", "m", "failed", "gamma", "no answer for 14 s"));
         assertThat(test.screen(80, 24))
                 .containsSubsequence(
-                        "before",
-                        "⋯ 3 missing from beta, 41–43: recovering",
-                        "gamma cannot be reached: no answer for 14 s");
+                        "before", "⋯ 3 missing from beta, 41–43: recovering", "gamma went offline: no answer for 14 s");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.weft.chat.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.chat.terminal.model.Input;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class InputTest {
     void readsCommands() {
         assertThat(Input.read("/dm beta  the key")).isEqualTo(new Input.Direct("beta", "the key"));
         assertThat(Input.read("/search spare switch")).isEqualTo(new Input.Search("spare switch"));
-        assertThat(Input.read("/explain")).isEqualTo(new Input.Explain("1"));
+        assertThat(Input.read("/explain")).isEqualTo(new Input.Explain(""));
         assertThat(Input.read("/to")).isEqualTo(new Input.Aim("everyone"));
         assertThat(Input.read("/quit")).isEqualTo(new Input.Quit());
     }
@@ -32,7 +33,8 @@ class InputTest {
 
     @Test
     void completesCommandsAndNames() {
-        assertThat(Completion.complete("/d", NAMES)).contains("/dm ");
+        assertThat(Completion.complete("/dm", NAMES)).contains("/dm ");
+        assertThat(Completion.candidates("/d", NAMES)).containsExactly("/delete", "/dm");
         assertThat(Completion.complete("/dm g", NAMES)).contains("/dm gamma ");
         assertThat(Completion.complete("/dm b", NAMES)).contains("/dm be");
         assertThat(Completion.complete("/dm be", NAMES))

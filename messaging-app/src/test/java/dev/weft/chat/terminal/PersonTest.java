@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weft.chat.terminal.drawing.Glyphs;
+import dev.weft.chat.text.Content;
 import dev.weft.chat.web.Scene;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -42,7 +43,7 @@ class PersonTest implements Requests {
         ((ObjectNode) members.at("/members/2")).put("person", "ann");
         session.told("members", members);
         enter("/to ann");
-        assertThat(test.screen(100, 24)).contains("to ann alone (at beta, gamma)");
+        assertThat(test.screen(100, 24)).contains("to ann only (at beta, gamma)");
         enter("lunch?");
         assertThat(posted).isEqualTo("POST /v1/direct {\"text\":\"lunch?\",\"to\":\"@ann\"}");
         ObjectNode rooms = DaemonClient.object();

@@ -136,7 +136,7 @@ class SessionTest {
         enter("hello");
         session.told("item", Scene.marks(TestTalk.message(1, Scene.SELF, "hello"), 3, 3));
         last().then().accept(Scene.marks(TestTalk.message(1, Scene.SELF, "hello"), 0, 3));
-        assertThat(test.screen(80, 24)).contains("all 3").doesNotContain("0 of 3");
+        assertThat(test.screen(80, 24)).contains("✓ delivered").doesNotContain("0 of 3");
     }
 
     @Test
@@ -177,13 +177,71 @@ class SessionTest {
     void aMessageIsAnsweredWhereItWasWritten() {
         session.told("item", TestTalk.message(1, "beta", "lunch?"));
         session.told("item", Scene.to(TestTalk.message(2, "gamma", "psst").put("kind", "direct"), "alpha"));
-        enter("/reply 2 yes");
+        enter("/reply 1 yes");
         assertThat(last().what())
                 .isEqualTo("POST /v1/messages {\"text\":\"yes\",\"replyTo\":\"id-beta/1\",\"literal\":true}");
-        enter("/reply 1 no");
+        enter("/reply 2 no");
         assertThat(last().what()).contains("POST /v1/direct", "\"to\":\"id-gamma\"");
         enter("/reply no");
         assertThat(test.screenState.notice).contains("/reply needs a number");
+    }
+
+    @Test
+    void aPrivateReplyStaysPrivateWhateverArrivesBeforeEnter() {
+        ObjectNode direct =
+                Scene.to(TestTalk.message(5, "gamma", "are you leaving?").put("kind", "direct"), "alpha");
+        session.told("item", direct);
+        assertThat(test.screen(80, 24)).contains("1 18:05 gamma→you are you leaving?");
+        type("/reply 1 yes, I quit");
+        ObjectNode later = TestTalk.message(6, "beta", "lunch?");
+        session.told("item", later);
+        // A reload renumbers nothing, even if it brings an earlier message.
+        session.told("reset", DaemonClient.object());
+        ObjectNode page = DaemonClient.object();
+        page.putArray("items")
+                .add(TestTalk.message(4, "beta", "recovered"))
+                .add(direct)
+                .add(later);
+        answer("GET /v1/conversation", page);
+        assertThat(test.screen(80, 24))
+                .containsSubsequence(
+                        "3 18:04",
+                        "1 18:05",
+                        "2 18:06",
+                        "reply to gamma: are you leaving?",
+                        "gamma ❯ /reply 1 yes, I quit");
+        session.pressed(Key.ENTER, "\r");
+        assertThat(last().what()).contains("POST /v1/direct", "\"to\":\"id-gamma\"", "\"replyTo\":\"id-gamma/5\"");
+    }
+
+    @Test
+    void thePromptAlwaysShowsWhoWillGetTheLine() {
+        session.told("item", TestTalk.message(1, "gamma", "lunch?"));
+        enter("/to beta");
+        Map.of(
+                        "hello",
+                        "beta ❯",
+                        "/file notes.txt",
+                        "beta ❯",
+                        "/dm gamma",
+                        "gamma ❯",
+                        "/reply 1",
+                        "Everyone ❯",
+                        "/react 1 👍",
+                        "Everyone ❯",
+                        "/reply 7 yes",
+                        "❯",
+                        "/search key",
+                        "❯")
+                .forEach((line, prompt) -> {
+                    test.screenState.editor.replace(line);
+                    test.screenState.notice = "a notice covers the line above the prompt";
+                    assertThat(test.lines(80, 24).get(23)).isEqualTo(prompt + " " + line);
+                });
+        test.screenState.editor.replace("");
+        enter("/reply 7 yes");
+        assertThat(asked).noneMatch(request -> request.what().contains("yes"));
+        assertThat(test.screenState.editor.text()).isEqualTo("/reply 7 yes");
     }
 
     @Test
@@ -241,7 +299,7 @@ class SessionTest {
     @Test
     void theInputCanBeAimedAtOne() {
         enter("/to beta");
-        assertThat(test.screen(80, 24)).contains("to beta alone (connected)");
+        assertThat(test.screen(80, 24)).contains("to beta only (online)");
         enter("hello");
         assertThat(last().what()).startsWith("POST /v1/direct").contains("id-beta");
         enter("/to everyone");
@@ -341,15 +399,15 @@ class SessionTest {
     }
 
     @Test
-    void explainsTheNewestMessage() {
+    void explainsAMessageByItsNumber() {
         test.put(TestTalk.message(1, Scene.SELF, "first")).put(TestTalk.message(2, Scene.SELF, "second"));
-        enter("/explain 2");
+        enter("/explain 1");
         assertThat(last().what()).isEqualTo("GET /v1/messages/id-alpha%2F1/explain");
         ObjectNode told = DaemonClient.object();
         told.set("item", TestTalk.message(1, Scene.SELF, "first"));
         told.putArray("events").addObject().put("at", "2026-11-21T18:00:00Z").put("what", "written");
         last().then().accept(told);
-        assertThat(test.screen(80, 24)).contains("What became of alpha's message", "written");
+        assertThat(test.screen(80, 24)).contains("Details of alpha's message", "written");
         session.pressed(Key.ESCAPE, "");
         assertThat(test.screen(80, 24)).contains("second");
     }

@@ -86,7 +86,7 @@ class TerminalTest {
                         "--flush",
                         "--return",
                         "--command",
-                        "stty rows 24 cols 80; " + command,
+                        "stty rows 40 cols 80; " + command,
                         folder.resolve("typescript").toString())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);

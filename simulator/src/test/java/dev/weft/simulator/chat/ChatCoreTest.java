@@ -124,7 +124,7 @@ class ChatCoreTest {
                 .singleElement()
                 .satisfies(gap -> assertThat(gap)
                         .extracting(Gap::first, Gap::last, Gap::state, Gap::reason)
-                        .containsExactly(1L, 2L, Gap.State.UNAVAILABLE, "not reachable: alpha, gamma"));
+                        .containsExactly(1L, 2L, Gap.State.UNAVAILABLE, "offline: alpha, gamma"));
         unused = circle.join(alpha, beta);
         assertThat(beta.texts()).containsExactly("one", "two", "three");
         assertThat(beta.core.view().gaps()).isEmpty();
@@ -165,10 +165,7 @@ class ChatCoreTest {
                 .satisfies(gap -> assertThat(gap)
                         .extracting(Gap::first, Gap::last, Gap::state, Gap::reason)
                         .containsExactly(
-                                1L,
-                                4L,
-                                Gap.State.UNAVAILABLE,
-                                "their author no longer keeps them; not reachable: gamma"));
+                                1L, 4L, Gap.State.UNAVAILABLE, "their author no longer keeps them; offline: gamma"));
         unused = circle.join(beta, gamma);
         assertThat(beta.texts()).containsExactly("one", "two", "three", "four", "five", "six");
         assertThat(beta.core.view().gaps()).isEmpty();

@@ -158,7 +158,7 @@ class PeopleTest {
         for (String name : Set.of("all", "Ann Smith", "-", "ann.smith", "x".repeat(33), "a@b")) {
             assertThatThrownBy(() -> link(laptop, desktop, name)).hasMessageContaining("letters, digits and '-'");
         }
-        assertThatThrownBy(() -> unlink(laptop, desktop)).hasMessageContaining("does not say that desktop");
+        assertThatThrownBy(() -> unlink(laptop, desktop)).hasMessageContaining("is not linked with desktop");
         link(laptop, desktop, "@李雷");
         link(desktop, laptop, "");
         everybodySees(person("李雷", laptop, desktop));

@@ -188,7 +188,7 @@ class RoomTest {
         circle.pass(70_000);
         assertThat(gamma.core.view().gaps())
                 .singleElement()
-                .satisfies(gap -> assertThat(gap.reason()).isEqualTo("not reachable: alpha, beta"));
+                .satisfies(gap -> assertThat(gap.reason()).isEqualTo("offline: alpha, beta"));
         joinAll();
         circle.pass(10_000);
         assertThat(texts(gamma)).containsExactly("one", "two", "three");

@@ -1,5 +1,7 @@
 package dev.weft.chat.cli.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.chat.cli.text.ItemLine;
 import picocli.CommandLine.Option;
 
 /** The options of commands that list messages. */
@@ -13,4 +15,12 @@ public final class ListOptions {
 
     @Option(names = "--json", description = "Print one line of JSON for each item.")
     public boolean json;
+
+    @Option(names = "--verbose", description = "Show each message's id, which 'explain' and 'send' take.")
+    private boolean isVerbose;
+
+    /** Formats an item as these options ask. */
+    public String line(JsonNode item) {
+        return json ? item.toString() : ItemLine.of(item) + (isVerbose ? "  (" + ItemLine.shortId(item) + ")" : "");
+    }
 }

@@ -47,12 +47,13 @@ final class PeopleText {
         List<String> lines = new ArrayList<>();
         people.path("awaited").forEach(machine -> {
             String name = machine.path("label").asText();
-            lines.add(SafeText.line(name + " has not said yet that it is yours: use 'weft-chat person link' there"));
+            lines.add(SafeText.line(name + " has not confirmed the link yet: use 'weft-chat person link' there"));
         });
         people.path("asking").forEach(machine -> {
             String name = machine.path("label").asText();
-            lines.add(SafeText.line(name + " says that it is yours and that you are called "
-                    + machine.path("calls").asText() + ": if so, 'weft-chat person link " + name + "' confirms it"));
+            lines.add(SafeText.line(name + " asks to be linked with this machine as "
+                    + machine.path("calls").asText() + ": if it is yours, 'weft-chat person link " + name
+                    + "' confirms it"));
         });
         return lines;
     }

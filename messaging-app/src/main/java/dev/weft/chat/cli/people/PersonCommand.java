@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** Shows who uses which machines. */
 @Command(
         name = "person",
-        description = "Say which machines are yours, so that others see one person, or show who uses which.",
+        description = "Link your machines, so that others see one person, or show who uses which.",
         subcommands = {PersonLinkCommand.class, PersonUnlinkCommand.class, PersonNameCommand.class},
         footer = {
             "",

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 /** Declares that another machine belongs to the same person. */
 @Command(
         name = "link",
-        description = "Say that another machine is yours, too, or confirm what it says.",
+        description = "Link another machine of yours, or confirm its request.",
         footer = {
             "",
             "Examples:",
@@ -18,10 +18,10 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class PersonLinkCommand extends PersonChange {
-    @Parameters(index = "0", paramLabel = "MACHINE", description = "What the other machine is called.")
+    @Parameters(index = "0", paramLabel = "MACHINE", description = "The other machine's name.")
     private String machine;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "What you are called: letters, digits and '-'.")
+    @Option(names = "--name", paramLabel = "NAME", description = "Your name: letters, digits and '-'.")
     private @Nullable String name;
 
     @Override

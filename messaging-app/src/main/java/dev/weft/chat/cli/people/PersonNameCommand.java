@@ -7,7 +7,7 @@ import picocli.CommandLine.Parameters;
 /** Sets the name of this machine's user. */
 @Command(
         name = "name",
-        description = "Say what you are called at this machine and those linked with it; the newest name counts.",
+        description = "Set your name on this machine and those linked with it.",
         footer = {"", "Examples:", "  weft-chat person name ann"})
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class PersonNameCommand extends PersonChange {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
             "  weft-chat person unlink desktop",
         })
 final class PersonUnlinkCommand extends PersonChange {
-    @Parameters(arity = "0..1", paramLabel = "MACHINE", description = "What the other machine is called.")
+    @Parameters(arity = "0..1", paramLabel = "MACHINE", description = "The other machine's name.")
     private @Nullable String machine;
 
     @Override

@@ -8,6 +8,7 @@ import dev.weft.chat.text.SafeText;
 import dev.weft.program.command.CliException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,10 +18,16 @@ public final class ConversationResolver {
     /** The fields to match, least ambiguous first, since two machines may share a name. */
     private static final List<String> FIELDS = List.of("chatId", "memberId", "label", "name");
 
+    /** The id of the conversation called Everyone. */
+    public static final String GROUP = "group";
+
     private ConversationResolver() {}
 
-    /** The id that requests use for the conversation with a member or in a room. */
+    /** The id that requests use for the conversation with a member, in a room, or with everyone. */
     public static String chatId(DaemonClient daemon, String typed) throws DaemonException {
+        if (typed.equals(GROUP)) {
+            return GROUP;
+        }
         if (typed.startsWith("#")) {
             return room(daemon, typed.substring(1));
         }
@@ -47,7 +54,10 @@ public final class ConversationResolver {
                 return found.get(0).path("chatId").asText();
             }
         }
-        throw new CliException("nobody with a chat is called '" + typed + "'; 'weft-chat members' shows who is there");
+        if (Mentions.isEverybody(typed.toLowerCase(Locale.ROOT))) {
+            return GROUP;
+        }
+        throw new CliException("nobody with a chat is called '" + typed + "'; 'weft-chat members' lists everyone");
     }
 
     /** The conversation with a person across all their machines, even if it is still empty. */

@@ -10,13 +10,14 @@ public final class HtmlLog {
 
     private HtmlLog() {}
 
-    public static String head(JsonNode status) {
+    /** @param contents tells readers which conversations the page holds */
+    public static String head(JsonNode status, String contents) {
         String title = escaped(status.at("/network/name").asText()) + " chat";
         return "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>" + title + "</title>\n"
                 + "<style>body { font: 1rem/1.4 system-ui, sans-serif; margin: 2rem auto; max-width: 60rem }"
                 + " td { padding: .2rem .6rem; vertical-align: top } td:first-child { white-space: nowrap; color: #666 }"
                 + " td:last-child { white-space: pre-wrap; overflow-wrap: anywhere }</style>\n<h1>" + title
-                + "</h1>\n<table>";
+                + "</h1>\n<p>" + escaped(contents) + "</p>\n<table>";
     }
 
     public static String row(JsonNode item) {

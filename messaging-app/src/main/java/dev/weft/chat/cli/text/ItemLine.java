@@ -1,18 +1,17 @@
 package dev.weft.chat.cli.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.chat.terminal.model.Times;
+import dev.weft.chat.terminal.model.Wording;
 import dev.weft.chat.text.FileLink;
 import dev.weft.chat.text.SafeText;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Formats a conversation item as one human-readable line. */
 public final class ItemLine {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
     private ItemLine() {}
 
@@ -26,9 +25,16 @@ public final class ItemLine {
         return !item.path("addition").asBoolean();
     }
 
+    /** A short form of a message's id, which the daemon accepts too. */
+    public static String shortId(JsonNode item) {
+        return SafeText.line(item.path("id").asText())
+                .replaceFirst("^([a-z2-7]{8})[a-z2-7]*/", "$1/")
+                .replaceFirst("^([0-9a-f]{12})[0-9a-f]{20}$", "$1");
+    }
+
     public static String time(String rfc3339) {
         try {
-            return TIME.format(Instant.parse(rfc3339).atZone(ZoneId.systemDefault()));
+            return Times.text(Instant.parse(rfc3339));
         } catch (DateTimeException e) {
             return rfc3339;
         }
@@ -109,7 +115,7 @@ public final class ItemLine {
             return "";
         }
         String reason = item.path("stateReason").asText();
-        return "  [" + item.path("state").asText() + (reason.isEmpty() ? "" : ": " + reason) + "]";
+        return "  [" + Wording.delivery(item.path("state").asText()) + (reason.isEmpty() ? "" : ": " + reason) + "]";
     }
 
     private static String marks(JsonNode item) {
@@ -121,8 +127,9 @@ public final class ItemLine {
         }
         List<String> missing = new ArrayList<>();
         marks.path("missing").forEach(one -> missing.add(where(one)));
-        return "  [stored by " + marks.path("stored").asInt() + " of "
-                + marks.path("of").asInt() + (missing.isEmpty() ? "" : "; not by " + String.join(", ", missing)) + "]"
+        return "  [delivered to " + marks.path("stored").asInt() + " of "
+                + marks.path("of").asInt() + (missing.isEmpty() ? "" : "; not yet to " + String.join(", ", missing))
+                + "]"
                 + clock;
     }
 }

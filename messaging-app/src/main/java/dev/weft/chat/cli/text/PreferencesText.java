@@ -22,13 +22,13 @@ public final class PreferencesText {
             return "notifications are on";
         }
         return preferences.has("quietUntil")
-                ? "no notifications until "
+                ? "notifications are paused until "
                         + ItemLine.time(preferences.path("quietUntil").asText())
-                : "no notifications until 'weft-chat quiet off'";
+                : "notifications are paused until 'weft-chat quiet off'";
     }
 
     public static String muted(JsonNode preferences, DaemonClient daemon) throws DaemonException {
-        Map<String, String> names = new HashMap<>(Map.of("group", "everyone"));
+        Map<String, String> names = new HashMap<>(Map.of("group", "Everyone"));
         daemon.get("/v1/members", Map.of())
                 .path("members")
                 .forEach(member -> names.put(member.path("chatId").asText(), ItemLine.name(member)));

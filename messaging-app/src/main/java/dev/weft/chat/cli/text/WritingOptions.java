@@ -18,10 +18,7 @@ public final class WritingOptions {
     @Option(names = "--reply-to", paramLabel = "MESSAGE", description = "Reply to the message with this id.")
     private @Nullable String replyTo;
 
-    @Option(
-            names = "--file",
-            paramLabel = "FILE",
-            description = "Send a file with it, straight to the machines of the receivers; - for standard input.")
+    @Option(names = "--file", paramLabel = "FILE", description = "Attach a file; - for standard input.")
     private List<Path> files = List.of();
 
     @Option(names = "--json", description = "Print the message as JSON.")

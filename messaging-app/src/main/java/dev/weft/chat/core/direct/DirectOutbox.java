@@ -74,7 +74,7 @@ public final class DirectOutbox {
             Open found = new Open(stored);
             open.put(stored.id(), found);
             if (stored.state() == DirectState.SENT) {
-                move(found, DirectState.UNKNOWN, "this node was restarted before a receipt came", null);
+                move(found, DirectState.UNKNOWN, "this chat was restarted before a receipt came", null);
                 context.evidence(stored.id(), Evidence.What.RESTARTED, now, stored.to(), 0, "");
             }
         }

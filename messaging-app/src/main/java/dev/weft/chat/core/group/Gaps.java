@@ -158,7 +158,7 @@ public final class Gaps {
             return new Prospect(Gap.State.EXPIRED, "nobody keeps them any more, not even their author");
         }
         // Unreachable members may keep more than the author does.
-        String away = apart.isEmpty() ? "nobody has them" : "not reachable: " + String.join(", ", apart);
+        String away = apart.isEmpty() ? "nobody has them" : "offline: " + String.join(", ", apart);
         return new Prospect(Gap.State.UNAVAILABLE, isDropped ? "their author no longer keeps them; " + away : away);
     }
 

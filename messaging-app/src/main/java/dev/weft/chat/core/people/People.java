@@ -173,8 +173,7 @@ public final class People {
                     Reason.CONFLICT,
                     context.isOwn(machine)
                             ? "another machine of yours names " + peers.nameOf(machine) + ": unlink it there"
-                            : "this machine does not say that " + peers.nameOf(machine)
-                                    + " belongs to the same person");
+                            : "this machine is not linked with " + peers.nameOf(machine));
         }
         claim(rest.isEmpty() ? "" : nameAt(context.self), rest, now);
     }
@@ -182,7 +181,7 @@ public final class People {
     /** Withdraws all links and the user's name. */
     public void unlinkAll(Moment now) throws ChatRefusedException {
         if (nameAt(context.self).isEmpty()) {
-            throw new ChatRefusedException(Reason.CONFLICT, "this machine does not say who uses it");
+            throw new ChatRefusedException(Reason.CONFLICT, "this machine is not linked to a person");
         }
         claim("", Set.of(), now);
     }

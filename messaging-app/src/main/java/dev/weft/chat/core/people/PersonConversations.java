@@ -2,6 +2,7 @@ package dev.weft.chat.core.people;
 
 import dev.weft.chat.conversation.Person;
 import dev.weft.chat.conversation.Room;
+import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.text.Mentions;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.Collection;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Conversations between two people: rooms that contain machines of both and no others. Chats without support for people
@@ -54,6 +56,16 @@ public final class PersonConversations {
         return rooms.stream()
                 .filter(room -> with(room).equals(Optional.of(person)))
                 .min(Comparator.comparing(Room::id));
+    }
+
+    /** Everything exchanged with a person: in rooms for the two, and with each single machine. */
+    public List<Scope> scopes(Person person) {
+        Stream<NodeId> shared = rooms.stream()
+                .filter(room -> with(room).equals(Optional.of(person)))
+                .map(Room::id);
+        return Stream.concat(shared, person.machines().stream())
+                .map(Scope::with)
+                .toList();
     }
 
     /** The local user's other machines. */

@@ -96,7 +96,7 @@ final class RoomGaps {
                         ? "waiting for " + String.join(", ", awaited)
                         : away.isEmpty()
                                 ? "nobody in the room has them any more"
-                                : "not reachable: " + String.join(", ", away);
+                                : "offline: " + String.join(", ", away);
         return new Gap(Scope.with(room.id()), author, first, last, state, reason, position);
     }
 }

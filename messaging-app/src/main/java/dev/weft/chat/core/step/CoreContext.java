@@ -127,6 +127,10 @@ public final class CoreContext {
         return time <= lastTime;
     }
 
+    public long lastArrival() {
+        return lastArrival;
+    }
+
     public long nextArrival() {
         return ++lastArrival;
     }

@@ -20,7 +20,7 @@ final class ConversationLines {
 
     ConversationLines(ScreenState screenState, int columns, ZoneId zone, Glyphs glyphs) {
         List<Item> items = folded(screenState.items(), zone);
-        ItemLines of = new ItemLines(items, columns, zone, glyphs);
+        ItemLines of = new ItemLines(screenState, items, columns, zone, glyphs);
         String day = "";
         int atAnchor = 0;
         for (Item item : items) {
@@ -43,7 +43,7 @@ final class ConversationLines {
         }
         afterAnchor = lines.size() - atAnchor;
         if (items.isEmpty() && screenState.connected) {
-            String words = Words.cut("Nobody has said anything yet.", columns, glyphs.cut());
+            String words = Words.cut("No messages yet.", columns, glyphs.cut());
             lines.add(Paint.text(words, Paint.FAINT));
         }
     }

@@ -1,6 +1,6 @@
 package dev.weft.chat.terminal.drawing;
 
-import dev.weft.chat.terminal.model.Member;
+import dev.weft.chat.terminal.model.Recipient;
 import dev.weft.chat.terminal.model.ScreenState;
 import dev.weft.chat.terminal.model.Status;
 import dev.weft.chat.terminal.model.Words;
@@ -32,10 +32,12 @@ public final class Drawing {
     private final int rows;
     private final ZoneId zone;
     private final Glyphs glyphs;
+    private final Recipient recipient;
     private int linesBelow;
 
     private Drawing(ScreenState screenState, int columns, int rows, ZoneId zone, Glyphs glyphs) {
         this.screenState = screenState;
+        this.recipient = Recipient.of(screenState);
         this.columns = columns;
         this.rows = rows;
         this.zone = zone;
@@ -94,19 +96,17 @@ public final class Drawing {
         }
         parts.add(screenState.connected ? reachable(status) : "no daemon");
         if (status.unread() > 0) {
-            String mentions = status.mentions() > 0 ? ", " + status.mentions() + " with @you" : "";
+            String mentions = status.mentions() > 0 ? ", " + status.mentions() + " for you" : "";
             parts.add(status.unread() + " unread" + mentions);
         }
         if (status.isQuiet()) {
-            parts.add("quiet");
+            parts.add("notifications paused");
         }
         return Paint.text(Words.pad(" " + String.join(" | ", parts), columns, glyphs.cut()), Paint.BAR);
     }
 
     private static String reachable(Status status) {
-        return status.members() == 0
-                ? "nobody else yet"
-                : status.reachable() + " of " + status.members() + " reachable";
+        return status.members() == 0 ? "nobody else yet" : status.reachable() + " of " + status.members() + " online";
     }
 
     private List<AttributedString> banner() {
@@ -122,7 +122,7 @@ public final class Drawing {
         } else if (!screenState.status.unreachable().isEmpty()
                 || !screenState.status.banner().isEmpty()) {
             text = screenState.status.banner().isEmpty()
-                    ? "Not reachable: " + Words.names(screenState.status.unreachable(), 4)
+                    ? "Offline: " + Words.names(screenState.status.unreachable(), 4)
                     : screenState.status.banner();
         }
         if (text.isEmpty()) {
@@ -193,9 +193,7 @@ public final class Drawing {
 
     /** The line that shows the current recipient. */
     private AttributedString aim() {
-        Member to = screenState.aim;
-        String words =
-                to == null ? "to everyone" : "to " + to.name() + (to.isRoom() ? " (" : " alone (") + to.words() + ")";
+        String words = recipient.description();
         if (screenState.overlay != null) {
             words = "Esc goes back to the conversation";
         } else if (linesBelow > 0) {
@@ -208,7 +206,7 @@ public final class Drawing {
 
     /** Adds the input line, scrolled to keep the cursor visible. */
     private Frame input(List<AttributedString> lines) {
-        String head = glyphs.prompt() + " ";
+        String head = (Words.cut(recipient.name(), columns / 3, glyphs.cut()) + " " + glyphs.prompt()).strip() + " ";
         int room = columns - Words.width(head) - 1;
         String shown = glyphs.lineBreak();
         String before = SafeText.lines(screenState.editor.text().substring(0, screenState.editor.cursor()))

@@ -1,11 +1,14 @@
 package dev.weft.chat.terminal.drawing;
 
 import dev.weft.chat.terminal.model.Item;
+import dev.weft.chat.terminal.model.ScreenState;
+import dev.weft.chat.terminal.model.Wording;
 import dev.weft.chat.terminal.model.Words;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
@@ -19,14 +22,23 @@ final class ItemLines {
     static final int WIDE_COLUMNS = 50;
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEEE d MMMM");
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEEE yyyy-MM-dd", Locale.ENGLISH);
 
     private final int columns;
     private final int nameColumns;
+    private final int numberColumns;
+    private final ScreenState screenState;
     private final ZoneId zone;
     private final Glyphs glyphs;
 
-    ItemLines(List<Item> items, int columns, ZoneId zone, Glyphs glyphs) {
+    ItemLines(ScreenState screenState, List<Item> items, int columns, ZoneId zone, Glyphs glyphs) {
+        this.screenState = screenState;
+        this.numberColumns = Integer.toString(items.stream()
+                                .mapToInt(screenState::numberOf)
+                                .max()
+                                .orElse(0))
+                        .length()
+                + 1;
         this.columns = columns;
         this.zone = zone;
         this.glyphs = glyphs;
@@ -73,8 +85,10 @@ final class ItemLines {
         AttributedStyle name = item.kind() == Item.Kind.DIRECT ? Paint.DIRECT.bold() : Paint.author(item);
         AttributedStyle text = item.kind() == Item.Kind.DIRECT ? Paint.DIRECT : Paint.PLAIN;
         boolean wide = columns >= WIDE_COLUMNS;
-        int indent = wide ? TIME_COLUMNS + nameColumns + 2 : 2;
+        int indent = wide ? numberColumns + TIME_COLUMNS + nameColumns + 2 : 2;
+        String number = screenState.numberOf(item) + " ";
         AttributedStringBuilder head = new AttributedStringBuilder()
+                .styled(Paint.BOLD, " ".repeat(numberColumns - number.length()) + number)
                 .styled(item.unread() ? Paint.FRESH : Paint.FAINT, time(item))
                 .append(" ");
         List<String> texts;
@@ -82,7 +96,8 @@ final class ItemLines {
             head.styled(name, Words.pad(who(item), nameColumns, glyphs.cut())).append(" ");
             texts = Words.wrap(item.text(), columns - indent);
         } else {
-            head.styled(name, Words.cut(who(item), columns - TIME_COLUMNS - 1, glyphs.cut()));
+            head.styled(
+                    name, Words.cut(who(item), Math.max(0, columns - numberColumns - TIME_COLUMNS - 1), glyphs.cut()));
             texts = new ArrayList<>(List.of(""));
             texts.addAll(Words.wrap(item.text(), columns - indent));
         }
@@ -126,25 +141,15 @@ final class ItemLines {
         String words = switch (item.kind()) {
             case GAP -> glyphs.gap() + " " + item.text() + (item.note().isEmpty() ? "" : " (" + item.note() + ")");
             case MEMBERSHIP ->
-                time(item) + " " + item.author() + " " + event(item.state())
+                time(item) + " " + item.author() + " " + Wording.membership(item.state())
                         + (item.note().isEmpty() ? "" : ": " + item.note());
             default -> time(item) + " " + item.text();
         };
-        int indent = columns >= WIDE_COLUMNS && item.kind() == Item.Kind.GAP ? TIME_COLUMNS + 1 : 0;
+        int indent = columns < WIDE_COLUMNS ? 0 : numberColumns + (item.kind() == Item.Kind.GAP ? TIME_COLUMNS + 1 : 0);
         List<AttributedString> lines = new ArrayList<>();
         for (String line : Words.wrap(words, columns - indent)) {
             lines.add(Paint.text(" ".repeat(indent) + line, Paint.mark(item.state())));
         }
         return lines;
-    }
-
-    private static String event(String word) {
-        return switch (word) {
-            case "failed" -> "cannot be reached";
-            case "back" -> "is back";
-            case "revoked" -> "was removed";
-            case "replaced" -> "was set up again and has a new key";
-            default -> word;
-        };
     }
 }

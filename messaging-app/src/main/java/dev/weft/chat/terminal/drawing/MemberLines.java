@@ -65,8 +65,8 @@ public final class MemberLines {
         for (Member member : members) {
             String head = sign(member.standing(), glyphs) + " " + Words.pad(member.name(), columns, glyphs.cut());
             String words = member.words()
-                    + (member.queued() > 0 ? "; " + member.queued() + " waiting for it here" : "")
-                    + (member.givenUp() > 0 ? "; " + member.givenUp() + " given up" : "")
+                    + (member.queued() > 0 ? "; " + member.queued() + " queued" : "")
+                    + (member.givenUp() > 0 ? "; " + member.givenUp() + " not delivered" : "")
                     + (member.unread() > 0 ? "; " + member.unread() + " unread" : "")
                     + (member.isMuted() ? "; muted" : "");
             lines.add(new Overlay.Line(head, words));

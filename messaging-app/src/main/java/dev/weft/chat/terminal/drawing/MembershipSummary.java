@@ -20,12 +20,12 @@ public final class MembershipSummary {
     private static Map<String, List<String>> words() {
         Map<String, List<String>> words = new LinkedHashMap<>();
         words.put("joined", List.of("joined", "joined"));
-        words.put("back", List.of("is back", "are back"));
-        words.put(AWAY, List.of("was away for a while", "were away for a while"));
-        words.put("failed", List.of("cannot be reached", "cannot be reached"));
+        words.put("back", List.of("is back online", "are back online"));
+        words.put(AWAY, List.of("was offline for a while", "were offline for a while"));
+        words.put("failed", List.of("went offline", "went offline"));
         words.put("left", List.of("left", "left"));
         words.put("revoked", List.of("was removed", "were removed"));
-        words.put("replaced", List.of("was set up again", "were set up again"));
+        words.put("replaced", List.of("was reinstalled", "were reinstalled"));
         return words;
     }
 

@@ -193,22 +193,17 @@ public record Item(
         }
         int stored = marks.path("stored").asInt();
         if (stored >= of) {
-            parts.add("all " + of);
+            parts.add("delivered");
             return;
         }
         List<String> missing = new ArrayList<>();
         marks.path("missing").forEach(one -> missing.add(Member.where(one)));
-        parts.add(stored + " of " + of + (missing.isEmpty() ? "" : ", not " + Words.names(missing, 2)));
+        parts.add("delivered to " + stored + " of " + of
+                + (missing.isEmpty() ? "" : ", not yet to " + Words.names(missing, 2)));
     }
 
     private static String directWords(String state, String reason) {
-        String words = switch (state) {
-            case "queued" -> "waiting";
-            case "sent" -> "sent, not confirmed";
-            case "unknown" -> "not known whether it arrived";
-            case "expired" -> "given up";
-            default -> state;
-        };
+        String words = Wording.delivery(state);
         boolean plain = state.equals("delivered") || state.equals("sent") || reason.isEmpty();
         return plain ? words : words + ": " + reason;
     }
@@ -222,6 +217,14 @@ public record Item(
             return with.isEmpty() || with.equals("group");
         }
         return with.isEmpty() || authorId.equals(with) || receiverId.equals(with);
+    }
+
+    /** The name of the conversation that a message belongs to. */
+    String conversation() {
+        if (kind == Kind.MESSAGE) {
+            return Recipient.EVERYONE;
+        }
+        return (kind == Kind.DIRECT ? own : !receiver.equals("you")) ? receiver : author;
     }
 
     /** A note with this text that replaces the item. */

@@ -126,7 +126,9 @@ public record Member(
                 SafeText.line(json.path("name").asText()),
                 json.path("self").asBoolean(),
                 standing,
-                SafeText.line(wordsOf(standing, json)) + (json.path("forked").asBoolean() ? TWO_HISTORIES : ""),
+                state(json)
+                        + (lastSeen(json).isEmpty() ? "" : ", last seen " + lastSeen(json))
+                        + (json.path("forked").asBoolean() ? TWO_HISTORIES : ""),
                 json.path("unread").asInt(),
                 json.path("queued").asInt(),
                 json.path("givenUp").asInt(),
@@ -173,30 +175,32 @@ public record Member(
         };
     }
 
-    private static String wordsOf(Standing standing, JsonNode json) {
-        String reason = json.path("reason").asText();
-        return switch (standing) {
+    /** A machine's state in a word or two. */
+    public static String state(JsonNode json) {
+        return switch (standingOf(json)) {
             case ROOM -> "a room";
             case PERSON -> "a person";
             case SELF -> "this machine";
-            case THERE -> "connected";
-            case WITHOUT_CHAT -> "no chat there";
-            case ABSENT -> "cannot be reached" + (reason.isEmpty() ? "" : ": " + reason);
+            case THERE -> "online";
+            case WITHOUT_CHAT -> "no chat";
+            case ABSENT -> "offline";
             case GONE -> gone(json);
-            case DOUBTFUL -> {
-                if (json.path("status").asText().equals("suspect")) {
-                    yield reason.isEmpty() ? "is not responding right now" : reason;
-                }
-                yield json.path("chat").asText().equals("connecting") ? "connecting" : "its chat does not answer";
-            }
+            case DOUBTFUL -> json.path("chat").asText().equals("connecting") ? "connecting" : "not responding";
         };
+    }
+
+    /** When a chat that is not connected was last heard from; empty if it is connected, or that is not known. */
+    public static String lastSeen(JsonNode json) {
+        return json.has("lastHeardAt") && !json.path("chat").asText().equals("connected")
+                ? Times.text(Item.time(json.path("lastHeardAt").asText()))
+                : "";
     }
 
     private static String gone(JsonNode json) {
         return switch (json.path("status").asText()) {
             case "left" -> "left";
             case "revoked" -> "removed";
-            default -> "set up again: its old key is no longer valid";
+            default -> "reinstalled";
         };
     }
 }

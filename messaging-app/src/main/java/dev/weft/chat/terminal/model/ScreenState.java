@@ -13,11 +13,17 @@ import org.jspecify.annotations.Nullable;
 /** The state that the terminal displays. Confined to one thread; independent of terminal and network. */
 public final class ScreenState {
     static final int MAX_ITEMS = 2_000;
+    private static final int MAX_NUMBERS = 10 * MAX_ITEMS;
     /** Number of items per request. */
     public static final int PAGE_ITEMS = 100;
 
     private final TreeMap<String, Item> byOrder = new TreeMap<>();
     private final Map<String, String> orders = new HashMap<>();
+    /** By id. A message keeps its number across reloads, and no number is used twice. */
+    private final Map<String, Integer> numbers = new HashMap<>();
+
+    private int lastNumber;
+
     public final ReadTracker seen = new ReadTracker(byOrder);
     public final LineEditor editor = new LineEditor();
 
@@ -61,6 +67,12 @@ public final class ScreenState {
             byOrder.remove(before);
         }
         byOrder.put(item.order(), item);
+        if (item.isTalk() && !numbers.containsKey(item.id())) {
+            numbers.put(item.id(), ++lastNumber);
+            if (numbers.size() > MAX_NUMBERS) {
+                numbers.keySet().retainAll(orders.keySet());
+            }
+        }
         seen.came(item);
         if (item.unread() && (newFrom == null || item.order().compareTo(newFrom) < 0)) {
             newFrom = item.order();
@@ -158,12 +170,19 @@ public final class ScreenState {
         byOrder.headMap(order, true).replaceAll((place, item) -> item.unread() && item.isIn(with) ? item.read() : item);
     }
 
-    /** The message {@code ago} messages back; 1 is the newest. */
-    public Optional<Item> talk(int ago) {
-        return byOrder.descendingMap().values().stream()
-                .filter(Item::isTalk)
-                .skip(ago - 1L)
+    /** The number by which commands name a message; 0 for any other item. */
+    public int numberOf(Item item) {
+        return numbers.getOrDefault(item.id(), 0);
+    }
+
+    public Optional<Item> numbered(int number) {
+        return byOrder.values().stream()
+                .filter(item -> item.isTalk() && numberOf(item) == number)
                 .findFirst();
+    }
+
+    public Optional<Item> newestMessage() {
+        return byOrder.descendingMap().values().stream().filter(Item::isTalk).findFirst();
     }
 
     /** The recipients' names, as the user would type them. */

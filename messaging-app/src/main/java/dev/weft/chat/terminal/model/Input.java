@@ -1,37 +1,40 @@
-package dev.weft.chat.terminal;
+package dev.weft.chat.terminal.model;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A parsed line of input. */
-sealed interface Input {
+public sealed interface Input {
     /** The commands, with what they do. */
     List<Help> COMMANDS = List.of(
-            new Help("/dm NAME TEXT", "a message that NAME alone can read"),
+            new Help("/dm NAME TEXT", "send NAME a direct message"),
             new Help("/to NAME", "write to NAME from now on; /to everyone goes back"),
-            new Help("/room NAME: MEMBERS", "make a room for these members, or add them to it; /to #NAME writes there"),
-            new Help("/remove #NAME: MEMBER", "take a member out of a room"),
+            new Help(
+                    "/room NAME: MEMBERS",
+                    "create a room for these members, or add them to it; /to #NAME writes there"),
+            new Help("/remove #NAME: MEMBER", "remove a member from a room"),
             new Help("/rename #NAME: NEW NAME", "rename a room"),
             new Help("/leave #NAME", "leave a room"),
-            new Help("/reply N TEXT", "reply to the Nth most recent message (1: the newest)"),
-            new Help("/edit N TEXT", "change your message N lines back; /delete N takes it back"),
+            new Help("/reply N TEXT", "reply to message N in its conversation; N is the number beside it"),
+            new Help("/edit N TEXT", "edit your message N"),
+            new Help("/delete N", "delete your message N"),
             new Help("/react N EMOJI", "add or withdraw a reaction to message N"),
             new Help("/file PATH", "send a file"),
-            new Help("/get N", "save the files of the Nth most recent message in the current directory"),
-            new Help("/search WORDS", "messages with these words"),
-            new Help("/explain N", "delivery history of the Nth most recent message (1: the newest), or of an id"),
+            new Help("/get N", "save the files of message N, or of the newest, in the current directory"),
+            new Help("/search WORDS", "search the messages"),
+            new Help("/explain N", "show the details of message N, or of the newest; N may also be an id"),
             new Help(
                     "/mute NAME",
                     "notify only for mentions in this conversation; NAME may be everyone; /unmute ends it"),
-            new Help("/quiet 2h", "no notifications for a while; /quiet off ends it"),
-            new Help("/members", "who is there, and in which state"),
-            new Help("/help", "this page"),
+            new Help("/quiet 2h", "pause notifications; /quiet off resumes them"),
+            new Help("/members", "show who is online"),
+            new Help("/help", "show this help"),
             new Help("/quit", "quit; the daemon keeps running"));
 
     /** A command and what it does. */
     record Help(String usage, String purpose) {
-        String word() {
+        public String word() {
             return usage.split(" ", 2)[0];
         }
     }
@@ -49,13 +52,13 @@ sealed interface Input {
 
     record Leave(String room) implements Input {}
 
-    /** @param ago how many messages back the original is */
-    record Answer(int ago, String text) implements Input {}
+    /** @param number as shown beside the original */
+    record Answer(int number, String text) implements Input {}
 
     /** @param text empty to delete the message */
-    record Amend(int ago, String text) implements Input {}
+    record Amend(int number, String text) implements Input {}
 
-    record React(int ago, String emoji) implements Input {}
+    record React(int number, String emoji) implements Input {}
 
     record SendFile(String path) implements Input {}
 
@@ -104,22 +107,22 @@ sealed interface Input {
             case "/reply" -> answer(rest);
             case "/edit" ->
                 answer(rest) instanceof Answer edit
-                        ? new Amend(edit.ago(), edit.text())
+                        ? new Amend(edit.number(), edit.text())
                         : new Wrong("/edit needs a number and a text: /edit 1 lunch at noon?");
             case "/react" ->
                 answer(rest) instanceof Answer react
-                        ? new React(react.ago(), react.text())
+                        ? new React(react.number(), react.text())
                         : new Wrong("/react needs a number and an emoji: /react 1 👍");
             case "/delete" ->
-                rest.matches("[1-9][0-9]{0,3}")
+                rest.matches("[1-9][0-9]{0,8}")
                         ? new Amend(Integer.parseInt(rest), "")
                         : new Wrong("/delete needs a number: /delete 1");
             case "/file" -> rest.isEmpty() ? new Wrong("/file needs a path: /file notes.txt") : new SendFile(rest);
-            case "/get" -> new GetFiles(rest.isEmpty() ? "1" : rest);
+            case "/get" -> new GetFiles(rest);
             case "/to" -> rest.isEmpty() ? new Aim("everyone") : new Aim(rest);
             case "/search" ->
                 rest.isEmpty() ? new Wrong("/search needs words: /search spare switch") : new Search(rest);
-            case "/explain" -> new Explain(rest.isEmpty() ? "1" : rest);
+            case "/explain" -> new Explain(rest);
             case "/mute", "/unmute" -> new Mute(rest.isEmpty() ? "everyone" : rest, parts[0].equalsIgnoreCase("/mute"));
             case "/quiet" -> new Quiet(rest.isEmpty() ? "on" : rest);
             case "/members" -> new Members();
@@ -131,7 +134,7 @@ sealed interface Input {
 
     private static Input answer(String rest) {
         String[] parts = rest.split("\\s+", 2);
-        return parts.length < 2 || !parts[0].matches("[1-9][0-9]{0,3}")
+        return parts.length < 2 || !parts[0].matches("[1-9][0-9]{0,8}")
                 ? new Wrong("/reply needs a number and a text: /reply 1 yes, at noon")
                 : new Answer(Integer.parseInt(parts[0]), parts[1]);
     }
