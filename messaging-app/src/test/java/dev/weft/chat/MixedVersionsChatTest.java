@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 @Timeout(240)
-class ChatOfVersion02Test {
+class MixedVersionsChatTest {
     private static final Path LAUNCHER = Path.of(
                     "..", "target", "version-0.2", "agent", "src", "main", "dist", "weft-chat")
             .toAbsolutePath()
