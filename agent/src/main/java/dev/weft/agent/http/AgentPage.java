@@ -8,7 +8,6 @@ public final class AgentPage {
     static final List<String> ASSETS = List.of(
             "app.js",
             "changes.js",
-            "copy.js",
             "detail.js",
             "icon.svg",
             "live.js",

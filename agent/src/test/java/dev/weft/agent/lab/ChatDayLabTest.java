@@ -84,7 +84,7 @@ class ChatDayLabTest {
         open.add(browser);
         browser.window(1100, 760, false);
         browser.open(posts.pageAddress(node));
-        browser.awaitText("#subtitle", "3 of 3 others reachable");
+        browser.awaitText("#subtitle", "3 of 3 others online");
         return browser;
     }
 

@@ -75,7 +75,7 @@ class ChatPageLabTest {
         Browser browser = Browser.start(folder, lab.environment(), lab.inNode(node, List.of()));
         browser.window(1100, 760, false);
         browser.open(chat.pageAddress());
-        browser.awaitText("#subtitle", "2 of 2 others reachable");
+        browser.awaitText("#subtitle", "2 of 2 others online");
         return browser;
     }
 
@@ -83,15 +83,15 @@ class ChatPageLabTest {
     @Order(1)
     void aMessageGoesEachWayAndItsMarkChanges() throws IOException {
         lab.breakUp(faults -> faults.withGroups(new NodeNames(3).groups("1/2,3")));
-        first.awaitText(".banner", "node2");
+        first.awaitText("#subtitle", "0 of 2 others online");
         first.type("hello from one" + Browser.ENTER);
-        first.awaitText(".own .marks", "stored by 0 of 2");
+        first.awaitText(".own .marks", "Delivered to 0 of 2");
         first.picture("chat-partition");
         assertThat(second.run(TEXTS).asText()).doesNotContain("hello");
         lab.breakUp(faults -> Faults.NONE);
         second.awaitText("#items", "hello from one");
-        first.awaitText(".own .marks", "stored by all 2");
-        first.awaitNoText("#banners", "node2");
+        first.awaitText(".own .marks.all", "Delivered");
+        first.awaitText("#subtitle", "2 of 2 others online");
         second.type("hello from two" + Browser.ENTER);
         first.awaitText("#items", "hello from two");
     }
@@ -111,7 +111,7 @@ class ChatPageLabTest {
         first.click("button.entry[data-whose]:not([data-whose=group])");
         first.awaitText("#title", "node2");
         first.type("between us" + Browser.ENTER);
-        first.awaitText(".own .marks", "delivered");
+        first.awaitText(".own .marks", "Delivered");
         second.awaitText("#people .badge", "1");
         second.press(Browser.ALT, Browser.DOWN);
         second.awaitText("#items", "between us");
@@ -124,7 +124,7 @@ class ChatPageLabTest {
         first.click("[data-whose=group]");
         second.click("[data-whose=group]");
         lab.breakUp(faults -> faults.withGroups(new NodeNames(3).groups("1/2,3")));
-        first.awaitText(".banner", "node3");
+        first.awaitText("#subtitle", "0 of 2 others online");
         for (int number = 1; number <= MISSED; number++) {
             thirdChat.run("send", "missed " + number);
         }

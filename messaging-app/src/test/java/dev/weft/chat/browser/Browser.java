@@ -26,6 +26,9 @@ public final class Browser implements AutoCloseable {
     public static final String CONTROL = "\ue009";
     public static final String ALT = "\ue00a";
     public static final String ESCAPE = "\ue00c";
+    public static final String TAB = "\ue004";
+    public static final String DELETE = "\ue017";
+    public static final String RIGHT = "\ue014";
     public static final String UP = "\ue013";
     public static final String DOWN = "\ue015";
 
@@ -138,6 +141,10 @@ public final class Browser implements AutoCloseable {
 
     public void open(String address) {
         post("/url", object().put("url", address));
+    }
+
+    public void reload() {
+        post("/refresh", object());
     }
 
     /** Returns the handle of the current tab. */

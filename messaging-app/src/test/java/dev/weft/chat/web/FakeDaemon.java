@@ -41,7 +41,8 @@ public final class FakeDaemon implements AutoCloseable {
     ObjectNode members = JSON.createObjectNode();
     private ObjectNode rooms = JSON.createObjectNode().set("rooms", JSON.createArrayNode());
     private volatile CountDownLatch held = new CountDownLatch(0);
-    private String refusal = "";
+    private volatile int delayMillis;
+    private volatile String refusal = "";
     private long sequence = 100;
 
     public FakeDaemon(int port) {
@@ -62,6 +63,7 @@ public final class FakeDaemon implements AutoCloseable {
         config.startup.showOldJavalinVersionWarning = false;
         Page.register(config.routes);
         config.routes.before("/v1/*", FakeDaemon::check);
+        config.routes.before("/v1/*", context -> TimeUnit.MILLISECONDS.sleep(delayMillis));
         config.routes.get("/v1/status", context -> answer(context, status));
         config.routes.get("/v1/members", context -> answer(context, members));
         config.routes.get("/v1/rooms", context -> answer(context, rooms));
@@ -75,6 +77,9 @@ public final class FakeDaemon implements AutoCloseable {
         config.routes.post("/v1/messages", context -> write(context, "message"));
         config.routes.post("/v1/messages/{id}/{operation}", context -> {
             JsonNode unused = body(context);
+            if (!refusal.isEmpty()) {
+                throw new HttpResponseException(409, refusal);
+            }
             answer(context, Scene.item("message", "3000", "edit", Scene.SELF).put("addition", true));
         });
         config.routes.post("/v1/direct", context -> write(context, "direct"));
@@ -133,6 +138,11 @@ public final class FakeDaemon implements AutoCloseable {
     }
 
     private static boolean belongs(JsonNode item, String with) {
+        if (with.startsWith("@")) {
+            boolean isDirect = item.path("kind").asText().equals("direct");
+            return (isDirect ? List.of("/author/person", "/to/person") : List.of("/room/with"))
+                    .stream().anyMatch(field -> with.equals("@" + item.at(field).asText()));
+        }
         if (item.has("room")) {
             return item.at("/room/id").asText().equals(with);
         }
@@ -158,8 +168,8 @@ public final class FakeDaemon implements AutoCloseable {
 
     private synchronized void explain(Context context) {
         for (ObjectNode item : items.values()) {
-            boolean isMessage =
-                    Set.of("message", "direct").contains(item.path("kind").asText());
+            boolean isMessage = Set.of("message", "direct", "room")
+                    .contains(item.path("kind").asText());
             if (isMessage && item.path("id").asText().equals(context.pathParam("id"))) {
                 ObjectNode told = JSON.createObjectNode();
                 told.set("item", item);
@@ -318,6 +328,11 @@ public final class FakeDaemon implements AutoCloseable {
     /** Refuses further messages with this reason; an empty reason accepts them again. */
     public synchronized void refuse(String why) {
         refusal = why;
+    }
+
+    /** Makes every request wait before it is handled, as on a busy machine. */
+    public void delay(int millis) {
+        delayMillis = millis;
     }
 
     /** Accepts messages but delays the responses until the latch opens. */

@@ -31,7 +31,7 @@ class PageAttentionTest extends PageInBrowser {
         browser.awaitText("#title", "beta");
         browser.click("#bell");
         browser.click("#alerts-here");
-        browser.awaitText("#alerts-here", "Switch them on");
+        browser.awaitText("#alerts-here", "Turn on");
         daemon.notified("beta to you", "again", "id-beta");
         daemon.put(Scene.item("message", "1", "m1", "beta").put("text", "told after it"));
         browser.press(Browser.ESCAPE);
@@ -47,7 +47,7 @@ class PageAttentionTest extends PageInBrowser {
         browser.awaitText("#mentions", "@all everyone");
         browser.picture("mention");
         browser.type("ga");
-        browser.awaitText("#mentions", "@gamma connected");
+        browser.awaitText("#mentions", "@gamma Online");
         browser.type(Browser.ENTER);
         assertThat(browser.run("return document.getElementById('draft').value").asText())
                 .isEqualTo("hello @gamma ");
@@ -116,7 +116,7 @@ class PageAttentionTest extends PageInBrowser {
         browser.click("#bell");
         browser.picture("notifications");
         browser.click("#alerts-quiet .choice");
-        browser.awaitText("#alerts-loud", "end it now");
+        browser.awaitText("#alerts-loud:not([hidden])", "resume now");
         assertThat(posted("/v1/quiet").path("minutes").asInt()).isEqualTo(60);
     }
 }

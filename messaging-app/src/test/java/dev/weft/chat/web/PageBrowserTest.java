@@ -32,7 +32,7 @@ class PageBrowserTest extends PageInBrowser {
         daemon.put(Scene.item("message", "1", "m1", "<b>beta</b>").put("text", Scene.SCRIPT));
         daemon.put(Scene.gap("2", "g1", "expired").put("text", Scene.SCRIPT).put("reason", Scene.SCRIPT));
         daemon.put(Scene.note("3", "n1", "failed", Scene.SCRIPT, Scene.SCRIPT));
-        daemon.status(Scene.status(false).put("banner", Scene.SCRIPT));
+        daemon.status(Scene.status(false).put("warning", Scene.SCRIPT));
         open();
         browser.awaitText(".written .text", Scene.SCRIPT);
         browser.click(".stamp");
@@ -55,12 +55,12 @@ class PageBrowserTest extends PageInBrowser {
         browser.type("second line" + Browser.ENTER);
         browser.awaitText(".own .text", "first line\nsecond line");
         assertThat(posted("/v1/messages").path("text").asText()).isEqualTo("first line\nsecond line");
-        browser.awaitText(".own .marks", "stored by 0 of 3");
+        browser.awaitText(".own .marks", "Delivered to 0 of 3");
         daemon.put(Scene.marks(
                 Scene.item("message", "2999-000101", "own/101", Scene.SELF).put("text", "first line\nsecond line"),
                 3,
                 3));
-        browser.awaitText(".own .marks", "stored by all 3");
+        browser.awaitText(".own .marks.all", "Delivered");
         assertThat(browser.count(".own")).isEqualTo(1);
     }
 
@@ -70,17 +70,16 @@ class PageBrowserTest extends PageInBrowser {
         CountDownLatch answers = new CountDownLatch(1);
         daemon.holdAnswers(answers);
         browser.type("hello" + Browser.ENTER);
-        browser.awaitText(".own .marks", "stored by 0 of 3");
+        browser.awaitText(".own .marks", "Delivered to 0 of 3");
         daemon.put(Scene.marks(
                 Scene.item("message", "2999-000101", "own/101", Scene.SELF).put("text", "hello"), 3, 3));
-        browser.awaitText(".own .marks", "stored by all 3");
+        browser.awaitText(".own .marks.all", "Delivered");
         answers.countDown();
         Await.until(
                 "the answer came",
-                () -> browser.run("return document.getElementById('draft').value")
-                        .asText()
-                        .isEmpty());
-        assertThat(browser.text(".own .marks")).contains("stored by all 3");
+                () -> browser.run("return sessionStorage.getItem('weft-chat-outbox')")
+                        .isNull());
+        assertThat(browser.text(".own .marktext")).isEqualTo("Delivered");
     }
 
     @Test
@@ -90,15 +89,14 @@ class PageBrowserTest extends PageInBrowser {
         open();
         browser.click(".gap .line");
         browser.awaitText("#explain", "delta holds them and was asked");
-        assertThat(browser.text("#explain"))
-                .contains("What is known of this gap")
-                .doesNotContain("cannot tell");
+        assertThat(browser.text("#explain")).contains("Missing messages").doesNotContain("Could not load");
         browser.press(Browser.ESCAPE);
         browser.click(".membership .line");
+        browser.click("#explain summary");
         browser.awaitText("#explain", "k3a9/17");
         assertThat(browser.text("#explain"))
-                .contains("gamma cannot be reached: no answer for 14 s")
-                .doesNotContain("cannot tell");
+                .contains("gamma went offline", "no answer for 14 s")
+                .doesNotContain("Could not load");
     }
 
     @Test
@@ -116,18 +114,20 @@ class PageBrowserTest extends PageInBrowser {
     }
 
     @Test
-    void aPartitionIsSaidAndGoesAgain() {
+    void machinesThatAreOfflineShowInTheListAndRaiseNoBanner() {
         open();
-        assertThat(browser.count(".banner")).isZero();
         daemon.members(Scene.members(true));
         daemon.status(Scene.status(true));
-        browser.awaitText(".banner strong", "Not everybody can be reached now: delta, gamma are away.");
-        assertThat(browser.text(".banner")).contains("A message to all reaches them later");
-        browser.awaitText("#reach", "Reaches 1 of 3 now");
-        browser.awaitText("#people", "has signed two histories");
+        browser.awaitText("#reach", "2 offline machines will get it later.");
+        browser.awaitText("#people [data-whose=id-gamma]", "Last seen ");
+        browser.awaitText("#people", "cloned or restored from a backup");
+        assertThat(browser.count(".banner")).isZero();
+        daemon.status(Scene.status(true).put("warning", "A message to gamma was not delivered. It waited too long."));
+        browser.awaitText(".banner strong", "A message to gamma was not delivered.");
         daemon.members(Scene.members(false));
         daemon.status(Scene.status(false));
-        browser.awaitNoText("#banners", "are away");
+        browser.awaitNoText("#banners", "not delivered");
+        browser.awaitNoText("#reach", "offline");
     }
 
     @Test
@@ -138,7 +138,7 @@ class PageBrowserTest extends PageInBrowser {
         browser.type("between us" + Browser.ENTER);
         browser.awaitText(".own .text", "between us");
         assertThat(posted("/v1/direct").path("to").asText()).isEqualTo("id-beta");
-        browser.awaitText(".own .marks", "waiting");
+        browser.awaitText(".own .marks", "Queued");
         browser.press(Browser.ALT, Browser.UP);
         browser.awaitText("#title", "Everyone");
         assertThat(browser.count(".own")).isZero();
@@ -173,12 +173,12 @@ class PageBrowserTest extends PageInBrowser {
         open();
         int port = daemon.uri().getPort();
         daemon.close();
-        browser.awaitText(".banner", "does not answer");
+        browser.awaitText(".banner", "is not responding");
         daemon = new FakeDaemon(port);
         daemon.status(Scene.status(false));
         daemon.members(Scene.members(false));
         daemon.put(Scene.item("message", "1", "m1", "beta").put("text", "after the restart"));
-        browser.awaitNoText("#banners", "does not answer");
+        browser.awaitNoText("#banners", "is not responding");
         browser.awaitText(".written .text", "after the restart");
     }
 
@@ -214,7 +214,7 @@ class PageBrowserTest extends PageInBrowser {
                         .asText()
                         .contains("Old message 7"));
         browser.press(Browser.ENTER);
-        browser.awaitText("#explain", "What became of this message");
+        browser.awaitText("#explain", "Message details");
         browser.press(Browser.ESCAPE);
         Await.until("it is closed", () -> browser.count("dialog[open]") == 0);
     }

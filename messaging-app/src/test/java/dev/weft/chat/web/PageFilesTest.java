@@ -36,12 +36,30 @@ class PageFilesTest extends PageInBrowser {
         open();
         browser.run("const draft = document.getElementById('draft'); draft.value = 'line\\n'.repeat(20000);"
                 + " draft.dispatchEvent(new Event('input'))");
-        browser.awaitText("#length", "goes as a file");
+        browser.awaitText("#length", "attached as a file");
         browser.press(Browser.ENTER);
         browser.awaitText("#attached", "100 kB");
         browser.press(Browser.ENTER);
         Await.until("it is sent", () -> daemon.posted().size() == 1);
         assertThat(posted("/v1/messages").path("text").asText()).startsWith("[text.txt](weft-file:");
+    }
+
+    @Test
+    void aFileNameCannotDisguiseItsType() {
+        daemon.put(FakeFiles.offer(message(1, "beta", "Please pay"), "inv\u202egpj.exe", 900, "here", 900));
+        open();
+        browser.awaitText(".file .name", "inv\ufffdgpj.exe");
+        assertThat(browser.run("return document.querySelector('.file a').download")
+                        .asText())
+                .isEqualTo("inv\ufffdgpj.exe");
+        browser.run("document.querySelector('.answer').click()");
+        browser.click(".stamp");
+        browser.awaitText("#explain", "gpj.exe");
+        browser.press(Browser.ESCAPE);
+        browser.press(Browser.CONTROL, "k");
+        browser.type("pay");
+        browser.awaitText("#found", "gpj.exe");
+        assertThat(browser.run("return document.body.textContent").asText()).doesNotContain("\u202e", "weft-file:");
     }
 
     @Test
@@ -55,14 +73,14 @@ class PageFilesTest extends PageInBrowser {
                 3,
                 3));
         open();
-        browser.awaitText("#items", "downloading, 43 %");
+        browser.awaitText("#items", "downloading, 43%");
         assertThat(browser.text("#items"))
                 .contains(
                         "The new rack:",
                         "1.5 MB",
                         "not downloaded",
                         "the disk is nearly full",
-                        "2 of 3 have it: beta and delta")
+                        "downloaded by 2 of 3: beta and delta")
                 .doesNotContain("weft-file");
         Await.until(
                 () -> "the picture is there: " + browser.console(),

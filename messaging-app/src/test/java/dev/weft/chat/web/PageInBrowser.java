@@ -33,6 +33,7 @@ abstract class PageInBrowser {
     @BeforeEach
     void openPage() {
         daemon = new FakeDaemon(0);
+        daemon.delay(Integer.getInteger("chat.pageDelayMillis", 0));
         daemon.status(Scene.status(false));
         daemon.members(Scene.members(false));
         browser.window(1200, 800, false);
@@ -49,6 +50,11 @@ abstract class PageInBrowser {
         browser.open(daemon.pageAddress());
         browser.awaitText("#network", "workshop");
         Await.until("the page follows the events", () -> daemon.listeners() > 0);
+        browser.awaitText("#title", "Everyone");
+    }
+
+    String draft() {
+        return browser.run("return document.getElementById('draft').value").asText();
     }
 
     JsonNode posted(String path) {

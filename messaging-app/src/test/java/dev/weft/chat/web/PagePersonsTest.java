@@ -23,6 +23,31 @@ class PagePersonsTest extends PageInBrowser {
     }
 
     @Test
+    void directMessagesFromBeforeTheLinkStayInThePersonsConversation() {
+        member(1).put("person", "ann");
+        member(2).put("person", "ann");
+        daemon.put(by(
+                Scene.to(Scene.item("direct", "1", "d1", "beta"), Scene.SELF).put("text", "before the link"),
+                "ann",
+                false));
+        open();
+        browser.awaitText("[data-whose='@ann'] .badge", "1");
+        browser.click("[data-whose='@ann']");
+        browser.awaitText("#items", "before the link");
+        // The first message creates a room, which must not change the conversation or lose the next draft.
+        browser.type("after it" + Browser.ENTER + "and more");
+        browser.awaitText(".own .text", "after it");
+        daemon.rooms(Scene.room("talk", "beta", "gamma").put("with", "ann"));
+        daemon.put(by(
+                Scene.to(Scene.item("direct", "3", "d2", "gamma"), Scene.SELF).put("text", "from the phone"),
+                "ann",
+                false));
+        browser.awaitText("#items", "from the phone");
+        assertThat(browser.text("#items")).contains("before the link", "after it");
+        assertThat(draft()).isEqualTo("and more");
+    }
+
+    @Test
     void aPersonIsOneAtAllMachines() throws Exception {
         member(0).put("person", "ben").put("yours", true);
         member(1).put("person", "ann").put("unread", 0);
@@ -35,9 +60,9 @@ class PagePersonsTest extends PageInBrowser {
         ((ObjectNode) own.at("/marks/missing/0")).put("person", "ann");
         daemon.put(by(Scene.item("message", "4", "m4", "delta").put("text", "From my desktop."), "ben", true));
         open();
-        browser.awaitText("#people", "at beta and gamma");
+        browser.awaitText("#people", "Online on beta and gamma");
         assertThat(browser.text("#people")).doesNotContain("ann (beta)");
-        browser.awaitText(".own .marktext", "not yet by ann (gamma)");
+        browser.awaitText(".own .marktext", "waiting for ann (gamma)");
         assertThat(browser.count(".own")).isEqualTo(2);
         assertThat(browser.count(".own .edit")).as("only where it was written").isEqualTo(1);
         assertThat(browser.count(".other .author")).isEqualTo(2);
@@ -49,13 +74,13 @@ class PagePersonsTest extends PageInBrowser {
         browser.awaitText(".own .text", "just you");
         assertThat(posted("/v1/direct").path("to").asText()).isEqualTo("@ann");
         browser.click("#room-members");
-        browser.awaitText("#person .machines", "Only this machine");
+        browser.awaitText("#person .machines", "Message this machine");
         browser.window(390, 780, true);
         browser.picture("persons-narrow");
         browser.window(1200, 800, false);
         browser.press(Browser.ESCAPE);
         browser.click("#people h2:last-of-type .add");
-        browser.awaitText("#person .machines", "says that it is yours, and that you are ben");
+        browser.awaitText("#person .machines", "Wants to link as ben");
         browser.picture("persons-own");
         browser.run("document.querySelectorAll('#person .machines button')[2].click()");
         Await.until(

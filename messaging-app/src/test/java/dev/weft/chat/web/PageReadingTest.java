@@ -12,10 +12,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("lab")
 class PageReadingTest extends PageInBrowser {
-    private String draft() {
-        return browser.run("return document.getElementById('draft').value").asText();
-    }
-
     private int scrollTop() {
         return browser.run("return document.getElementById('log').scrollTop").asInt();
     }
@@ -46,7 +42,7 @@ class PageReadingTest extends PageInBrowser {
         open();
         browser.type("/dm beta the key is under the mat");
         browser.press(Browser.ENTER);
-        browser.awaitText("#refused", "such commands work in the terminal alone");
+        browser.awaitText("#refused", "commands such as /dm work only in the terminal");
         assertThat(daemon.posted()).isEmpty();
         open();
         assertThat(draft()).isEqualTo("/dm beta the key is under the mat");
@@ -175,7 +171,7 @@ class PageReadingTest extends PageInBrowser {
         daemon.put(Scene.note("31", "n6", "failed", "gamma", "no answer for 14 s"));
         daemon.put(Scene.note("32", "n7", "back", "gamma", ""));
         open();
-        browser.awaitText(".membership", "node1, node2, node3 and 2 others joined · gamma was away for a while");
+        browser.awaitText(".membership", "node1, node2, node3 and 2 others joined · gamma was offline for a while");
         assertThat(browser.count(".membership")).isEqualTo(1);
         browser.click(".membership .line");
         Await.until("each is shown", () -> browser.count(".membership") == 8);
@@ -188,7 +184,7 @@ class PageReadingTest extends PageInBrowser {
         browser.awaitText("#title", "epsilon");
         assertThat(browser.run("const it = document.getElementById('draft'); return it.disabled + it.placeholder")
                         .asText())
-                .isEqualTo("trueNothing can be delivered to epsilon any more.");
+                .isEqualTo("trueMessages can no longer be delivered to epsilon.");
     }
 
     @Test

@@ -19,7 +19,7 @@ class PageRoomsTest extends PageInBrowser {
         ((ObjectNode) daemon.members.at("/members/3")).put("rooms", false);
         open();
         browser.click(".add");
-        browser.awaitText("#room .members", "its chat is too old for rooms");
+        browser.awaitText("#room .members", "Needs a newer weft-chat for rooms");
         assertThat(browser.count("#room .members input:disabled")).isEqualTo(2);
         daemon.refuse("there is a room called 'ops' already: write there, or choose another name");
         browser.type("ops");
@@ -31,7 +31,7 @@ class PageRoomsTest extends PageInBrowser {
         browser.awaitText("#title", "#ops");
         assertThat(posted("/v1/rooms").path("members")).hasSize(1);
         browser.type("among us" + Browser.ENTER);
-        browser.awaitText(".own .marktext", "stored by 1 of 2, not yet by gamma");
+        browser.awaitText(".own .marktext", "Delivered to 1 of 2 · waiting for gamma");
         assertThat(posted("/v1/direct").path("to").asText()).isEqualTo("room-ops");
         browser.press(Browser.ALT, Browser.UP);
         browser.awaitText("#title", "Everyone");

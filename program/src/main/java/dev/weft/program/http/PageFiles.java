@@ -41,7 +41,7 @@ public record PageFiles(
     private static final int ETAG_BYTES = 12;
 
     /** Assets shared by all programs' pages, stored next to this class. */
-    public static final List<String> SHARED_ASSETS = List.of("base.css", "dom.js", "session.js");
+    public static final List<String> SHARED_ASSETS = List.of("base.css", "copy.js", "dom.js", "session.js", "time.js");
 
     public PageFiles {
         assets = List.copyOf(assets);

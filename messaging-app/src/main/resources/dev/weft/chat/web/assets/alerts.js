@@ -26,9 +26,9 @@ export class Alerts {
     });
     parts.here.addEventListener('click', () => void this.#switchHere());
     parts.quiet.append(
-      button('choice', () => this.#quiet({ quiet: true, minutes: 60 }), 'For an hour'),
+      button('choice', () => this.#quiet({ quiet: true, minutes: 60 }), 'For 1 hour'),
       button('choice', () => this.#quiet({ quiet: true, minutes: untilMorning() }), 'Until tomorrow'),
-      button('choice', () => this.#quiet({ quiet: true }), 'Until I end it'),
+      button('choice', () => this.#quiet({ quiet: true }), 'Until I turn it off'),
     );
     parts.loud.addEventListener('click', () => this.#quiet({ quiet: false }));
   }
@@ -65,6 +65,7 @@ export class Alerts {
     try {
       this.prefer(await api.quiet(wish));
     } catch (error) {
+      this.#parts.dialog.close();
       this.#failed(error);
     }
   }
@@ -77,12 +78,12 @@ export class Alerts {
     open.title = isQuiet ? 'Notifications: do not disturb' : 'Notifications';
     quiet.hidden = isQuiet;
     loud.hidden = !isQuiet;
-    say(loud, until ? `Quiet until ${momentOf(until)}: end it now` : 'Quiet: end it now');
+    say(loud, until ? `Paused until ${momentOf(until)}: resume now` : 'Paused: resume now');
     here.hidden = globalThis.Notification === undefined || Notification.permission === 'denied';
     here.ariaPressed = `${this.#isOnHere}`;
-    say(here, this.#isOnHere ? 'On: switch them off here' : 'Switch them on');
-    say(state, here.hidden ? 'This browser does not allow them for this page; its settings do.'
-      : 'You get one when a message was not read anywhere a moment after it came.');
+    say(here, this.#isOnHere ? 'Turn off' : 'Turn on');
+    say(state, here.hidden ? 'Notifications are blocked for this page. Allow them in your browser\'s settings.'
+      : 'Notifies you of messages that you have not read elsewhere.');
   }
 }
 

@@ -10,6 +10,9 @@ export const takeToken = () => session.takeToken();
 export const hasToken = () => session.token !== null;
 export const request = (method, path, options) => session.request(method, path, options);
 
+/** Why a request failed, for the user. Fetch reports a lost connection as a TypeError. */
+export const reasonOf = (error) => (error instanceof TypeError ? 'weft-chat is not responding' : error.message);
+
 async function read(path, parameters = {}) {
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries(parameters)) {
@@ -29,7 +32,7 @@ export const markRead = (upTo, whose) => request('POST', '/v1/read', { body: { u
 /** Operations on a message, which name it by its id. A reaction is toggled. */
 export const react = (id, emoji) => post(`/v1/messages/${encodeURIComponent(id)}/react`, { emoji });
 export const edit = (id, text) => post(`/v1/messages/${encodeURIComponent(id)}/edit`, { text });
-export const takeBack = (id) => post(`/v1/messages/${encodeURIComponent(id)}/delete`, {});
+export const remove = (id) => post(`/v1/messages/${encodeURIComponent(id)}/delete`, {});
 
 export const rooms = () => read('/v1/rooms');
 const post = async (path, body) => (await request('POST', path, { body })).json();
@@ -81,7 +84,7 @@ export function upload(file, name, progress) {
     sending.setRequestHeader('Content-Type', 'application/octet-stream');
     sending.responseType = 'json';
     sending.upload.onprogress = ({ loaded }) => progress(loaded);
-    sending.onerror = () => reject(new Error('the daemon did not take it'));
+    sending.onerror = () => reject(new Error('the upload failed'));
     sending.onload = () => (sending.status === 201 ? resolve(sending.response)
       : reject(new Refused(sending.status, sending.response?.detail ?? `answer ${sending.status}`)));
     sending.send(file);

@@ -4,13 +4,15 @@ import { Alerts } from './alerts.js';
 import * as api from './api.js';
 import { banners } from './banners.js';
 import { Composer } from './composer.js';
-import { GROUP } from './conversation.js';
+import { GROUP, SIGN } from './conversation.js';
 import { byId, paced, say } from './dom.js';
 import { explain } from './explain.js';
+import { summary } from './files.js';
 import { Finder } from './finder.js';
 import { Mention } from './mention.js';
 import { People, hasChat, isMuted, isThere, unreadOfGroup } from './people.js';
-import { PersonDialog, SIGN } from './persons.js';
+import { PersonDialog } from './persons.js';
+import { addressOf, moveTo, place } from './place.js';
 import { DRAW_PAUSE_MILLIS, Reader } from './reader.js';
 import { RoomDialog, roomMembers, roomName } from './rooms.js';
 import { followTogether } from './shared.js';
@@ -25,18 +27,14 @@ let bannersShown = '';
 let alarm = null;
 
 const timeline = new Timeline(byId('items'), {
-  open: (item) => void explain(byId('explain'), item),
-  answer: (item) => composer.answer([item.id, `${whoOf(item.author)}: ${(item.replyTo?.answer ?? item.text).split('\n')[0]}`]),
-  edit: (item) => {
-    const begin = (first) => composer.edit(first, first.words ?? first.replyTo?.answer ?? first.text);
-    if (item.continues) void api.explain(item.continues).then((told) => begin(told.item)).catch(failed);
-    else begin(item);
-  },
-  takeBack: (item) => confirm('Delete this message for everyone?') && void api.takeBack(item.id).catch(failed),
-  react: (item, emoji) => void api.react(item.id, emoji).catch(failed),
-  want: (hash) => void api.wantFile(hash).catch(failed),
-  drop: (hash) => void api.dropFile(hash).catch(failed),
-  lead: (id) => void api.explain(id).then(({ item }) => goTo(item)).catch(failed),
+  open: (item) => void explain(byId('explain'), item, addressOf(conversationOf(item), item.id)),
+  answer: (item) => composer.reply(item.id, `${whoOf(item.author)}: ${summary(item).split('\n')[0]}`),
+  edit: (item) => void edit(item).catch(couldNot('edit the message')),
+  remove: (item) => confirm('Delete this message for everyone?') && void api.remove(item.id).catch(couldNot('delete the message')),
+  react: (item, emoji) => void api.react(item.id, emoji).catch(couldNot('react')),
+  want: (hash) => void api.wantFile(hash).catch(couldNot('download the file')),
+  drop: (hash) => void api.dropFile(hash).catch(couldNot('remove the file')),
+  lead: (id) => void api.explain(id).then(({ item }) => goTo(item)).catch(couldNot('show the message')),
 });
 const reader = new Reader({ log: byId('log'), newest: byId('newest'), timeline, failed });
 const people = new People(byId('people'), (whose) => void choose(whose), {
@@ -53,15 +51,13 @@ const composer = new Composer(
   {
     form: byId('composer'), draft: byId('draft'), send: byId('send'), reach: byId('reach'), length: byId('length'), refused: byId('refused'),
     attached: { list: byId('attached'), pick: byId('attach'), input: byId('attach-input'), drop: document.body, draft: byId('draft') },
-    answering: byId('answering'), answeringWhat: byId('answering-what'), unanswer: byId('unanswer'),
+    answering: byId('answering'), answeringWhat: byId('answering-what'), unanswer: byId('unanswer'), outbox: byId('outbox'),
   },
-  async (whose, text, [answered, , isEdit] = []) => {
-    const item = isEdit ? await api.edit(answered, text) : await api.send(whose, text, answered);
-    finder.close();
-    if (!whose.startsWith(SIGN)) await reader.sent(item);
-    // The first message to a person makes the conversation.
-    else if (item.room) await changed({ members: [], ...item.room });
-    else await choose(item.to.chatId);
+  async ({ whose, text, files, reply, editOf }) => {
+    const item = editOf ? await api.edit(editOf.id, text)
+      : await api.send(whose, [text, ...files.map((file) => file.link)].filter(Boolean).join('\n'), reply?.id);
+    // The user may have moved on meanwhile.
+    if (!editOf && whose === reader.whose) void reader.sent(item);
   },
 );
 
@@ -70,12 +66,12 @@ const alerts = new Alerts(
     open: byId('bell'), dialog: byId('alerts'), state: byId('alerts-state'), here: byId('alerts-here'),
     quiet: byId('alerts-quiet'), loud: byId('alerts-loud'),
   },
-  { choose: (whose) => void choose(whose), failed },
+  { choose: (whose) => void choose(whose), failed: couldNot('change the notifications') },
 );
 new Mention(byId('draft'), byId('mentions'), () => [
   ['all', 'everyone'],
   ...new Map(state.members.filter((member) => !member.self && !member.yours && hasChat(member) && isThere(member) && isHere(member))
-    .map((member) => [whoOf(member), member.person ? `at ${nameOf(member)}` : memberState(member)[1]])),
+    .map((member) => [whoOf(member), member.person ? `on ${nameOf(member)}` : memberState(member)[1]])),
 ]);
 
 /** In a room only its members can be called. */
@@ -85,19 +81,34 @@ function isHere(member) {
 }
 
 function failed(error) {
-  if (error instanceof api.Refused && error.status === 401) lock('The token of this browser is no longer valid.');
+  if (error instanceof api.Refused && error.status === 401) lock('This browser\'s token is no longer valid.');
   else if (!(error instanceof TypeError)) console.warn(error);
+}
+
+/** Reports the failure of something that the user asked for. */
+function couldNot(what) {
+  return (error) => {
+    failed(error);
+    composer.refuse(`Could not ${what}: ${api.reasonOf(error)}`);
+  };
+}
+
+/** The first part of a long text has the words of all parts. */
+async function edit(item) {
+  const { whose } = reader;
+  const first = item.continues ? (await api.explain(item.continues)).item : item;
+  if (whose === reader.whose) composer.edit(first.id, first.words ?? first.replyTo?.answer ?? first.text);
 }
 
 // ---- what is shown -------------------------------------------------------------------------------
 
 function draw() {
   const { status, members, rooms } = state;
-  const whose = reader.whose ?? GROUP;
+  const whose = reader.whose ?? place().whose;
   people.draw({ members, rooms, status, current: whose, isRead: reader.isRead });
   say(byId('network'), status?.network?.name ?? '');
-  say(byId('link'), state.connected ? '' : 'offline');
-  drawTitle(whose, members);
+  say(byId('link'), state.connected ? '' : 'Disconnected');
+  if (reader.whose !== null) drawTitle(whose, members);
   drawBanners();
   drawUnread(whose);
   alerts.prefer(status?.preferences);
@@ -108,8 +119,8 @@ function drawUnread(whose) {
   const { status, members, rooms } = state;
   const others = [...rooms.map((room) => room.id), ...members.filter((member) => member.chatId !== undefined).map((member) => member.chatId)];
   const calling = (some) => some.reduce((sum, one) => sum + (isMuted(one, status) ? 0 : unreadOf(one)), 0);
-  const elsewhere = calling([GROUP, ...others].filter((one) => one !== whose));
-  const toRead = elsewhere + (reader.isRead ? 0 : calling([whose]));
+  const elsewhere = calling([GROUP, ...others].filter((one) => !partsOf(whose).includes(one)));
+  const toRead = elsewhere + (reader.isRead ? 0 : calling(partsOf(whose)));
   const sign = status?.mentions > 0 && !(reader.isRead && whose === GROUP) ? '@' : '';
   byId('menu-unread').hidden = elsewhere <= 0;
   say(byId('menu-unread'), `${elsewhere}`);
@@ -117,7 +128,15 @@ function drawUnread(whose) {
   document.title = `${news}${status?.network?.name ?? 'Weft'} chat`;
 }
 
+/** A person's conversation holds the room with that person, and the direct messages with each of their machines. */
+function partsOf(whose) {
+  if (!whose.startsWith(SIGN)) return [whose];
+  const machines = state.members.filter((member) => member.person === whose.slice(SIGN.length));
+  return [roomOf(whose)?.id, ...machines.map((member) => member.chatId)].filter(Boolean);
+}
+
 function unreadOf(whose) {
+  if (whose.startsWith(SIGN)) return partsOf(whose).reduce((sum, part) => sum + unreadOf(part), 0);
   return whose === GROUP ? unreadOfGroup(state.status, state.members) : ((roomOf(whose) ?? memberOf(whose))?.unread ?? 0);
 }
 
@@ -126,65 +145,83 @@ function memberOf(whose) {
 }
 
 function roomOf(whose) {
-  return state.rooms.find((room) => room.id === whose);
+  return state.rooms.find((room) => room.id === whose || (room.with && !room.left && SIGN + room.with === whose));
 }
 
-function drawRoom(room) {
-  const { status } = state;
+/** The room with a person has the same address as that person, which is there before the room is. */
+function usual(whose) {
+  const room = roomOf(whose);
+  return room?.with && !room.left ? SIGN + room.with : whose;
+}
+
+function conversationOf(item) {
+  if (item.room) return usual(item.room.id);
+  if (item.kind !== 'direct') return GROUP;
+  const other = item.author?.self ? item.to : item.author;
+  return other.person && !other.yours ? SIGN + other.person : other.chatId;
+}
+
+/** Aims the text box, unless this machine can no longer send anything. */
+function aim(whose, to, reach) {
+  const out = state.status?.self?.out;
+  if (out) composer.close(whose, `You cannot send messages: ${out}.`);
+  else composer.aim(whose, to, reach);
+}
+
+const later = (offline) => (offline > 0 ? `${count(offline, 'offline machine')} will get it later.` : '');
+
+function drawRoom(whose, room) {
   const inside = room.members.map((member) => member.chatId);
   const others = state.members.filter((member) => !member.self && inside.includes(member.chatId) && isThere(member));
   const reached = others.filter((member) => memberState(member)[0] === 'alive' && member.rooms !== false).length;
   say(byId('title'), roomName(room));
-  say(byId('subtitle'), room.with ? `at all machines of ${room.with} and yours, which alone can read it` : `${roomMembers(room)} · only members can read it`);
+  say(byId('subtitle'), room.with ? `Private to you and ${room.with}, on all your machines` : `Private to ${roomMembers(room)}`);
   say(byId('room-members'), room.with ? 'Machines' : 'Members');
-  if (room.left) composer.close(room.id, `You ${room.removed ? 'were removed from' : 'have left'} this room. Its members can add you again.`);
-  else if (status?.self?.out) composer.close(room.id, `Nothing that is written here reaches anybody: ${status.self.out}.`);
-  else composer.aim(room.id, `Write to ${roomName(room)}`, others.length > reached ? `Reaches ${reached} of ${others.length} now, the others later.` : '');
+  if (room.left) composer.close(whose, `You ${room.removed ? 'were removed from' : 'have left'} this room. Its members can add you again.`);
+  else aim(whose, roomName(room), later(others.length - reached));
 }
 
 function drawTitle(whose, members) {
-  const { status } = state;
-  const muted = isMuted(whose, status);
+  const room = roomOf(whose);
+  const muted = isMuted(room?.id ?? whose, state.status);
   byId('mute').ariaPressed = `${muted}`;
   say(byId('mute'), muted ? 'Muted' : 'Mute');
-  byId('mute').title = muted ? 'Only mentions call you; click to be told of everything' : 'Be told of mentions only';
-  const room = roomOf(whose);
+  byId('mute').title = muted ? 'Only mentions notify you. Click to unmute.' : 'Notify only for mentions';
   const isPerson = whose.startsWith(SIGN);
-  byId('mute').hidden = isPerson;
+  byId('mute').hidden = isPerson && !room;
   byId('room-members').hidden = !isPerson && (!room || room.left);
   if (room) {
-    drawRoom(room);
-    return;
-  }
-  if (isPerson) {
+    drawRoom(whose, room);
+  } else if (isPerson) {
     const person = whose.slice(SIGN.length);
     say(byId('title'), person);
-    say(byId('subtitle'), `at all machines of ${person}`);
+    say(byId('subtitle'), `Private to you and ${person}, on all your machines`);
     say(byId('room-members'), 'Machines');
-    composer.aim(whose, `Write to ${person}`, '');
-    return;
-  }
-  if (whose === GROUP) {
+    aim(whose, person, '');
+  } else if (whose === GROUP) {
     const there = members.filter((member) => !member.self && isThere(member) && hasChat(member));
     const reached = there.filter((member) => memberState(member)[0] === 'alive').length;
-    const others = there.length;
     say(byId('title'), 'Everyone');
-    const known = others === 0 ? 'Nobody else has a chat here yet' : `${reached} of ${count(others, 'other')} reachable`;
-    say(byId('subtitle'), status ? known : '');
-    const out = status?.self?.out;
-    if (out) composer.close(GROUP, `Nothing that is written here reaches anybody: ${out}.`);
-    else composer.aim(GROUP, 'Write to everyone', others > reached ? `Reaches ${reached} of ${others} now, the others later.` : '');
+    say(byId('subtitle'), there.length === 0 ? 'No one else is here yet' : `${reached} of ${count(there.length, 'other')} online`);
+    aim(GROUP, 'Everyone', later(there.length - reached));
+  } else {
+    drawMachine(whose, memberOf(whose));
+  }
+}
+
+function drawMachine(whose, member) {
+  if (!member) {
+    say(byId('title'), 'Unknown conversation');
+    say(byId('subtitle'), '');
+    composer.close(whose, 'This machine knows no such room or member.');
     return;
   }
-  const member = memberOf(whose);
   const name = whereOf(member);
-  const [kind, words] = member ? memberState(member) : ['gone', 'no longer a member'];
+  const [kind, words] = memberState(member);
   say(byId('title'), name);
-  say(byId('subtitle'), `${words} · sealed: only this machine and ${name} can read it`);
-  const out = status?.self?.out;
-  if (kind === 'gone') composer.close(whose, `Nothing can be delivered to ${name} any more.`);
-  else if (out) composer.close(whose, `Nothing that is written here reaches anybody: ${out}.`);
-  else composer.aim(whose, `Write to ${name} alone`, kind === 'alive' ? '' : `Waits here until ${name} can be reached.`);
+  say(byId('subtitle'), `${words} · Private to this machine and ${name}`);
+  if (kind === 'gone') composer.close(whose, `Messages can no longer be delivered to ${name}.`);
+  else aim(whose, name, kind === 'alive' ? '' : `Messages are queued until ${name} is back online.`);
 }
 
 function drawBanners() {
@@ -216,7 +253,10 @@ function lock(why) {
 
 // ---- where the reader goes -----------------------------------------------------------------------
 
-async function choose(whose) {
+/** `isNew` is false when the address leads here already. */
+async function choose(wanted, isNew = true) {
+  const whose = usual(wanted);
+  moveTo(whose, null, isNew);
   openMenu(false);
   finder.close();
   const shown = reader.show(whose, unreadOf(whose));
@@ -225,12 +265,27 @@ async function choose(whose) {
   await shown;
 }
 
-async function goTo(item) {
-  const whose = item.room ? item.room.id : item.kind !== 'direct' ? GROUP : item.author?.self ? item.to?.chatId : item.author?.chatId;
+async function goTo(item, isNew = true) {
+  const whose = conversationOf(item);
+  moveTo(whose, item.id, isNew);
   finder.close();
   const shown = reader.showAt(whose, item);
   draw();
   await shown;
+}
+
+/** Shows what the address names. The conversation comes first, so that the text box never points anywhere else. */
+async function followAddress() {
+  const { whose, message } = place();
+  void choose(whose, false);
+  if (message === null) return;
+  const here = location.href;
+  try {
+    const { item } = await api.explain(message);
+    if (location.href === here) await goTo(item, false);
+  } catch (error) {
+    couldNot('show the message')(error);
+  }
 }
 
 /** Who is in a conversation: machines of a person, or members of a room. */
@@ -277,9 +332,14 @@ function pressed(event) {
   } else if (!writing && event.key === '?') {
     byId('keys').showModal();
   } else if (event.key === 'Escape') {
+    const isBusy = finder.open || byId('app').classList.contains('menu-open');
     finder.close();
     openMenu(false);
-    composer.focus();
+    if (isBusy || event.isComposing) composer.focus();
+    else composer.cancel();
+  } else if (event.key === 'ArrowUp' && event.target === byId('draft') && event.target.value === '') {
+    event.preventDefault();
+    reader.step(-1);
   }
 }
 
@@ -310,18 +370,18 @@ async function refresh() {
 
 async function reload() {
   await refresh();
-  if (reader.whose === null) await reader.show(GROUP, unreadOf(GROUP));
+  if (reader.whose === null) await followAddress();
   else await reader.again();
   draw();
 }
 
 async function toggleMute() {
-  const whose = reader.whose ?? GROUP;
+  const whose = roomOf(reader.whose)?.id ?? reader.whose ?? GROUP;
   try {
     state.status = { ...state.status, preferences: await api.mute(whose, !isMuted(whose, state.status)) };
     draw();
   } catch (error) {
-    failed(error);
+    couldNot('change the notifications')(error);
   }
 }
 
@@ -352,7 +412,9 @@ function start() {
   for (const dialog of document.querySelectorAll('dialog')) {
     dialog.addEventListener('click', (event) => event.target === dialog && dialog.close());
   }
-  composer.aim(GROUP, 'Write to everyone', '');
+  // A new token after the "#" reloads the page instead.
+  addEventListener('popstate', () => reader.whose !== null && location.hash === '' && void followAddress());
+  composer.aim(place().whose, place().whose === GROUP ? 'Everyone' : 'this conversation', '');
   if (!matchMedia('(pointer: coarse)').matches) composer.focus();
   void followTogether({
     opened: (resumed) => {
@@ -371,4 +433,4 @@ for (const name of ['focus', 'blur']) addEventListener(name, () => state.status 
 addEventListener('hashchange', () => api.takeToken() && location.reload());
 api.takeToken();
 if (api.hasToken()) start();
-else lock('This browser has not been let in yet.');
+else lock('This browser is not signed in yet.');

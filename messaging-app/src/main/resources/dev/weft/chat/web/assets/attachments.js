@@ -3,6 +3,7 @@
 import * as api from './api.js';
 import { button, el, isolated } from './dom.js';
 import { size } from './files.js';
+import { keep, kept } from './kept.js';
 
 const MOST = 10;
 
@@ -42,20 +43,29 @@ export class Attachments {
   }
 
   #of(whose) {
-    return this.#byConversation.get(whose) ?? [];
+    if (!this.#byConversation.has(whose)) this.#byConversation.set(whose, kept(`files-${whose}`, []));
+    return this.#byConversation.get(whose);
+  }
+
+  /** The daemon has those that are ready, so they survive a reload. */
+  #set(whose, all) {
+    const ready = all.filter((one) => one.link !== null);
+    this.#byConversation.set(whose, all);
+    keep(`files-${whose}`, ready.length === 0 ? null : ready);
+    this.#draw();
+    this.#changed();
   }
 
   /** Whether the daemon has all of them now. */
   async add(files) {
     const all = this.#of(this.#whose);
-    this.#byConversation.set(this.#whose, all);
-    const taken = files.slice(0, MOST - all.length).map((file) => this.#give(file, all));
+    const taken = files.slice(0, MOST - all.length).map((file) => this.#give(file, all, this.#whose));
     this.#draw();
     this.#changed();
     return (await Promise.all(taken)).length === files.length && all.every((one) => one.link !== null);
   }
 
-  async #give(file, all) {
+  async #give(file, all, whose) {
     const one = { name: file.name || 'picture.png', size: file.size, done: 0, link: null, problem: '' };
     all.push(one);
     try {
@@ -66,41 +76,39 @@ export class Attachments {
     } catch (error) {
       one.problem = error.message;
     }
-    this.#draw();
-    this.#changed();
+    this.#set(whose, this.#of(whose));
   }
 
-  isEmpty(whose) {
-    return this.#of(whose).length === 0;
+  get isEmpty() {
+    return this.#of(this.#whose).length === 0;
   }
 
   /** Whether all can go. */
-  isReady(whose) {
-    return this.#of(whose).every((one) => one.link !== null);
+  get isReady() {
+    return this.#of(this.#whose).every((one) => one.link !== null);
   }
 
-  /** What stands for them in a text. */
-  links(whose) {
-    return this.#of(whose).map((one) => one.link);
+  /** Removes and returns the files; the `link` of each stands for it in a text. */
+  take() {
+    const all = this.#of(this.#whose);
+    this.#set(this.#whose, []);
+    return all;
   }
 
-  clear(whose) {
-    this.#byConversation.delete(whose);
-    this.#draw();
+  putBack(files) {
+    this.#set(this.#whose, files);
   }
 
   #draw() {
     const all = this.#of(this.#whose);
     this.#list.hidden = all.length === 0;
     this.#list.replaceChildren(...all.map((one) => {
-      const state = one.problem || (one.link ? size(one.size) : `${Math.floor((100 * one.done) / Math.max(1, one.size))} %`);
+      const state = one.problem || (one.link ? size(one.size) : `${Math.floor((100 * one.done) / Math.max(1, one.size))}%`);
       const drop = button('plain', () => {
-        this.#byConversation.set(this.#whose, all.filter((other) => other !== one));
-        this.#draw();
-        this.#changed();
+        this.#set(this.#whose, all.filter((other) => other !== one));
         this.#draft.focus();
       }, '✕');
-      drop.ariaLabel = `Do not send ${one.name}`;
+      drop.ariaLabel = `Remove ${one.name}`;
       return el('li', one.problem ? 'over' : '', isolated(one.name, 'name'), ' ', el('span', 'state', state), drop);
     }));
   }

@@ -1,71 +1,71 @@
-// Where messages are written. Each conversation keeps its own draft, and a message that was refused stays.
+// The text box. Each conversation keeps its own draft, and an edit has a text of its own, so it never replaces the draft.
 
 import { Attachments } from './attachments.js';
-import { say } from './dom.js';
+import { button, isolated, say } from './dom.js';
+import { keep, kept } from './kept.js';
+import { Outbox } from './outbox.js';
 import { MAX_PARTS, MAX_TEXT_BYTES, bytes } from './words.js';
 
 /** A text of that size always fits into as many messages as may go at once. */
 const MOST_BYTES = MAX_PARTS * MAX_TEXT_BYTES / 2;
-/** Drafts outlive a reload, in this tab alone. */
-const DRAFT = 'weft-chat-draft-';
-const TERMINAL_COMMAND = /^\s*\/(dm|msg|to|room|leave)\s/i;
+const COMMAND = /^\s*(\/[a-z]+)(\s|$)/i;
+/** `reply` is { id, label }, and `edit` is { id, label, text }. */
+const EMPTY = { text: '', reply: null, edit: null };
 
 export class Composer {
   #parts;
-  #send;
-  #drafts = new Map();
-  /** What is answered, or edited, in each conversation: [id, words, is it edited?]. */
-  #answered = new Map();
-  /** A text that looks like a command of the terminal, and is sent when that is asked for twice. */
-  #doubted = null;
-  #whose = null;
-  #busy = false;
+  #outbox;
   #attached;
+  #whose = null;
+  #to = '';
+  #isUploadingText = false;
   #able = true;
 
-  /** `send(whose, text, answered)` returns a promise; what it throws is shown. */
+  /** `send(message)` returns a promise; see Outbox. */
   constructor(parts, send) {
     this.#parts = parts;
-    this.#send = send;
     this.#attached = new Attachments(parts.attached, () => this.#changed());
+    this.#outbox = new Outbox(parts.outbox, { send, takeBack: (message) => this.#takeBack(message) });
     parts.form.addEventListener('submit', (event) => {
       event.preventDefault();
-      void this.#submit();
+      this.#submit();
     });
-    parts.unanswer.addEventListener('click', () => this.answer(null));
+    parts.unanswer.addEventListener('click', () => this.cancel());
     parts.draft.addEventListener('input', () => {
-      this.#keep(this.#whose, parts.draft.value);
-      this.#changed();
+      const { edit } = this.#draft();
+      const text = parts.draft.value;
+      this.#update(edit ? { edit: { ...edit, text } } : { text });
     });
     parts.draft.addEventListener('keydown', (event) => {
       // On a phone the enter key makes a new line, and the button sends.
       const sends = event.key === 'Enter' && !event.shiftKey && !event.isComposing && !matchMedia('(pointer: coarse)').matches;
       if (sends || (event.key === 'Enter' && (event.ctrlKey || event.metaKey))) {
         event.preventDefault();
-        void this.#submit();
+        this.#submit();
       }
     });
   }
 
   /** Shows a conversation in which nothing can be written any more, and why. */
   close(whose, why) {
-    this.aim(whose, why, '', true);
+    this.aim(whose, '', '', why);
   }
 
-  /** Writes to somebody else from now on; says to whom, and what that means just now. */
-  aim(whose, placeholder, reach, closed = false) {
+  /** Writes to `whose` from now on. `to` is its name, and `reach` says what will happen to a message right now. */
+  aim(whose, to, reach, whyClosed = '') {
     const { draft } = this.#parts;
-    draft.disabled = closed;
-    if (whose !== this.#whose) {
-      this.#whose = whose;
-      draft.value = this.#kept(whose);
-      this.#refuse('');
-      this.#changed();
-      this.#drawAnswered();
+    const isOther = whose !== this.#whose;
+    const isChanged = isOther || draft.disabled !== (whyClosed !== '');
+    draft.disabled = whyClosed !== '';
+    draft.placeholder = whyClosed || `Message ${to}`;
+    say(this.#parts.reach, reach);
+    this.#to = to;
+    this.#whose = whose;
+    if (isOther) {
+      this.refuse('');
       this.#attached.aim(whose);
     }
-    draft.placeholder = placeholder;
-    say(this.#parts.reach, reach);
+    if (isChanged) this.#update({});
   }
 
   /** Whether anything can be sent at all. */
@@ -78,103 +78,102 @@ export class Composer {
     this.#parts.draft.focus();
   }
 
-  /** What is written next in this conversation answers a message: its id, and words for it. Null: it does not. */
-  answer(message) {
-    if (message === null) this.#answered.delete(this.#whose);
-    else this.#answered.set(this.#whose, message);
-    this.#drawAnswered();
+  /** The next message in this conversation is a reply. */
+  reply(id, label) {
+    this.#update({ reply: { id, label: `Reply to ${label}` }, edit: null });
     this.focus();
   }
 
-  /** The own message says what is written next. */
-  edit(item, text) {
-    this.#parts.draft.value = text;
-    this.#keep(this.#whose, text);
-    this.answer([item.id, `Edit: ${text.split('\n')[0]}`, true]);
+  edit(id, text) {
+    this.#update({ edit: { id, label: `Edit: ${text.split('\n')[0]}`, text } });
+    this.focus();
+  }
+
+  /** Ends the edit, which brings the draft back; or else the reply. */
+  cancel() {
+    this.#update(this.#draft().edit ? { edit: null } : { reply: null });
+    this.focus();
+  }
+
+  /** Says above the text box why something was not done; an empty text removes the notice. */
+  refuse(text, ...actions) {
+    this.#parts.refused.hidden = text === '';
+    this.#parts.refused.replaceChildren(isolated(text), ...actions);
+  }
+
+  #draft(whose = this.#whose) {
+    return kept(`composer-${whose}`, EMPTY);
+  }
+
+  #update(changes, whose = this.#whose) {
+    const { text, reply, edit } = { ...this.#draft(whose), ...changes };
+    keep(`composer-${whose}`, text === '' && !reply && !edit ? null : { text, reply, edit });
+    if (whose !== this.#whose) return;
+    const { draft, answering, answeringWhat, send } = this.#parts;
+    if (draft.value !== (edit?.text ?? text)) draft.value = edit?.text ?? text;
+    answering.hidden = !edit && !reply;
+    say(answeringWhat, (edit ?? reply)?.label ?? '');
+    say(send, edit ? 'Save' : 'Send');
+    this.#parts.form.classList.toggle('editing', edit !== null);
     this.#changed();
   }
 
-  #drawAnswered() {
-    const [, text] = this.#answered.get(this.#whose) ?? [];
-    this.#parts.answering.hidden = text === undefined;
-    say(this.#parts.answeringWhat, text ?? '');
-  }
-
-  #keep(whose, text) {
-    if (whose === null) return;
-    this.#drafts.set(whose, text);
-    try {
-      if (text === '') sessionStorage.removeItem(DRAFT + whose);
-      else sessionStorage.setItem(DRAFT + whose, text);
-    } catch {
-      // Storage is full or switched off: the draft lasts as long as the page.
-    }
-  }
-
-  #kept(whose) {
-    try {
-      return this.#drafts.get(whose) ?? sessionStorage.getItem(DRAFT + whose) ?? '';
-    } catch {
-      return '';
-    }
-  }
-
-  async #submit() {
-    const { draft } = this.#parts;
-    const written = draft.value;
+  /** Empties the box at once, so that whatever is typed next is a new message however slow the daemon is. */
+  #submit(isLiteral = false) {
+    if (this.#parts.send.disabled || this.#isUploadingText) return;
     const whose = this.#whose;
-    if (this.#parts.send.disabled || this.#busy) return;
-    if (bytes(written) > MOST_BYTES) {
-      await this.#becomeFile(whose, written);
-      return;
+    const { text, reply, edit } = this.#draft();
+    const command = isLiteral ? undefined : COMMAND.exec(edit?.text ?? text)?.[1];
+    if (this.#outbox.isFull) {
+      this.refuse('Not sent: too many messages are waiting. Retry or discard some first.');
+    } else if (command) {
+      this.refuse(`Not sent: commands such as ${command} work only in the terminal. Here, select a conversation or point at a message. `,
+        button('choice', () => {
+          this.#submit(true);
+          this.focus();
+        }, 'Send as text'));
+    } else if (edit) {
+      this.refuse('');
+      this.#update({ edit: null });
+      this.#outbox.add({ whose, to: this.#to, text: edit.text.trimEnd(), files: [], reply: null, editOf: edit });
+    } else if (bytes(text) > MOST_BYTES) {
+      void this.#becomeFile(whose, text);
+    } else {
+      const files = this.#attached.take();
+      this.refuse('');
+      this.#update(EMPTY);
+      this.#outbox.add({ whose, to: this.#to, text: text.trimEnd(), files, reply, editOf: null });
     }
-    const text = [written.trimEnd(), ...this.#attached.links(whose)].filter(Boolean).join('\n');
-    if (TERMINAL_COMMAND.test(text) && this.#doubted !== text) {
-      this.#doubted = text;
-      this.#refuse('Not sent: such commands work in the terminal alone. Here, choose a name in the list to write to it. To say this text as it is, send it again.');
-      return;
-    }
-    this.#busy = true;
-    try {
-      await this.#send(whose, text, this.#answered.get(whose));
-      this.#answered.delete(whose);
-      this.#attached.clear(whose);
-      this.#drawAnswered();
-      if (this.#kept(whose) === written) this.#keep(whose, '');
-      if (this.#whose === whose) draft.value = this.#kept(whose);
-      this.#refuse('');
-    } catch (error) {
-      this.#refuse(`Not sent: ${error.message}`);
-    } finally {
-      this.#busy = false;
-      this.#changed();
-    }
+  }
+
+  /** A message that failed returns to the box, unless that would mix it with something else. */
+  #takeBack({ whose, text, files, reply, editOf, problem }) {
+    const now = this.#draft();
+    if (whose !== this.#whose || now.text !== '' || now.reply || now.edit || !this.#attached.isEmpty) return false;
+    this.#attached.putBack(files);
+    this.#update(editOf ? { edit: editOf } : { text, reply });
+    this.refuse(problem);
+    return true;
   }
 
   /** A text that is too long for messages stays in the draft until it is safe as a file. */
   async #becomeFile(whose, written) {
-    this.#busy = true;
+    this.#isUploadingText = true;
     const isTaken = await this.#attached.add([new File([written], 'text.txt')]);
-    this.#busy = false;
-    if (!isTaken || this.#kept(whose) !== written) return;
-    this.#keep(whose, '');
-    if (this.#whose === whose) this.#parts.draft.value = '';
-    this.#changed();
-  }
-
-  #refuse(text) {
-    this.#parts.refused.hidden = text === '';
-    say(this.#parts.refused, text);
+    this.#isUploadingText = false;
+    const { text } = this.#draft(whose);
+    if (isTaken && text.startsWith(written)) this.#update({ text: text.slice(written.length) }, whose);
   }
 
   #changed() {
     const { draft, send, length } = this.#parts;
     const text = draft.value.trimEnd();
     const size = bytes(text);
-    const isNothing = text === '' && this.#attached.isEmpty(this.#whose);
-    send.disabled = isNothing || !this.#attached.isReady(this.#whose) || draft.disabled || !this.#able;
-    say(length, size > MOST_BYTES ? 'Too long for messages: goes as a file'
-      : size > MAX_TEXT_BYTES ? 'A long text: goes as several messages' : '');
+    const isEdit = this.#draft().edit !== null;
+    const isSendable = isEdit ? text !== '' : (text !== '' || !this.#attached.isEmpty) && this.#attached.isReady;
+    send.disabled = !isSendable || draft.disabled || !this.#able;
+    say(length, size > MOST_BYTES && !isEdit ? 'Too long for a message: it will be attached as a file'
+      : size > MAX_TEXT_BYTES ? 'Long text: it will be sent in several parts' : '');
     draft.style.height = 'auto';
     draft.style.height = `${draft.scrollHeight}px`;
   }

@@ -4,9 +4,15 @@
 const MAX_ITEMS = 600;
 
 export const GROUP = 'group';
+/** Before a person's name, it stands for the conversation with all of that person's machines. */
+export const SIGN = '@';
 
-/** Whether an item belongs to a conversation: "group", the chat id of one other, or the id of a room. */
+/** Whether an item belongs to a conversation: "group", a person, the chat id of one machine, or the id of a room. */
 export function belongs(item, whose) {
+  if (whose.startsWith(SIGN)) {
+    const other = item.author?.self ? item.to : item.author;
+    return whose.slice(SIGN.length) === (item.kind === 'direct' ? other?.person : item.room?.with);
+  }
   if (item.room) return item.room.id === whose;
   if (item.kind !== 'direct') return whose === GROUP;
   return item.author?.chatId === whose || item.to?.chatId === whose;
@@ -56,8 +62,8 @@ export class Conversation {
   }
 
   /** Everything up to a place has been read, here or in another face. Returns how many of what is loaded were new. */
-  read(upTo) {
-    const read = this.#sorted.filter((item) => item.unread && item.order <= upTo);
+  read(upTo, whose = this.whose) {
+    const read = this.#sorted.filter((item) => item.unread && item.order <= upTo && belongs(item, whose));
     for (const item of read) this.#byId.set(item.id, { ...item, unread: false });
     this.#sort();
     return read.length;

@@ -1,5 +1,6 @@
 // A dialog with a form that says what was refused.
 
+import { reasonOf } from './api.js';
 import { button, el, isolated } from './dom.js';
 
 export class FormDialog {
@@ -43,7 +44,7 @@ export class FormDialog {
       await act();
     } catch (error) {
       const refused = this.#dialog.querySelector('.refused');
-      refused.textContent = error.message;
+      refused.textContent = reasonOf(error);
       refused.hidden = false;
     }
   }

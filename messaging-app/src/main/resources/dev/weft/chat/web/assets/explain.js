@@ -1,72 +1,59 @@
-// What became of a message: its causal chain, as the daemon recorded it.
+// The details of a message or an event: who wrote it, where it has arrived, and the daemon's record of it.
 
 import * as api from './api.js';
-import { el, isolated } from './dom.js';
+import { copy } from './copy.js';
+import { button, el, isolated } from './dom.js';
+import { summary } from './files.js';
 import * as words from './words.js';
 
-export async function explain(dialog, item) {
-  if (!words.isTalk(item)) {
-    // The daemon has a chain of messages alone; of the rest all that is known is in the item.
-    show(dialog, item, []);
-    if (!dialog.open) dialog.showModal();
-    return;
-  }
-  show(dialog, item, [el('p', 'why', 'One moment …')]);
-  if (!dialog.open) dialog.showModal();
-  try {
-    const told = await api.explain(item.id);
-    show(dialog, told.item ?? item, [chain(told.events ?? [])]);
-  } catch (error) {
-    show(dialog, item, [el('p', 'refused', `The daemon cannot tell: ${error.message}`)]);
-  }
-}
-
-function show(dialog, item, parts) {
-  const title = el('h2', '', heading(item));
+/** `link` is the address of a message. */
+export async function explain(dialog, item, link) {
+  // Only messages have a record; of other items, all that is known is in the item.
+  const isTalk = words.isTalk(item);
+  const record = el('div', '', isTalk ? el('p', 'why', 'Loading …') : null);
+  const main = el('div', '', facts(item));
+  const title = el('h2', '', isTalk ? 'Message details' : item.kind === 'gap' ? 'Missing messages' : 'Event details');
   title.id = 'explain-title';
   const close = el('button', 'send', 'Close');
-  const form = el('form', '', title, facts(item), ...parts, close);
+  const copier = isTalk ? button('choice', () => copy(link, copier, 'Copy link'), 'Copy link') : null;
+  const technical = list([['Signature', item.verified === undefined ? '' : item.verified ? 'Verified' : 'Not verified'],
+    ['Entry', item.entry], ['ID', item.id]]);
+  const form = el('form', '', title, main, el('details', '', el('summary', '', 'Technical details'), technical, record),
+    el('p', 'actions', copier, close));
   form.method = 'dialog';
   dialog.replaceChildren(form);
+  if (!dialog.open) dialog.showModal();
   close.focus();
+  if (!isTalk) return;
+  try {
+    const told = await api.explain(item.id);
+    main.replaceChildren(facts(told.item ?? item));
+    record.replaceChildren(chain(told.events ?? []));
+  } catch (error) {
+    record.replaceChildren(el('p', 'refused', `Could not load the record: ${api.reasonOf(error)}`));
+  }
 }
 
-function heading(item) {
-  return {
-    message: 'What became of this message',
-    direct: 'What became of this direct message',
-    room: 'What became of this message',
-    'room-change': 'What a member signed',
-    gap: 'What is known of this gap',
-    membership: 'What the agent told',
-  }[item.kind] ?? 'What is known of this';
+function list(rows) {
+  return el('dl', 'facts', ...rows.filter(([, value]) => value).flatMap(([name, value]) => [el('dt', '', name), el('dd', '', isolated(value))]));
 }
 
 function facts(item) {
-  const rows = [];
-  const add = (name, value) => {
-    if (value !== undefined && value !== null && value !== '') rows.push(el('dt', '', name), el('dd', '', isolated(`${value}`)));
-  };
-  if (words.isTalk(item)) add('Text', item.text);
-  if (item.kind === 'gap') add('Missing', words.gap(item));
-  if (item.kind === 'membership') add('Event', `${words.nameOf(item.member, '')} ${words.membership(item)}`);
-  for (const { text, until } of item.before ?? []) add(`Until ${words.timeOf(until)}`, text);
-  add('Author', item.kind === 'membership' ? '' : words.whereOf(item.author, ''));
-  add('To', words.whereOf(item.to, ''));
-  add(item.room?.with ? 'With' : 'Room', item.room?.with ?? words.nameOf(item.room, ''));
-  if (words.isTalk(item)) add('Written', words.exactTime(item.at));
-  if (item.kind === 'membership') add('Time', words.exactTime(item.at));
-  add('Signature', item.verified === undefined ? '' : item.verified ? 'checked' : 'not checked');
-  if (item.kind === 'direct' && item.author?.self) add('State', words.directMark(item)[1]);
-  if (item.marks) {
-    add('State', words.groupMark(item.marks)[1]);
-    for (const one of item.marks.missing ?? []) add(`Not ${words.whereOf(one)}`, one.why);
-  }
-  if (item.kind === 'room-change') add('Event', item.text);
-  add('Reason', item.kind === 'gap' ? item.reason : '');
-  add('Entry', item.entry);
-  add('Id', item.id);
-  return el('dl', 'facts', ...rows);
+  const isTalk = words.isTalk(item);
+  const isEvent = item.kind === 'membership';
+  return list([
+    ['Text', isTalk && summary(item)],
+    ['Missing', item.kind === 'gap' && words.gap(item)],
+    ['Event', isEvent ? `${words.nameOf(item.member, '')} ${words.membership(item)}` : item.kind === 'room-change' && item.text],
+    ['Reason', item.reason],
+    ...(item.before ?? []).map(({ text, until }) => [`Until ${words.momentOf(until)}`, summary({ text })]),
+    ['From', !isEvent && words.whereOf(item.author, '')],
+    ['To', words.whereOf(item.to, '')],
+    [item.room?.with ? 'With' : 'Room', item.room?.with ?? words.nameOf(item.room, '')],
+    [isTalk ? 'Sent' : 'Time', (isTalk || isEvent) && words.exactTime(item.at)],
+    ['Status', item.marks ? words.groupMark(item.marks)[1] : item.kind === 'direct' && item.author?.self && words.directMark(item)[1]],
+    ...(item.marks?.missing ?? []).map((one) => [words.whereOf(one), one.why]),
+  ]);
 }
 
 function chain(events) {

@@ -1,7 +1,7 @@
 // Files that messages offer: what they are, how far they have come, and who has them.
 
 import * as api from './api.js';
-import { button, el, isolated } from './dom.js';
+import { button, defused, el, isolated } from './dom.js';
 import { names } from './words.js';
 
 const LINK = /\n?\[[^[\]]{1,200}\]\(weft-file:[0-9a-f]{64}\/\d{1,15}\)/g;
@@ -13,6 +13,12 @@ const UNITS = ['bytes', 'kB', 'MB', 'GB', 'TB'];
 /** A text without the links of its files: these are shown below it. */
 export function wordsOf(text) {
   return text.replace(LINK, '').trimEnd();
+}
+
+/** What a message says, as plain text: its words and the names of its files. */
+export function summary(item) {
+  const text = wordsOf(item.replyTo?.answer ?? item.text ?? '');
+  return defused([text, ...(item.files ?? []).map((file) => file.name)].filter(Boolean).join('\n'));
 }
 
 export function size(bytes) {
@@ -27,7 +33,7 @@ export function size(bytes) {
 
 /** Elements for all files of a message; `want(hash)` when one is to come, `drop(hash)` when it is to go from this machine. */
 export function files(item, { want, drop }) {
-  return (item.files ?? []).map((file) => one(file, item.author?.self === true, item.takenBack ? null : want, drop));
+  return (item.files ?? []).map((file) => one({ ...file, name: defused(file.name) }, item.author?.self === true, item.takenBack ? null : want, drop));
 }
 
 function one(file, own, want, drop) {
@@ -49,7 +55,7 @@ function one(file, own, want, drop) {
 function state(file, own) {
   const percent = Math.floor((100 * file.here) / Math.max(1, file.size));
   const words = {
-    here: '', coming: `downloading, ${percent} %`, waiting: 'waiting for somebody who has it', offered: 'not downloaded', removed: 'removed here', failed: file.problem,
+    here: '', coming: `downloading, ${percent}%`, waiting: 'waiting for a machine that has it', offered: 'not downloaded', removed: 'removed here', failed: file.problem,
   }[file.state] ?? file.state;
   const holders = own ? holding(file) : '';
   return [size(file.size), words, holders].filter(Boolean).join(' · ');
@@ -58,9 +64,9 @@ function state(file, own) {
 /** As with messages: who says to have it, whole and checked. */
 function holding({ storedBy, of }) {
   if (of === 0) return '';
-  if (storedBy.length === 0) return 'nobody else has it yet';
-  if (storedBy.length >= of) return of === 1 ? `${storedBy[0]} has it` : `all ${of} have it`;
-  return `${storedBy.length} of ${of} have it: ${names(storedBy, 2)}`;
+  if (storedBy.length === 0) return 'not downloaded by anyone yet';
+  if (storedBy.length >= of) return `downloaded by ${of === 1 ? storedBy[0] : 'everyone'}`;
+  return `downloaded by ${storedBy.length} of ${of}: ${names(storedBy, 2)}`;
 }
 
 function actions(file, want, drop) {
@@ -79,7 +85,7 @@ function action(file, want) {
     return save;
   }
   if (file.state === 'coming' || !want) return null;
-  return button('choice', () => want(file.hash), ['offered', 'removed'].includes(file.state) ? 'Download' : 'Try again');
+  return button('choice', () => want(file.hash), ['offered', 'removed'].includes(file.state) ? 'Download' : 'Retry');
 }
 
 /** It has its height before it is there, so that nothing moves when it comes. */

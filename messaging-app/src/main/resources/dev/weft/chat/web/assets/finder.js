@@ -2,6 +2,7 @@
 
 import * as api from './api.js';
 import { button, el, isolated, say } from './dom.js';
+import { summary } from './files.js';
 import { roomName } from './rooms.js';
 import { colourOf } from './timeline.js';
 import * as words from './words.js';
@@ -65,7 +66,7 @@ export class Finder {
       if (items.length === MOST_RESULTS) title = `The first ${MOST_RESULTS} messages found`;
       rows = items.map((item) => el('li', '', this.#result(item, query)));
     } catch (error) {
-      title = `The search failed: ${error.message}`;
+      title = `The search failed: ${api.reasonOf(error)}`;
     }
     if (mine !== this.#asked) return;
     const heading = el('h2', '');
@@ -85,7 +86,7 @@ export class Finder {
     const to = item.room ? [item.room.with ? ' with ' : ' in ', isolated(roomName(item.room))] : item.kind === 'direct' ? [' to ', isolated(item.author?.self ? words.whereOf(item.to, '') : 'you')] : [];
     const head = el('span', 'head', isolated(words.whoOf(item.author, ''), `author ${colourOf(item.author, '')}`), ...to,
       el('time', '', words.momentOf(item.at)));
-    const text = el('span', 'text', ...marked(item.text ?? '', query));
+    const text = el('span', 'text', ...marked(summary(item), query));
     text.dir = 'auto';
     return button('result', () => this.#choose(item), head, text);
   }

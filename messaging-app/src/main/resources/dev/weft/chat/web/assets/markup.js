@@ -6,6 +6,8 @@ import { el } from './dom.js';
 const FENCE = /^ {0,3}```[\w+#.-]*\s*$/;
 const FENCE_END = /^ {0,3}```\s*$/;
 const QUOTE = /^ {0,3}> ?/;
+/** These reverse letters, which can disguise a link or a command. Right-to-left text does not need them. */
+const OVERRIDES = /[\u202d\u202e]/g;
 const WORD = '\\p{L}\\p{N}';
 
 /** What stands within a line; the first that fits counts. */
@@ -29,7 +31,7 @@ export function endsInCode(text, inCode = false) {
 export function rich(text, { mentions = [], mentionsYou = false, inCode = false } = {}) {
   const nodes = [];
   const calls = { mentions, mentionsYou };
-  for (const { kind, lines } of blocks(text.split('\n'), inCode)) {
+  for (const { kind, lines } of blocks(text.replace(OVERRIDES, '\ufffd').split('\n'), inCode)) {
     const content = lines.join('\n');
     if (kind === 'code') nodes.push(el('pre', '', el('code', '', content)));
     else if (kind === 'quote') nodes.push(el('blockquote', '', ...inline(content, calls)));

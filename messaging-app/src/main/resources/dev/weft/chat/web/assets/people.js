@@ -1,14 +1,10 @@
 // The conversation with everybody, the rooms, and the members with their states.
 
 import { aside, button, el, isolated } from './dom.js';
-import { GROUP } from './conversation.js';
+import { GROUP, SIGN } from './conversation.js';
 import { roomMembers } from './rooms.js';
 import { hueOf } from './timeline.js';
 import * as words from './words.js';
-
-const DOTS = {
-  alive: 'there', waiting: 'coming', suspect: 'doubtful', dead: 'not reachable', gone: 'gone', nochat: 'no chat',
-};
 
 /** The best first. */
 const KINDS = ['alive', 'waiting', 'suspect', 'dead', 'nochat'];
@@ -53,7 +49,7 @@ export class People {
 
   #everyone(status, members, current) {
     const others = members.filter((member) => !member.self && isThere(member) && hasChat(member));
-    const known = others.length === 0 ? 'nobody else is here yet' : words.count(others.length + 1, 'machine');
+    const known = others.length === 0 ? 'No one else is here yet' : words.count(others.length + 1, 'machine');
     const text = status ? known : '';
     const sign = el('span', 'avatar everyone', '∗');
     sign.ariaHidden = 'true';
@@ -74,8 +70,9 @@ export class People {
     const face = el('span', `avatar hue${hueOf(person)}`, words.initials(person), el('span', `dot ${best}`));
     face.ariaHidden = 'true';
     const there = states.filter(([, kind]) => kind === 'alive').map(([name]) => name);
-    const text = there.length > 0 ? `at ${words.names(there)}` : states.map(([name, , state]) => `${name}: ${state}`).join(' · ');
-    return this.#entry(room?.id ?? `@${person}`, current, face, person, text, room ?? { unread: 0 }, best);
+    const text = there.length > 0 ? `Online on ${words.names(there)}` : states.map(([name, , state]) => `${name}: ${state}`).join(' · ');
+    const unread = machines.reduce((sum, machine) => sum + (machine.unread ?? 0), room?.unread ?? 0);
+    return this.#entry(SIGN + person, current, face, person, text, { ...room, unread }, best);
   }
 
   #rooms(title, rooms, current) {
@@ -93,9 +90,9 @@ export class People {
     face.append(dot);
     face.ariaHidden = 'true';
     const news = [
-      member.givenUp > 0 && `${words.count(member.givenUp, 'message')} given up`,
-      member.linked === 'asking' && 'says that it is yours',
-      member.queued > 0 && `${words.count(member.queued, 'message')} waiting`,
+      member.givenUp > 0 && `${words.count(member.givenUp, 'message')} not delivered`,
+      member.linked === 'asking' && 'Wants to link',
+      member.queued > 0 && `${words.count(member.queued, 'message')} queued`,
       text,
     ];
     const queued = news.filter(Boolean).join(' · ');
@@ -129,7 +126,7 @@ export class People {
 }
 
 function label(name, text, kind) {
-  const state = el('span', `state ${kind ?? ''}`, kind && !text.includes(DOTS[kind]) ? aside(`${DOTS[kind]}: `) : '', text);
+  const state = el('span', `state ${kind ?? ''}`, text);
   state.title = text;
   return el('span', 'label', isolated(name, 'name'), state);
 }
@@ -154,33 +151,33 @@ export function isThere(member) {
 }
 
 /**
- * One entry for all machines of another person. A machine has its own, too, while something of the conversation with it alone
- * is to be seen, or when it is gone.
+ * One entry for all machines of another person. A machine has its own, too, while messages to it are queued or
+ * undelivered, while it is open, or when it is gone.
  */
 function persons(members, rooms, current) {
   const found = new Map();
   const alone = members.filter((member) => {
     if (!member.person || member.yours || member.self || !isThere(member)) return true;
     found.set(member.person, [...(found.get(member.person) ?? []), member]);
-    return member.unread > 0 || member.queued > 0 || member.givenUp > 0 || member.chatId === current;
+    return member.queued > 0 || member.givenUp > 0 || member.chatId === current;
   });
   return [...alone, ...[...found].map(([person, machines]) => (
     { person, name: person, machines, room: rooms.find((room) => room.with === person && !room.left) }))];
 }
 
 function sections(entries) {
-  const groups = { [OWN]: [], Reachable: [], 'Not reachable': [], 'Without a chat': [], Gone: [] };
+  const groups = { [OWN]: [], Online: [], Offline: [], 'No chat': [], 'Former members': [] };
   for (const member of entries) {
     const [kind] = words.memberState(member);
-    if (member.machines) groups[member.machines.some((one) => words.memberState(one)[0] === 'alive') ? 'Reachable' : 'Not reachable'].push(member);
+    if (member.machines) groups[member.machines.some((one) => words.memberState(one)[0] === 'alive') ? 'Online' : 'Offline'].push(member);
     else if (member.self || member.yours) groups[OWN].push(member);
-    else if (!isThere(member)) groups.Gone.push(member);
-    else if (!hasChat(member)) groups['Without a chat'].push(member);
-    else if (kind === 'alive') groups.Reachable.push(member);
-    else groups['Not reachable'].push(member);
+    else if (!isThere(member)) groups['Former members'].push(member);
+    else if (!hasChat(member)) groups['No chat'].push(member);
+    else if (kind === 'alive') groups.Online.push(member);
+    else groups.Offline.push(member);
   }
   const natural = new Intl.Collator(undefined, { numeric: true });
-  return ['Reachable', 'Not reachable', 'Without a chat', 'Gone', OWN]
+  return ['Online', 'Offline', 'No chat', 'Former members', OWN]
     .map((title) => [title, groups[title].sort((a, b) => natural.compare(a.name, b.name))])
     .filter(([, some]) => some.length > 0);
 }

@@ -6,15 +6,12 @@ import { button, el, isolated } from './dom.js';
 import { hasChat, isThere } from './people.js';
 import * as words from './words.js';
 
-/** Whom a person's conversation is with, while it has no room yet. */
-export const SIGN = '@';
-
 export class PersonDialog extends FormDialog {
   /** To say which machines are one's own. */
   own(members = this.members()) {
     const name = nameField(members.find((member) => member.self)?.person ?? '');
     name.id = 'person-name';
-    const label = el('label', '', 'What you are called');
+    const label = el('label', '', 'Your name');
     label.htmlFor = name.id;
     const others = members.filter((member) => !member.self && isThere(member) && hasChat(member));
     const rows = others.map((member) => {
@@ -23,9 +20,9 @@ export class PersonDialog extends FormDialog {
       return el('li', '', el('span', 'label', isolated(words.nameOf(member), 'name'), el('span', 'state', state)), button('choice', act, action));
     });
     this.show('person-title', 'Your machines', [
-      el('p', 'why', 'Others see one person. A mention reaches you at all your machines, and what you write at one is your own at the others. It counts while both machines say so.'),
+      el('p', 'why', 'Link your machines, and others see you as one person. Mentions reach you on all of them. Both machines must confirm a link.'),
       label, name, el('ul', 'machines', ...rows),
-    ], { after: el('button', 'send', 'Save the name'), submit: () => void this.#do(() => api.callMe(name.value)) });
+    ], { after: el('button', 'send', 'Save name'), submit: () => void this.#do(() => api.callMe(name.value)) });
   }
 
   /** At which machines somebody is; each has a conversation of its own, too. */
@@ -37,9 +34,9 @@ export class PersonDialog extends FormDialog {
         this.choose(member.chatId);
       };
       return el('li', '', el('span', 'label', isolated(words.nameOf(member), 'name'), el('span', 'state', words.memberState(member)[1])),
-        button('choice', alone, 'Only this machine'));
+        button('choice', alone, 'Message this machine'));
     });
-    this.show('person-title', `Machines of ${person}`, [el('ul', 'machines', ...rows)], {});
+    this.show('person-title', `${person}'s machines`, [el('ul', 'machines', ...rows)], {});
   }
 
   #do(act) {
@@ -55,8 +52,8 @@ export class PersonDialog extends FormDialog {
 /** What both sides say of a machine, and what can be done: [words, action, change]. */
 function standing(member) {
   const unlink = (machine) => api.unlinkMachine(machine);
-  if (member.linked === 'asking') return [`says that it is yours${member.calls ? `, and that you are ${member.calls}` : ''}`, 'Confirm', api.linkMachine];
-  if (member.linked === 'awaited') return ['has not said so itself yet', 'Take back', unlink];
-  if (member.yours) return ['yours', 'Not mine', unlink];
-  return [member.person ? `used by ${member.person}` : words.memberState(member)[1], 'This is mine', api.linkMachine];
+  if (member.linked === 'asking') return [`Wants to link${member.calls ? ` as ${member.calls}` : ''}`, 'Confirm', api.linkMachine];
+  if (member.linked === 'awaited') return ['Waiting for it to confirm', 'Cancel', unlink];
+  if (member.yours) return ['Linked', 'Unlink', unlink];
+  return [member.person ? `Used by ${member.person}` : words.memberState(member)[1], 'Link', api.linkMachine];
 }

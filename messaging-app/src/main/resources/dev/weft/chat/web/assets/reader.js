@@ -118,6 +118,7 @@ export class Reader {
       conversation.moreNewer = after.more;
       this.#atBottom = false;
     });
+    if (conversation !== this.#conversation) return;
     this.#draw();
     const element = this.#timeline.element(item.id);
     element?.scrollIntoView({ block });
@@ -155,8 +156,10 @@ export class Reader {
       return;
     }
     const conversation = this.#conversation;
-    if (!conversation || (whose !== undefined && whose !== conversation.whose)) return;
-    const read = conversation.read(upTo);
+    if (!conversation) return;
+    // A person's conversation is made up of several others.
+    if (whose !== undefined && whose !== conversation.whose && !conversation.items.some((item) => belongs(item, whose))) return;
+    const read = conversation.read(upTo, whose);
     const unread = conversation.items.filter((item) => item.unread);
     this.#missed = Math.max(0, this.#missed - read);
     if (!conversation.moreNewer) this.#missed = Math.min(this.#missed, unread.length);
@@ -207,7 +210,11 @@ export class Reader {
   }
 
   #begin(whose) {
-    if (whose !== this.#conversation?.whose) this.#leftAt = null;
+    if (whose !== this.#conversation?.whose) {
+      this.#leftAt = null;
+      // While the next conversation loads, nobody must reply to a message of the last one.
+      this.#timeline.draw([], null);
+    }
     this.#conversation = new Conversation(whose);
     this.#firstNew = null;
     this.#missed = 0;

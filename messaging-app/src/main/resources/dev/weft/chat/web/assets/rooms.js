@@ -27,7 +27,7 @@ export class RoomDialog extends FormDialog {
     name.maxLength = 4 * MAX_NAME_CHARACTERS;
     const label = el('label', '', 'Name');
     label.htmlFor = name.id;
-    this.#show('New room', [label, name, el('h3', '', 'Members'), this.#choices([])], 'Make the room', (members) => (
+    this.#show('New room', [label, name, el('h3', '', 'Members'), this.#choices([])], 'Create room', (members) => (
       api.makeRoom(name.value, members)));
     name.focus();
   }
@@ -41,16 +41,16 @@ export class RoomDialog extends FormDialog {
     name.ariaLabel = 'Name';
     const rename = button('choice', () => void this.#do(() => api.renameRoom(room.id, name.value)), 'Rename');
     const inside = room.members.map((member) => member.chatId);
-    const leave = button('choice', () => void this.#do(() => api.leaveRoom(room.id)), 'Leave the room');
+    const leave = button('choice', () => void this.#do(() => api.leaveRoom(room.id)), 'Leave room');
     leave.classList.add('leave');
     const more = [list, el('p', 'naming', name, rename), el('h3', '', 'Add'), this.#choices(inside),
-      el('p', 'why', 'Who is added reads what is written from then on, and nothing before. Who is removed keeps what came before, and gets nothing more.')];
+      el('p', 'why', 'New members see only messages sent after they join. Removed members keep the earlier messages.')];
     this.#show(roomName(room), more, 'Add', (members) => api.addToRoom(room.id, members), leave);
   }
 
   #removal(room, member) {
     const name = words.whereOf(member);
-    const remove = () => confirm(`Remove ${name}? What was said so far stays there.`) && void this.#do(() => api.removeFromRoom(room.id, member.chatId));
+    const remove = () => confirm(`Remove ${name}? They keep the messages sent so far.`) && void this.#do(() => api.removeFromRoom(room.id, member.chatId));
     const element = button('plain out', remove, '✕', aside(`Remove ${name}`));
     element.title = 'Remove';
     return element;
@@ -59,13 +59,13 @@ export class RoomDialog extends FormDialog {
   /** Everybody who is not inside; who cannot take part says why. */
   #choices(inside) {
     const others = this.members().filter((member) => !member.self && isThere(member) && !inside.includes(member.chatId));
-    if (others.length === 0) return el('p', 'why', 'Everybody is in it already.');
+    if (others.length === 0) return el('p', 'why', 'Everyone is already a member.');
     return el('ul', 'members', ...others.map((member) => {
       const box = el('input');
       box.type = 'checkbox';
       box.value = member.chatId ?? '';
       box.disabled = !hasChat(member) || member.rooms === false;
-      const why = !hasChat(member) ? 'no chat there' : member.rooms === false ? 'its chat is too old for rooms: update it there'
+      const why = !hasChat(member) ? 'Chat not running' : member.rooms === false ? 'Needs a newer weft-chat for rooms'
         : words.memberState(member)[1];
       return el('li', '', el('label', box.disabled ? 'out' : '', box, isolated(words.whereOf(member), 'name'), el('span', 'state', why)));
     }));

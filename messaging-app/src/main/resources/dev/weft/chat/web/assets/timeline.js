@@ -116,13 +116,12 @@ export class Timeline {
     element.dataset.id = item.id;
     element.dataset.order = item.order;
     element.addEventListener('keydown', (event) => {
-      if (event.key === 'Enter' && event.target === element) {
-        event.preventDefault();
-        this.#actions.open(item);
-      } else if (event.key === 'r' && !event.ctrlKey && !event.metaKey && !event.altKey && element.matches('.written')) {
-        event.preventDefault();
-        this.#actions.answer(item);
-      }
+      if (event.ctrlKey || event.metaKey || event.altKey) return;
+      const shortcut = element.querySelector(`[aria-keyshortcuts="${CSS.escape(event.key.toLowerCase())}" i]`);
+      if (event.key === 'Enter' && event.target === element) this.#actions.open(item);
+      else if (shortcut) shortcut.click();
+      else return;
+      event.preventDefault();
     });
     return element;
   }
@@ -160,7 +159,7 @@ function separated(key, kind, text) {
   return [key, text, () => el('li', `separator ${kind}`, el('span', '', text))];
 }
 
-function written(item, follows, open, inCode, { answer, lead, want, drop, react, edit, takeBack }) {
+function written(item, follows, open, inCode, { answer, lead, want, drop, react, edit, remove }) {
   const name = words.whoOf(item.author);
   const isHere = item.author?.self === true;
   const own = isHere || item.author?.yours === true;
@@ -172,23 +171,23 @@ function written(item, follows, open, inCode, { answer, lead, want, drop, react,
   body.dir = 'auto';
   if (item.edited) head.append(button('stamp', open, 'edited'));
   const element = el('li', `item written ${item.takenBack ? 'back ' : ''}${own ? 'own' : 'other'}${follows && ` ${follows}`}${item.mentionsYou && !own ? ' calls' : ''}`);
-  const reply = button('tool answer', () => answer(item), '↩', aside(`Answer ${name}`));
-  reply.title = 'Answer';
-  reply.tabIndex = -1;
-  const smile = button('tool react', () => pick(bubble, (emoji) => react(item, emoji)), '☺', aside(`React to ${name}`));
-  smile.title = 'React';
-  smile.tabIndex = -1;
-  const bubble = el('div', 'bubble', head, item.replyTo && answered(item.replyTo, lead), body, reactions(item, react), ...foot(item, isHere, open), smile, reply,
-    ...(isHere && !item.takenBack ? [tool('edit', '✎', 'Edit', () => edit(item)), tool('back', '✕', 'Take back', () => takeBack(item))] : []));
+  const isChangeable = isHere && !item.takenBack;
+  const tools = item.takenBack ? null : el('div', 'tools',
+    tool('react', '☺', 'React', '+', () => pick(bubble, (emoji) => react(item, emoji))),
+    tool('answer', '↩', 'Reply', 'R', () => answer(item)),
+    isChangeable ? tool('edit', '✎', 'Edit', 'E', () => edit(item)) : null,
+    isChangeable ? tool('delete', '✕', 'Delete', 'Delete', () => remove(item)) : null);
+  const bubble = el('div', 'bubble', head, item.replyTo && answered(item.replyTo, lead), body, reactions(item, react), ...foot(item, isHere, open), tools);
   element.append(avatar(item.author), bubble);
   return element;
 }
 
-/** A button that shows when its message is pointed at. */
-function tool(kind, sign, name, act) {
-  const element = button(`tool ${kind}`, act, sign, aside(name));
-  element.title = name;
-  element.tabIndex = -1;
+/** A button that shows, and can be tabbed to, while its message is pointed at or has the focus. */
+function tool(kind, sign, name, key, act) {
+  const element = button(`tool ${kind}`, act, sign);
+  element.ariaLabel = name;
+  element.title = name === key ? name : `${name} (${key})`;
+  element.setAttribute('aria-keyshortcuts', key);
   return element;
 }
 
@@ -207,13 +206,25 @@ function reactions(item, react) {
 function pick(bubble, react) {
   const open = bubble.querySelector('.picker');
   if (open) {
+    bubble.closest('.item').focus({ preventScroll: true });
     open.remove();
     return;
   }
   const picker = el('p', 'picker', ...words.REACTIONS.map((emoji) => button('plain', () => {
-    picker.remove();
+    end();
     react(emoji);
   }, emoji)));
+  const end = () => {
+    bubble.closest('.item').focus({ preventScroll: true });
+    picker.remove();
+  };
+  picker.addEventListener('keydown', (event) => {
+    if (event.key === 'ArrowLeft') event.target.previousElementSibling?.focus();
+    else if (event.key === 'ArrowRight') event.target.nextElementSibling?.focus();
+    else if (event.key === 'Escape') end();
+    else return;
+    event.stopPropagation();
+  });
   bubble.append(picker);
   picker.firstElementChild.focus();
 }
@@ -229,14 +240,14 @@ function answered({ id, author, text }, lead) {
 
 function foot(item, own, open) {
   const parts = [];
-  if (item.clockOff) parts.push(el('p', 'odd', `Its author's clock is off by ${item.clockOff}.`));
-  if (item.verified === false) parts.push(el('p', 'odd', 'Its signature could not be checked.'));
+  if (item.clockOff) parts.push(el('p', 'odd', `The sender's clock is off by ${item.clockOff}.`));
+  if (item.verified === false) parts.push(el('p', 'odd', 'The signature could not be verified.'));
   if (own && (item.kind === 'direct' || item.marks)) {
     const [kind, text] = item.kind === 'direct' ? words.directMark(item) : words.groupMark(item.marks);
     const sign = el('span', 'sign', MARKS[kind] ?? '·');
     sign.ariaHidden = 'true';
     const mark = button(`marks ${kind}`, open, sign, el('span', 'marktext', text));
-    mark.title = 'What became of it';
+    mark.title = 'Details';
     mark.tabIndex = -1;
     parts.push(mark);
   }
@@ -246,7 +257,7 @@ function foot(item, own, open) {
 function time(item, open) {
   const stamp = el('time', '', words.timeOf(item.at));
   stamp.dateTime = item.at;
-  const element = button('stamp', open, stamp, aside(', what became of it'));
+  const element = button('stamp', open, stamp, aside(', details'));
   element.title = words.exactTime(item.at);
   element.tabIndex = -1;
   return element;

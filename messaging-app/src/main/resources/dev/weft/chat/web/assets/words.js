@@ -1,9 +1,7 @@
 // How things are said.
 
-const clock = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit' });
-const day = new Intl.DateTimeFormat(undefined, { weekday: 'long', day: 'numeric', month: 'long' });
-const dayOfYear = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'long', year: 'numeric' });
-const exact = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
+import { time } from './time.js';
+
 const utf8 = new TextEncoder();
 
 /** Of one message; a longer text goes as several, as the daemon does it. */
@@ -15,17 +13,17 @@ export function bytes(text) {
 }
 
 /** What to call a machine so that nobody else is meant: two may have the same name. */
-export function nameOf(person, otherwise = 'somebody') {
+export function nameOf(person, otherwise = 'someone') {
   return person?.label || person?.name || otherwise;
 }
 
 /** Who uses a machine, where it is known; else the machine. */
-export function whoOf(machine, otherwise = 'somebody') {
+export function whoOf(machine, otherwise = 'someone') {
   return machine?.person || nameOf(machine, otherwise);
 }
 
 /** A machine where it matters which one of its user's it is. */
-export function whereOf(machine, otherwise = 'somebody') {
+export function whereOf(machine, otherwise = 'someone') {
   const name = nameOf(machine, otherwise);
   return machine?.person && machine.person !== name ? `${machine.person} (${name})` : name;
 }
@@ -39,11 +37,11 @@ export function isTalk(item) {
 }
 
 export function timeOf(at) {
-  return clock.format(new Date(at));
+  return time(at).slice(11, 16);
 }
 
 export function exactTime(at) {
-  return at ? exact.format(new Date(at)) : '';
+  return at ? time(at) : '';
 }
 
 export function dayOf(at) {
@@ -52,7 +50,7 @@ export function dayOf(at) {
   if (sameDay(date, today)) return 'Today';
   today.setDate(today.getDate() - 1);
   if (sameDay(date, today)) return 'Yesterday';
-  return (Date.now() - date < 300 * 86_400_000 ? day : dayOfYear).format(date);
+  return time(at).slice(0, 10);
 }
 
 /** The time alone today, else with its day. */
@@ -86,19 +84,19 @@ export function count(number, one, many = `${one}s`) {
 
 /** What became of an own message to everybody: [kind, words]. */
 export function groupMark(marks) {
-  if (!marks || marks.of === 0) return ['none', 'nobody else is here yet'];
-  if (marks.stored >= marks.of) return ['all', marks.of === 1 ? 'stored by the other one' : `stored by all ${marks.of}`];
+  if (!marks || marks.of === 0) return ['none', 'No one else is here yet'];
+  if (marks.stored >= marks.of) return ['all', 'Delivered'];
   const missing = names((marks.missing ?? []).map((one) => whereOf(one)), 2);
-  const stored = `stored by ${marks.stored} of ${marks.of}`;
-  return ['some', missing ? `${stored}, not yet by ${missing}` : stored];
+  const stored = `Delivered to ${marks.stored} of ${marks.of}`;
+  return ['some', missing ? `${stored} · waiting for ${missing}` : stored];
 }
 
 const DIRECT = {
-  queued: 'waiting',
-  sent: 'sent, not confirmed',
-  delivered: 'delivered',
-  unknown: 'not known whether it arrived',
-  expired: 'given up',
+  queued: 'Queued',
+  sent: 'Sent',
+  delivered: 'Delivered',
+  unknown: 'Unconfirmed',
+  expired: 'Not delivered',
 };
 
 /** What became of an own direct message: [kind, words]. */
@@ -111,26 +109,25 @@ export function directMark(item) {
 const EVENTS = {
   joined: 'joined',
   left: 'left',
-  failed: 'cannot be reached',
-  back: 'is back',
+  failed: 'went offline',
+  back: 'is back online',
   revoked: 'was removed',
-  replaced: 'was set up again and has a new key',
+  replaced: 'was reinstalled',
 };
 
 const MANY = {
   joined: ['joined', 'joined'],
-  back: ['is back', 'are back'],
-  away: ['was away for a while', 'were away for a while'],
-  failed: ['cannot be reached', 'cannot be reached'],
+  back: ['is back online', 'are back online'],
+  away: ['was offline for a while', 'were offline for a while'],
+  failed: ['went offline', 'went offline'],
   left: ['left', 'left'],
   revoked: ['was removed', 'were removed'],
-  replaced: ['was set up again', 'were set up again'],
+  replaced: ['was reinstalled', 'were reinstalled'],
 };
 
+/** The reason is in the event's details. */
 export function membership(item) {
-  const words = EVENTS[item.event] ?? item.event;
-  if (item.event === 'back' && item.reason) return item.reason.replace(/^it is back/, 'is back');
-  return item.reason ? `${words}: ${item.reason}` : words;
+  return EVENTS[item.event] ?? item.event;
 }
 
 /** What happened to several members, one after the other, as it stands at the end. */
@@ -159,23 +156,22 @@ export function gap(item) {
 /** A member's state: [kind, words]. */
 export function memberState(member) {
   const [kind, text] = standing(member);
-  return [kind, member.forked ? `has signed two histories · ${text}` : text];
+  return [kind, member.forked ? `${text} · cloned or restored from a backup` : text];
 }
 
 function standing(member) {
-  const since = member.since ? ` since ${momentOf(member.since)}` : '';
   const when = member.since ? ` · ${momentOf(member.since)}` : '';
-  if (member.status === 'left') return ['gone', `left${when}`];
-  if (member.status === 'revoked') return ['gone', `removed${when}`];
-  if (member.status === 'dead') return ['dead', member.reason || `no answer${since}`];
-  if (member.status === 'suspect') return ['suspect', member.reason || 'is not responding right now'];
-  if (member.self) return ['alive', 'this machine'];
+  if (member.status === 'left') return ['gone', `Left${when}`];
+  if (member.status === 'revoked') return ['gone', `Removed${when}`];
+  if (member.status === 'dead') return ['dead', member.since ? `Last seen ${momentOf(member.since)}` : 'Offline'];
+  if (member.status === 'suspect') return ['suspect', 'Not responding'];
+  if (member.self) return ['alive', 'This machine'];
   const chat = {
-    connected: ['alive', 'connected'],
-    connecting: ['waiting', 'connecting …'],
-    unreachable: ['suspect', member.reason || 'its chat does not answer'],
-    replaced: ['gone', 'set up again: its old key is no longer valid'],
-    none: ['nochat', 'no chat there'],
+    connected: ['alive', 'Online'],
+    connecting: ['waiting', 'Connecting …'],
+    unreachable: ['suspect', member.reason || 'Chat not responding'],
+    replaced: ['gone', 'Reinstalled'],
+    none: ['nochat', 'Chat not running'],
   };
   return chat[member.chat] ?? ['nochat', member.chat ?? ''];
 }

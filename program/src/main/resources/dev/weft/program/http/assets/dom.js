@@ -16,10 +16,13 @@ export function button(className, onClick, ...children) {
   return element;
 }
 
+/** Makes direction controls visible: U+202E would show "inv\u202Egpj.exe" as "invexe.jpg". */
+export const defused = (text) => text.replace(/[\u202a-\u202e\u2066-\u2069]/g, '\ufffd');
+
 /** What somebody chose to call something, kept apart from the direction of the text around it. */
 export function isolated(text, className) {
   const element = el('bdi', className);
-  element.textContent = text;
+  element.textContent = defused(text ?? '');
   return element;
 }
 

@@ -33,7 +33,7 @@ export class Session {
     } catch {
       this.#fallback = token; // storage is switched off: it lasts as long as the page
     }
-    history.replaceState(null, '', location.pathname);
+    history.replaceState(null, '', location.pathname + location.search);
     return true;
   }
 

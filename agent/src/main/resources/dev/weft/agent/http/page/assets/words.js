@@ -1,5 +1,9 @@
 // How statuses, sizes and times are worded.
 
+import { time } from './time.js';
+
+export { time };
+
 /** By the codes of 'weft members': the label, and what it means. */
 const STATUSES = {
   alive: ['Online', 'No member has reported it unreachable.'],
@@ -72,14 +76,7 @@ export function lastSeen(member) {
   return member.status === 'unknown' || member.status === 'revoked' ? '' : `${ago(member.since)} ${moment === null ? 'ago' : 'earlier'}`;
 }
 
-/** The one form for dates, as in the commands: `2026-12-18 10:30:00`, local time. */
-export function time(timestamp) {
-  const date = new Date(timestamp);
-  if (Number.isNaN(date.getTime())) return timestamp;
-  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace('T', ' ');
-}
-
-/** A sentence from the agent, with its times in that form. */
+/** A sentence from the agent, with its times in the local form. */
 export const dated = (text) => text.replace(TIMESTAMP, time);
 
 /** A ledger entry's text in the page's terms, without the references to other entries. */
