@@ -17,6 +17,7 @@ container() { # nothing, or --from and a weft_….deb to upgrade from
     command -v ssh >/dev/null || install_programs openssh-client
     package
     step "Making a later package and a broken one" upgrades "see the lines above" upgrades "$from"
+    step "Fetching a newer Java" newer-java "see the lines above" newer_java "$base"
     work=$(mktemp -d) # not local: it is looked up at the end
     trap 'as_root rmdir "$work"; rm -rf "$packages/upgrades"; give_back' EXIT
     step "Installing, running, upgrading and removing them in a container" container "each check is in $logs/container.log" \
@@ -42,6 +43,29 @@ upgrades() { # the package to begin with, or nothing: what the container install
         repack "$built" next "$folder"
     fi
     repack "$built" spoilt "$folder" usr/lib/weft/weft.jar
+}
+
+# The container has the Java of Debian's last point release; a newer one is among the security updates. Where there is none, or
+# it cannot be fetched, the container installs its own version again.
+newer_java() { # the container's base
+    local base folder=$root/$packages/upgrades/java keys mirror suite options
+    base=$(realpath "$1")
+    keys=$base/usr/share/keyrings/debian-archive-keyring.gpg
+    read -r _ mirror suite _ <"$base/etc/apt/sources.list"
+    mkdir -p "$folder"/apt/{lists,archives}/partial
+    printf 'deb [signed-by=%s] %s %s main\n' "$keys" "$mirror" "$suite" "$keys" "$mirror-security" "$suite-security" \
+        >"$folder/apt/sources.list"
+    options=(-o "Dir::Etc::SourceList=$folder/apt/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State=$folder/apt"
+        -o "Dir::State::status=$base/var/lib/dpkg/status" -o "Dir::Cache=$folder/apt" -o Debug::NoLocking=true
+        -o "APT::Sandbox::User=$(id -un)" -o Acquire::Languages=none)
+    if timeout 120 apt-get "${options[@]}" update &&
+        timeout 300 apt-get "${options[@]}" --yes --download-only --no-install-recommends install openjdk-17-jre-headless &&
+        compgen -G "$folder/apt/archives/openjdk-17-jre-headless_*.deb"; then
+        mv "$folder"/apt/archives/*.deb "$folder"
+    else
+        cp "$base"/var/cache/apt/archives/openjdk-17-jre-headless_*.deb "$folder"
+    fi
+    rm -rf "$folder/apt"
 }
 
 repack() { # package, what its version and file are called, folder, a file to leave out
