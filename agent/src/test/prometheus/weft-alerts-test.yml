@@ -122,3 +122,17 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info}
             exp_annotations: {summary: The members have run 2 versions of Weft for a day}
+
+  - interval: 1m
+    input_series:
+      - {series: 'weft_enforcement_failed{job="weft", node="a"}', values: "0 1 0"}
+    alert_rule_test:
+      - {alertname: WeftEnforcementFailed, eval_time: 0m}
+      - alertname: WeftEnforcementFailed
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: weft, node: a}
+            exp_annotations:
+              summary: a cannot apply a revocation or the access rules
+              description: "It has cut off the members concerned, or all. The first line of 'weft status' there says why."
+      - {alertname: WeftEnforcementFailed, eval_time: 2m}

@@ -35,6 +35,13 @@ groups:
           summary: "The network interface of {{ $labels.node }} is not as it should be"
           description: "'weft status' there says why."
 
+      - alert: WeftEnforcementFailed
+        expr: weft_enforcement_failed{job="weft"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.node }} cannot apply a revocation or the access rules"
+          description: "It has cut off the members concerned, or all. The first line of 'weft status' there says why."
+
       - alert: WeftWarning
         expr: weft_warnings{job="weft"} > 0
         for: 10m

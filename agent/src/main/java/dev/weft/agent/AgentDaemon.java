@@ -141,6 +141,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.planes().onChange(this::announcePlane);
         parts.starter().accept(currentFacts());
         parts.dataplane().onNetworkChange(this::lookAtAddressesSoon);
+        parts.dataplane().onAttributesChange(announceNow::ask);
         parts.dataplane().onPaths(path -> {
             unreached = path.unreached();
             controlPlane().see(path);

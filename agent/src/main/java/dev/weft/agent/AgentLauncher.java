@@ -13,6 +13,7 @@ import dev.weft.agent.os.ProcessAge;
 import dev.weft.agent.os.ServiceManager;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.plane.PlaneKeeper;
+import dev.weft.agent.reconcile.SettingsRules;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class AgentLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLauncher.class);
     private static final int PATIENCE_IN_STARTS = 10;
+    private static final int CLOSING_SECONDS = 3;
 
     private AgentLauncher() {}
 
@@ -52,13 +55,18 @@ public final class AgentLauncher {
         Machine.local().requireReady();
         NodePlane plane = open(paths, config);
         AgentDaemon daemon;
+        ReconcilerDataplane dataplane;
         EventHook hook = EventHook.of(config.hook(), paths.event(), Clock.system());
         Optional<FolderOwner> owner = FolderOwner.find();
         try {
             refuseAfterLeaving(plane.snapshot(), paths);
             paths.prepareSocket(owner);
+            dataplane = new ReconcilerDataplane(
+                    interfaceConfig(plane, paths, config),
+                    new SettingsRules(config.rules(), paths.stateFolder().resolve(SettingsRules.FILE)),
+                    config.controlPort());
             daemon = AgentDaemon.start(
-                    parts(plane, paths, config, hook, version),
+                    parts(plane, dataplane, paths, config, hook, version),
                     version,
                     text,
                     config.interfaceName(),
@@ -73,7 +81,9 @@ public final class AgentLauncher {
         daemon.onLoopAnswer(manager::alive);
         paths.keepOwner(owner);
         // An agent that cannot continue exits rather than show stale state forever; its interface stays as it is.
-        CompletableFuture<Void> failing = plane.failure().thenAccept(reason -> daemon.stop());
+        CompletableFuture<String> failure =
+                plane.failure().applyToEither(afterClosing(dataplane.failure()), reason -> reason);
+        CompletableFuture<Void> failing = failure.thenAccept(reason -> daemon.stop());
         daemon.onInterfaceUp(() -> {
             if (plane.failure().isDone()) {
                 return;
@@ -96,9 +106,15 @@ public final class AgentLauncher {
             paths.keepOwner(owner);
             LOG.info("stopped");
             if (failing.isDone()) {
-                throw new AgentException(plane.failure().join());
+                throw new AgentException(failure.join());
             }
         }
+    }
+
+    /** Delays a failure, so that the reconciler can close what it can and tell the other members. */
+    private static CompletableFuture<String> afterClosing(CompletableFuture<String> failure) {
+        return failure.thenCompose(
+                reason -> new CompletableFuture<String>().completeOnTimeout(reason, CLOSING_SECONDS, TimeUnit.SECONDS));
     }
 
     /**
@@ -111,8 +127,10 @@ public final class AgentLauncher {
         machine.requireReady();
         boolean wasThere = machine.link(config.interfaceName()).isPresent();
         try (NodePlane plane = open(paths, config)) {
-            ReconcilerDataplane dataplane =
-                    new ReconcilerDataplane(interfaceConfig(plane, paths, config), config.rules());
+            ReconcilerDataplane dataplane = new ReconcilerDataplane(
+                    interfaceConfig(plane, paths, config),
+                    new SettingsRules(config.rules(), null),
+                    config.controlPort());
             dataplane.view(plane.snapshot());
             names(paths, config).remove(plane.snapshot());
             dataplane.tearDown();
@@ -138,11 +156,15 @@ public final class AgentLauncher {
     }
 
     private static AgentDaemon.Parts parts(
-            NodePlane plane, AgentPaths paths, AgentConfig config, EventHook hook, String version) {
+            NodePlane plane,
+            Dataplane dataplane,
+            AgentPaths paths,
+            AgentConfig config,
+            EventHook hook,
+            String version) {
         Clock clock = Clock.system();
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), () -> Instant.ofEpochSecond(clock.epochSeconds()));
-        ReconcilerDataplane dataplane = new ReconcilerDataplane(interfaceConfig(plane, paths, config), config.rules());
         return new AgentDaemon.Parts(
                 keeper.planes(),
                 facts -> start(keeper.planes(), config, facts),

@@ -19,7 +19,12 @@ final class AgentWarnings {
     static List<WarningJson> of(AgentDaemon.Parts parts, Map<PublicKey32, TunnelJson> tunnels, Set<NodeId> unreached) {
         ControlPlane controlPlane = parts.controlPlane();
         Snapshot snapshot = controlPlane.snapshot();
-        List<WarningJson> warnings = new ArrayList<>(
+        List<WarningJson> warnings = new ArrayList<>();
+        String failure = parts.dataplane().enforcementFailure();
+        if (!failure.isEmpty()) {
+            warnings.add(new WarningJson(null, null, failure, true));
+        }
+        warnings.addAll(
                 TunnelWarnings.of(snapshot, tunnels, unreached, parts.facts().listenPort()));
         warnings.addAll(PortWarnings.of(snapshot, controlPlane.closedPorts()));
         warnings.addAll(MemberWarnings.of(

@@ -64,6 +64,14 @@ interface Dataplane extends AutoCloseable {
         return List.of();
     }
 
+    /** Why a revocation or a rule cannot be applied, and the consequence; empty if all can. */
+    default String enforcementFailure() {
+        return "";
+    }
+
+    /** Sets the listener for changes to the {@link #attributes}. It must not block. */
+    default void onAttributesChange(Runnable listener) {}
+
     /** The data plane attributes that this machine announces. */
     default Map<String, String> attributes() {
         return Map.of();

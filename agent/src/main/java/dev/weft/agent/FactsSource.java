@@ -7,6 +7,7 @@ import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.nodeplane.NodePlane;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +22,10 @@ import org.slf4j.LoggerFactory;
 /** Builds the facts that this node announces, from the settings and the machine's current addresses. */
 final class FactsSource {
     private static final Logger LOG = LoggerFactory.getLogger(FactsSource.class);
+
+    /** Attributes that must never displace a user's service, or make an announcement too large; the last goes first. */
+    private static final List<String> OPTIONAL =
+            List.of(Service.MESH_RULES, Service.MESH_APPLIED, Service.MESH_VERSION);
 
     private final AgentConfig config;
     private volatile PublicKey32 wireguardKey;
@@ -77,15 +82,15 @@ final class FactsSource {
 
     /** The maximum number of services besides those derived from the settings. */
     int maxServices() {
-        return LocalFacts.MAX_SERVICES - ofSettings(false).size();
+        return LocalFacts.MAX_SERVICES - ofSettings(0).size();
     }
 
     int listenPort() {
         return config.listenPort();
     }
 
-    /** @param saysOfRules whether to announce how this machine handles access rules */
-    private List<Service> ofSettings(boolean saysOfRules) {
+    /** @param optional how many of the {@link #OPTIONAL} attributes to announce */
+    private List<Service> ofSettings(int optional) {
         List<Service> services = new ArrayList<>();
         if (config.metricsPort() != 0) {
             services.add(new Service(AgentNode.METRICS_SERVICE, config.metricsPort(), Map.of()));
@@ -95,12 +100,9 @@ final class FactsSource {
             services.add(new Service(Service.RELAY, config.listenPort(), Map.of(Service.RELAY_PASSES, passes)));
         }
         Map<String, String> mesh = ofMesh();
-        if (!saysOfRules) {
-            mesh.remove(Service.MESH_RULES);
-        }
-        // The version is for display only, so it gives way to everything else.
-        if (!saysOfRules || mesh.size() > Service.MAX_ATTRIBUTES) {
-            mesh.remove(Service.MESH_VERSION);
+        OPTIONAL.subList(optional, OPTIONAL.size()).forEach(mesh::remove);
+        for (int last = optional - 1; last >= 0 && mesh.size() > Service.MAX_ATTRIBUTES; last--) {
+            mesh.remove(OPTIONAL.get(last));
         }
         if (!mesh.isEmpty()) {
             services.add(new Service(Service.MESH, config.listenPort(), mesh));
@@ -127,9 +129,18 @@ final class FactsSource {
      * @param reach where others see this machine; announced unless it is one of the machine's own addresses
      */
     LocalFacts facts(List<InetAddress> localAddresses, Reach reach, List<Service> services) {
+        for (int optional = OPTIONAL.size(); ; optional--) {
+            List<Service> all = Stream.concat(services.stream(), ofSettings(optional).stream())
+                    .toList();
+            LocalFacts facts = factsWith(localAddresses, reach, all);
+            if (optional == 0 || (all.size() <= LocalFacts.MAX_SERVICES && NodePlane.fits(facts))) {
+                return facts;
+            }
+        }
+    }
+
+    private LocalFacts factsWith(List<InetAddress> localAddresses, Reach reach, List<Service> services) {
         List<InetAddress> announced = config.announceLocalAddresses() ? localAddresses : List.of();
-        // The rules attribute must never displace a user's service.
-        boolean saysOfRules = services.size() + ofSettings(true).size() <= LocalFacts.MAX_SERVICES;
         return new LocalFacts(
                 config.name(),
                 wireguardKey,
@@ -140,7 +151,7 @@ final class FactsSource {
                         outside(reach.observedControl(), localAddresses),
                         announced,
                         config.controlPort()),
-                Stream.concat(services.stream(), ofSettings(saysOfRules).stream())
+                services.stream()
                         .sorted(Comparator.comparing(Service::name))
                         .limit(LocalFacts.MAX_SERVICES)
                         .toList());

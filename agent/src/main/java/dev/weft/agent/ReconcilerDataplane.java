@@ -9,7 +9,9 @@ import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.reconcile.AccessControl;
 import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.reconcile.SettingsRules;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
@@ -22,19 +24,21 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.rules.OwnRules;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** WireGuard on this machine. */
 final class ReconcilerDataplane implements Dataplane {
-    private final TimedRunner commands = new TimedRunner(ProcessRunner.local(), Clock.system());
+    private final SpawnWatch spawns = new SpawnWatch(ProcessRunner.local());
+    private final TimedRunner commands = new TimedRunner(spawns, Clock.system());
     private final Machine machine = Machine.local(commands);
     private final String interfaceName;
     private final Reconciler reconciler;
@@ -42,10 +46,10 @@ final class ReconcilerDataplane implements Dataplane {
     private final Histogram passes = new Histogram(0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5);
 
     /** @param own the inbound access that this machine's settings allow */
-    ReconcilerDataplane(InterfaceConfig config, OwnRules own) {
+    ReconcilerDataplane(InterfaceConfig config, SettingsRules own, int controlPort) {
         this.interfaceName = config.name();
         this.reconciler = new Reconciler(config, machine);
-        reconciler.access().use(own);
+        reconciler.access().use(own, controlPort);
         reconciler.onPass(millis -> passes.add(millis / 1e3));
     }
 
@@ -111,19 +115,35 @@ final class ReconcilerDataplane implements Dataplane {
 
     @Override
     public List<String> rulesWarnings(ControlPlane controlPlane) {
-        return controlPlane.snapshot().view().rules().isEmpty()
-                        && reconciler.access().own().isEmpty()
-                ? List.of()
-                : new SignedRulesControl(controlPlane, reconciler.access()).warnings();
+        return new SignedRulesControl(controlPlane, reconciler.access()).warnings();
+    }
+
+    @Override
+    public String enforcementFailure() {
+        return reconciler.enforcementFailure();
+    }
+
+    /** Completes with the reason once only a restart of the agent can help. */
+    CompletableFuture<String> failure() {
+        return spawns.failure();
+    }
+
+    @Override
+    public void onAttributesChange(Runnable listener) {
+        reconciler.onApplied(listener);
     }
 
     @Override
     public Map<String, String> attributes() {
-        return switch (reconciler.access().state()) {
-            case ENFORCED -> Map.of(Service.MESH_RULES, Service.RULES_ENFORCED);
-            case FREE -> reconciler.access().isPossible() ? Map.of(Service.MESH_RULES, Service.RULES_ABLE) : Map.of();
-            case OPEN -> Map.of();
-        };
+        Map<String, String> attributes =
+                new TreeMap<>(Map.of(Service.MESH_APPLIED, reconciler.applied().text()));
+        AccessControl.State state = reconciler.access().state();
+        if (state == AccessControl.State.ENFORCED) {
+            attributes.put(Service.MESH_RULES, Service.RULES_ENFORCED);
+        } else if (state == AccessControl.State.FREE && reconciler.access().isPossible()) {
+            attributes.put(Service.MESH_RULES, Service.RULES_ABLE);
+        }
+        return attributes;
     }
 
     @Override
@@ -174,6 +194,7 @@ final class ReconcilerDataplane implements Dataplane {
     @Override
     public void writeMetrics(MetricsText text) {
         commands.write(text);
+
         text.histograms(
                 "weft_reconcile_seconds",
                 "How long passes over the interface took that did not fail.",

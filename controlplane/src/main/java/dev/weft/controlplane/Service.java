@@ -2,9 +2,11 @@ package dev.weft.controlplane;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,12 @@ public record Service(String name, int port, Map<String, String> attributes) {
     public static final String RULES_ENFORCED = "enforced";
     public static final String RULES_ABLE = "able";
 
+    /** An attribute of {@link #MESH}: the revocations and rules in force on the node, see {@code rules.Applied}. */
+    public static final String MESH_APPLIED = "applied";
+
+    /** How {@link #MESH_APPLIED} begins while a newcomer does not hold the whole ledger yet. */
+    public static final String APPLIED_JOINING = "joining";
+
     public static final int MAX_ATTRIBUTES = 8;
     public static final int MAX_KEY_LENGTH = 32;
     public static final int MAX_VALUE_LENGTH = 128;
@@ -80,10 +88,15 @@ public record Service(String name, int port, Map<String, String> attributes) {
     }
 
     private static boolean saysOfRules(List<Service> services, Set<String> words) {
+        return meshAttribute(services, MESH_RULES).filter(words::contains).isPresent();
+    }
+
+    /** An attribute of {@link #MESH} among these services. */
+    public static Optional<String> meshAttribute(List<Service> services, String name) {
         return services.stream()
                 .filter(service -> service.name().equals(MESH))
-                .map(service -> service.attributes().getOrDefault(MESH_RULES, ""))
-                .anyMatch(words::contains);
+                .flatMap(service -> Stream.ofNullable(service.attributes().get(name)))
+                .findFirst();
     }
 
     public Service {

@@ -20,7 +20,7 @@ public record Snapshot(long version, NodeId self, Standing standing, View view, 
 
     /** This node's own membership state. */
     public enum Standing {
-        /** Has an admission, but no member has answered yet and the network's genesis is not known. */
+        /** Has an admission, but has not yet received all that the members hold, such as revocations and rules. */
         JOINING("joining"),
         /** Knows the network. */
         MEMBER("member"),

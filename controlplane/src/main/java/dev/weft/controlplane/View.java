@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param ipv4Range the range of the IPv4 mesh addresses
  * @param ipv6Range the /48 of the IPv6 mesh addresses
  * @param members ordered by node id
- * @param rules the signed access rules: each author's newest permanent rules, followed by any later trials
+ * @param rules the signed access rules: each author's newest permanent rules (on each branch, if its feed has forked),
+ *     followed by any later trials
  */
 public record View(
         NetworkId network,

@@ -1,6 +1,7 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.config.SettingsFault;
@@ -44,8 +45,9 @@ final class ConfigCheckCommand extends WeftCommand {
     @Override
     protected void run() {
         Path checked = file == null ? paths().configFile() : file;
+        AgentConfig config;
         try {
-            var unused = file == null && Files.notExists(checked)
+            config = file == null && Files.notExists(checked)
                     ? config()
                     : AgentConfigReader.check(checked, HostName.read());
         } catch (ConfigException e) {
@@ -64,6 +66,10 @@ final class ConfigCheckCommand extends WeftCommand {
                             exists
                                     ? checked + " is fine"
                                     : "there is no " + checked + ", which is fine: every setting has its default");
+            if (!config.rules().deny().isEmpty()) {
+                out().println("Only the agent can look up the names under [rules]. A denied name that matches no member"
+                        + " denies all members, and 'weft status' says so.");
+            }
         }
     }
 }

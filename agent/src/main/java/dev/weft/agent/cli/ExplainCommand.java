@@ -40,7 +40,7 @@ final class ExplainCommand extends WeftCommand {
 
     @Option(
             names = "--to",
-            paramLabel = "NODE[:PORT]",
+            paramLabel = "NODE[:PORT[/tcp]]",
             description = "Explain whether it may reach that member, by the access rules.")
     private @Nullable String to;
 

@@ -31,6 +31,9 @@ final class StatusCommand extends PageCommand<StatusJson> {
     @Override
     protected void show(StatusJson status, Screen screen) {
         FieldPrinter facts = new FieldPrinter(screen);
+        status.warnings().stream()
+                .filter(StatusJson.WarningJson::urgent)
+                .forEach(warning -> facts.print("error", Style.RED, warning.text()));
         StatusJson.NodeJson node = status.node();
         facts.print("node", orDash(node.name()), "(" + node.id() + ")");
         facts.print(
@@ -59,7 +62,9 @@ final class StatusCommand extends PageCommand<StatusJson> {
         if (!status.controlPlane().note().isEmpty()) {
             facts.print("note", Style.YELLOW, status.controlPlane().note());
         }
-        status.warnings().forEach(warning -> facts.print("warning", Style.YELLOW, warning.text()));
+        status.warnings().stream()
+                .filter(warning -> !warning.urgent())
+                .forEach(warning -> facts.print("warning", Style.YELLOW, warning.text()));
         status.forks().forEach(fork -> facts.print("fork", Style.YELLOW, TimeText.local(ForkText.of(fork))));
     }
 

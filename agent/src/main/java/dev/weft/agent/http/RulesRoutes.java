@@ -3,12 +3,16 @@ package dev.weft.agent.http;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.EmptyBodyJson;
 import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.controlplane.rules.Protocol;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Shows, checks and signs access rules. */
 final class RulesRoutes {
@@ -26,6 +30,12 @@ final class RulesRoutes {
                 "/v1/rules",
                 context -> Answers.json(context, agent.rules().state()));
         Answers.read(routes, "/v1/access", this::access);
+        Answers.read(
+                routes,
+                "/v1/enforcement",
+                context -> Answers.json(
+                        context,
+                        EnforcementJson.of(agent.controlPlane().snapshot().view())));
         routes.post("/v1/rules/check", context -> {
             RulesRequestJson request = request(context);
             Answers.json(context, Routes.checked("text", () -> agent.rules().check(request)));
@@ -60,7 +70,18 @@ final class RulesRoutes {
             throw Problem.ofField("port", "'" + port + "' is not a port: use a number from 1 to " + MAX_PORT);
         }
         int number = port == null ? 0 : Integer.parseInt(port);
-        Answers.json(context, Routes.checked("from", () -> agent.rules().explain(from, to, number)));
+        Protocol protocol = protocol(context.queryParam("protocol"));
+        Answers.json(context, Routes.checked("from", () -> agent.rules().explain(from, to, number, protocol)));
+    }
+
+    private static @Nullable Protocol protocol(@Nullable String keyword) {
+        return keyword == null
+                ? null
+                : Arrays.stream(Protocol.values())
+                        .filter(protocol -> protocol.keyword().equalsIgnoreCase(keyword))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                Problem.ofField("protocol", "'" + keyword + "' is not a protocol: use tcp or udp"));
     }
 
     private static String needed(Context context, String name) {

@@ -7,12 +7,16 @@ public final class CommandException extends MachineException {
     /** A command may name hundreds of peers. */
     private static final int MAX_COMMAND_SHOWN = 300;
 
+    static final String NOT_STARTED = "could not be started";
+
     private final String errorOutput;
+    private final boolean isNotStarted;
 
     CommandException(List<String> command, String outcome, String errorOutput) {
         super("'" + shorten(String.join(" ", command)) + "' " + outcome
                 + (errorOutput.isEmpty() ? "" : ": " + errorOutput));
         this.errorOutput = errorOutput;
+        this.isNotStarted = outcome.equals(NOT_STARTED);
     }
 
     private static String shorten(String text) {
@@ -24,6 +28,11 @@ public final class CommandException extends MachineException {
      */
     public boolean isAddressInUse() {
         return errorOutput.contains("Address already in use") || errorOutput.contains("Address in use");
+    }
+
+    /** Whether the program never ran. */
+    public boolean isNotStarted() {
+        return isNotStarted;
     }
 
     /** The program's stderr, without surrounding whitespace. */

@@ -122,7 +122,7 @@ public final class ProcessRunner implements CommandRunner {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new CommandException(command, "could not be started", String.valueOf(e.getMessage()));
+            throw new CommandException(command, CommandException.NOT_STARTED, String.valueOf(e.getMessage()));
         }
     }
 

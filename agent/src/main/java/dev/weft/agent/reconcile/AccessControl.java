@@ -1,32 +1,35 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.os.CommandException;
+import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Connection;
 import dev.weft.agent.os.machine.FilterTable;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.reconcile.plan.AccessTable;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
+import dev.weft.agent.reconcile.plan.UntrackedSockets;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
+import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Ipv6Range;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.OwnRules;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
+import dev.weft.controlplane.rules.RulesInForce.TrialEnd;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Enforces the access rules that bind this machine. If it cannot, the machine stays in the mesh unfiltered, and reports
- * this both locally and to other members.
+ * Enforces the access rules that bind this machine. If it cannot filter packets, it names the members that the rules
+ * restrict, so that they get no tunnel at all.
  */
 public final class AccessControl {
-    static final long RETRY_MILLIS = 60_000;
+    static final long RETRY_MILLIS = 15_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
 
@@ -36,28 +39,40 @@ public final class AccessControl {
     private final SteadyTime clock;
     private final FilterTable table;
     private final RulesInForce inForce = new RulesInForce();
+
+    private @Nullable Inputs builtFrom;
+    private AccessTable built = AccessTable.NONE;
     private List<IpPrefix> mesh = List.of();
-    private AccessTable written = AccessTable.NONE;
-    private @Nullable View writtenFor;
-    private List<AuthorRules> writtenFrom = List.of();
-    private int writtenUntracked;
-    /** The table that nft rejected, and when to retry it. */
-    private String refused = "";
+
+    /** Why nft last rejected a table, and when to try again; empty once it has accepted one. */
+    private String refusal = "";
 
     private long retryAtMillis;
-    private String trouble = "";
+    private boolean cannotFilter;
+    private volatile String trouble = "";
     private volatile State state = State.FREE;
-    private volatile OwnRules own = OwnRules.NONE;
-    private volatile @Nullable NodeId self;
+    private volatile SettingsRules settings = new SettingsRules(OwnRules.NONE, null);
+    private volatile int controlPort;
 
     /** Whether this machine enforces the rules that bind it. */
     public enum State {
         /** No rules bind this machine. */
         FREE,
         ENFORCED,
-        /** Rules bind this machine, but it cannot enforce them. */
-        OPEN
+        /** Rules bind this machine, but it cannot filter packets, so the members that they restrict have no tunnel. */
+        CUT_OFF
     }
+
+    /** nft has rejected the table. The pass must plan again before it adds any peer. */
+    static final class TableRefusedException extends MachineException {
+        private TableRefusedException(MachineException cause) {
+            super(String.valueOf(cause.getMessage()), cause);
+        }
+    }
+
+    /** Everything that a table depends on. */
+    private record Inputs(
+            View view, List<AuthorRules> ruleSets, List<SignedRules> trials, AccessTable.OwnPorts ports) {}
 
     AccessControl(Machine machine, InterfaceConfig config, SteadyTime clock) {
         this.machine = machine;
@@ -67,33 +82,38 @@ public final class AccessControl {
         this.table = machine.filterTable(AccessTable.nameOf(interfaceName));
     }
 
-    /** Sets the rules from this machine's own settings. */
-    public void use(OwnRules ofSettings) {
-        own = ofSettings;
+    /**
+     * Sets what this machine's settings say.
+     *
+     * @param port on which this agent's control plane listens; the only one that the rules do not cover
+     */
+    public void use(SettingsRules rules, int port) {
+        settings = rules;
+        controlPort = port;
     }
 
-    public OwnRules own() {
-        return own;
+    public SettingsRules settings() {
+        return settings;
     }
 
-    /** The rules that are in force at this moment. */
-    public Rulebook rulebook(View now) {
-        Rulebook signed = inForce.at(now, wallMillis(), clock.monotonicMillis());
-        NodeId node = self;
-        return node == null ? signed : signed.with(own, now, node);
+    /** The rules that are in force at this moment, including those of this machine's settings. */
+    public Rulebook rulebook(Snapshot snapshot) {
+        return inForce.at(snapshot.view(), wallMillis(), clock.monotonicMillis())
+                .with(settings.resolve(snapshot).rules());
     }
 
-    /** Tracks the time left on trials, and rules that cannot be read. */
-    public RulesInForce inForce() {
-        return inForce;
+    /** The time until a trial expires. */
+    public long millisLeft(SignedRules trial) {
+        return inForce.millisLeft(trial, wallMillis(), clock.monotonicMillis());
     }
 
-    public long wallMillis() {
+    /** See {@link RulesInForce#unreadable}. */
+    public Optional<String> unreadable(SignedRules signed) {
+        return inForce.unreadable(signed);
+    }
+
+    private long wallMillis() {
         return (clock.epochSeconds() + clock.setAheadSeconds()) * 1_000;
-    }
-
-    public long monotonicMillis() {
-        return clock.monotonicMillis();
     }
 
     /** TCP connections with members. */
@@ -117,83 +137,105 @@ public final class AccessControl {
     }
 
     /** Why rules that bind this machine are not enforced; empty when they are, or there are none. */
-    public synchronized String trouble() {
+    public String trouble() {
         return trouble;
     }
 
     /** The desired nftables table. */
     synchronized AccessTable wanted(Snapshot snapshot) {
-        View now = snapshot.view();
-        self = snapshot.self();
-        Rulebook rulebook = rulebook(now);
-        List<AuthorRules> words = List.copyOf(rulebook.words());
+        View view = snapshot.view();
+        Rulebook rulebook = rulebook(snapshot);
+        AuthorRules own = settings.resolve(snapshot).rules();
+        List<TrialEnd> trialEnds =
+                inForce.trialEnds(view, rulebook.above(snapshot.self()), wallMillis(), clock.monotonicMillis()).stream()
+                        .map(end -> new TrialEnd(end.trial(), end.afterwards().with(own)))
+                        .toList();
         // A firewall that admits only replies needs to track the tunnel's outgoing packets.
-        int untracked = !words.isEmpty() && table.isAlone() ? listenPort : 0;
-        if (!now.equals(writtenFor) || !words.equals(writtenFrom) || untracked != writtenUntracked) {
+        int untracked = !view.rules().isEmpty() && table.isAlone() ? listenPort : 0;
+        Inputs inputs = new Inputs(
+                view,
+                rulebook.ruleSets(),
+                trialEnds.stream().map(TrialEnd::trial).toList(),
+                new AccessTable.OwnPorts(controlPort, untracked));
+        if (!inputs.equals(builtFrom)) {
             // Cached: needed on every check of the interface, and slow to build with many rules.
-            written = AccessTable.of(rulebook.into(snapshot.self()), now, interfaceName, untracked);
-            writtenUntracked = untracked;
-            writtenFor = now;
-            mesh = rangesOf(now);
-            writtenFrom = words;
+            built = AccessTable.of(rulebook.into(snapshot.self()), trialEnds, view, interfaceName, inputs.ports());
+            builtFrom = inputs;
+            mesh = rangesOf(view);
         }
-        if (written.equals(AccessTable.NONE)) {
-            is(State.FREE, "");
-            return AccessTable.NONE;
+        cannotFilter = false;
+        if (built.equals(AccessTable.NONE)) {
+            refusal = "";
+            enter(State.FREE, "");
+        } else if (!isPossible()) {
+            cannotFilter = true;
+            enter(State.CUT_OFF, "nft is not installed: apt-get install nftables");
+        } else {
+            cannotFilter = !refusal.isEmpty() && clock.monotonicMillis() < retryAtMillis;
         }
-        if (!isPossible()) {
-            is(State.OPEN, "nft is not installed: apt-get install nftables");
-            return AccessTable.NONE;
-        }
-        if (clock.monotonicMillis() >= retryAtMillis) {
-            refused = "";
-        }
-        return written;
+        return built;
     }
 
-    private void is(State now, String reason) {
+    /** Whether the table that was last {@link #wanted} cannot be written, so that a plan must not rely on it. */
+    synchronized boolean cannotFilter() {
+        return cannotFilter;
+    }
+
+    private void enter(State now, String reason) {
         String text = reason.isEmpty()
                 ? ""
-                : "access rules bind this machine, and it cannot enforce them, so it is open to all members: " + reason;
+                : "this machine cannot enforce the access rules that bind it, so it has cut off every member that"
+                        + " they restrict: " + reason;
         if (!text.equals(trouble) && !text.isEmpty()) {
-            LOG.atWarn()
+            LOG.atError()
                     .addKeyValue("interface", interfaceName)
                     .addKeyValue("reason", reason)
-                    .log("access.open");
+                    .log("access.cut-off");
         }
         trouble = text;
         state = now;
     }
 
-    /** The current table. A table that nft rejected counts as applied until the retry is due. */
+    /** The current table. While none can be written, it is the wanted one, so that plans leave it alone. */
     synchronized String read() {
-        return refused.isEmpty() ? table.read() : refused;
+        return cannotFilter ? built.text() : state == State.CUT_OFF ? FilterTable.UNKNOWN : table.read();
     }
 
-    /** Installs the table. A failure does not block the rest of the interface's setup. */
-    synchronized void set(AccessTable wanted) {
+    /**
+     * Installs the table.
+     *
+     * @param hasPeers whether flows may exist that began before any table
+     * @throws TableRefusedException if that fails
+     */
+    synchronized void set(AccessTable wanted, boolean hasPeers) {
+        if (wanted.text().isEmpty()) {
+            remove();
+            return;
+        }
         try {
-            if (wanted.text().isEmpty()) {
-                table.remove();
-            } else {
-                table.write(wanted.text(), wanted.connections(machine.connections(mesh), interfaceName));
-                is(State.ENFORCED, "");
-            }
-            refused = "";
-        } catch (CommandException e) {
-            refused = wanted.text();
+            UntrackedSockets untracked = hasPeers
+                    ? UntrackedSockets.of(
+                            table.listing(), () -> machine.connections(mesh), () -> machine.udpServers(mesh))
+                    : UntrackedSockets.NONE;
+            SignedRules trial = wanted.trial();
+            table.write(
+                    wanted.text(),
+                    untracked.commands(interfaceName)
+                            + (trial == null ? "" : AccessTable.startTrial(interfaceName, millisLeft(trial))));
+            refusal = "";
+            enter(State.ENFORCED, "");
+        } catch (MachineException e) {
+            refusal = e.getMessage() + "; trying again every " + RETRY_MILLIS / 1_000 + " s";
             retryAtMillis = clock.monotonicMillis() + RETRY_MILLIS;
-            is(
-                    State.OPEN,
-                    "nft has refused them ("
-                            + e.errorOutput().lines().findFirst().orElse("no reason given")
-                            + "); 'nft list ruleset' has to work, and is tried again every minute");
+            enter(State.CUT_OFF, refusal);
+            throw new TableRefusedException(e);
         }
     }
 
-    /** Removes the table once the interface is gone. */
+    /** Removes the table. */
     synchronized void remove() {
         table.remove();
-        is(State.FREE, "");
+        cannotFilter = false;
+        enter(State.FREE, "");
     }
 }

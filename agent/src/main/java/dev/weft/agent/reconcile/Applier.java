@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,13 +35,32 @@ final class Applier {
     }
 
     void apply(Plan whole) {
-        whole.only(Step.SetAccess.class).forEach(step -> access.set(step.table()));
+        whole.only(Step.SetAccess.class).forEach(step -> {
+            try {
+                // The new table may be more open, for example because it no longer has to keep these out.
+                removeForGood(whole);
+            } finally {
+                access.set(step.table(), step.hasPeers());
+            }
+        });
         whole.only(Step.CreateInterface.class).forEach(step -> machine.createInterface(step.name()));
         Plan plan = machine.carriesIpv6(config.name()) ? whole : whole.withoutIpv6();
         try {
             carryOut(plan);
         } catch (CommandException e) {
             throw machine.explain(e, config.name(), config.listenPort());
+        }
+    }
+
+    private void removeForGood(Plan plan) {
+        Set<PublicKey32> renewed = Set.copyOf(added(plan));
+        WireGuardSet set = new WireGuardSet(config.name());
+        plan.only(Step.RemovePeer.class)
+                .map(Step.RemovePeer::key)
+                .filter(key -> !renewed.contains(key))
+                .forEach(set::removePeer);
+        if (!set.isEmpty()) {
+            hand(set);
         }
     }
 

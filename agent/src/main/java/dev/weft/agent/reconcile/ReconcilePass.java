@@ -2,6 +2,7 @@ package dev.weft.agent.reconcile;
 
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.reconcile.plan.AccessTable;
 import dev.weft.agent.reconcile.plan.Actual;
 import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.reconcile.plan.DesiredPeer;
@@ -44,6 +45,7 @@ public final class ReconcilePass {
     private final InterfaceGuard guard;
     private final Applier applier;
     private final AccessControl access;
+    private final Enforcement enforcement;
     private final ChangeLog log;
     private final AgentlessTunnels agentless = new AgentlessTunnels();
     /** Whether a silent peer is responding again and needs its addresses back. */
@@ -76,6 +78,7 @@ public final class ReconcilePass {
         reader = new ActualReader(machine, config.name(), clock);
         guard = new InterfaceGuard(machine, config);
         applier = new Applier(machine, config, access);
+        enforcement = new Enforcement(machine, config.name());
         log = new ChangeLog(config.name());
         refused = new RefusedAddresses(machine, config.name());
         underlay = new Underlay(machine, config.name(), clock);
@@ -94,6 +97,10 @@ public final class ReconcilePass {
 
     AccessControl access() {
         return access;
+    }
+
+    Enforcement enforcement() {
+        return enforcement;
     }
 
     ActualReader reader() {
@@ -135,14 +142,16 @@ public final class ReconcilePass {
         if (Desired.isUnknown(snapshot)) {
             return Plan.empty();
         }
+        Desired desired = desired(snapshot);
         Actual actual = read();
-        return plan(desired(snapshot), actual, snapshot.view(), dead(snapshot, actual));
+        return plan(desired, actual, snapshot.view(), dead(snapshot, actual));
     }
 
     /** Whether a new snapshot asks for anything that was not applied yet. */
     synchronized boolean isNews(Snapshot snapshot) {
         return !Desired.isUnknown(snapshot)
                 && (!desired(snapshot).equals(applied)
+                        || !enforcement.isUpToDate(snapshot.view())
                         || !snapshot.reach().silent().isEmpty());
     }
 
@@ -156,16 +165,26 @@ public final class ReconcilePass {
         if (Desired.isUnknown(snapshot)) {
             return;
         }
+        try {
+            attempt(snapshot);
+        } catch (AccessControl.TableRefusedException e) {
+            attempt(snapshot);
+        }
+        enforcement.reached(snapshot.view());
+    }
+
+    private void attempt(Snapshot snapshot) {
         View view = snapshot.view();
         isBack = false;
-        Actual actual =
-                Objects.requireNonNullElseGet(checked, () -> reader.readOften().withAccess(access.read()));
+        Actual before = Objects.requireNonNullElseGet(checked, reader::readOften);
         checked = null;
-        settled = actual;
-        guard.check(snapshot, actual);
-        look(view, actual.peers());
+        settled = before;
+        guard.check(snapshot, before);
+        look(view, before.peers());
         log.silent(agentless.silent(), view);
         Desired desired = desired(snapshot);
+        // While no table can be written, what it reads as follows from what is desired.
+        Actual actual = before.withAccess(access.read());
         log.skipped(desired.skipped(), view);
         Plan back = backToApplied(actual, view);
         Set<PublicKey32> dead = dead(snapshot, actual);
@@ -210,12 +229,38 @@ public final class ReconcilePass {
         underlay.peersAt(peers.values());
     }
 
-    /** Records the link after a failed pass, so that its partial changes do not count as new. */
-    synchronized void failed() {
+    /** Called after a failed pass. Records the link, so that partial changes do not count as new. */
+    synchronized void failed(Snapshot snapshot, String reason) {
+        if (mayBeOpen(snapshot)) {
+            enforcement.missed(reason);
+        }
         try {
             settled = reader.readLink();
         } catch (MachineException e) {
             settled = null;
+        }
+    }
+
+    /** Whether this node's interface has, or for all it knows has, a peer or a table that should be gone. */
+    private boolean mayBeOpen(Snapshot snapshot) {
+        try {
+            Desired desired = desired(snapshot);
+            Actual actual = read();
+            if (!guard.isOurs(snapshot, actual)) {
+                return false;
+            }
+            boolean isClosed = actual.peers().isEmpty()
+                    || (desired.peers().keySet().containsAll(actual.peers().keySet())
+                            && desired.access().text().equals(actual.access()));
+            if (isClosed) {
+                enforcement.reached(snapshot.view());
+            }
+            return !isClosed;
+        } catch (RuntimeException e) {
+            Desired last = applied;
+            return last != null
+                    && (!enforcement.isUpToDate(snapshot.view())
+                            || !last.access().equals(access.wanted(snapshot)));
         }
     }
 
@@ -295,7 +340,12 @@ public final class ReconcilePass {
         if (agentless.silent().isEmpty() || applied == null || !interfaceExists()) {
             return;
         }
-        Desired all = Desired.of(snapshot.view(), snapshot.self(), applied.config(), Set.of(), paths(snapshot));
+        Desired all = Desired.of(
+                admitted(snapshot.view(), access.wanted(snapshot)),
+                snapshot.self(),
+                applied.config(),
+                Set.of(),
+                paths(snapshot));
         Plan plan = plan(all, read(), snapshot.view(), Set.of());
         applier.apply(new Plan(plan.only(Step.ChangePeer.class)
                 .filter(step -> step.allowedIps().isPresent())
@@ -333,11 +383,22 @@ public final class ReconcilePass {
         boolean out = snapshot.standing() == Snapshot.Standing.REVOKED || snapshot.standing() == Snapshot.Standing.LEFT;
         InterfaceConfig chosen =
                 config.mtu() == InterfaceConfig.MTU_OF_UNDERLAY ? config.withMtu(underlay.mtu()) : config;
-        return out
-                ? Desired.nothing(chosen)
-                : lastDesired
-                        .of(snapshot.view(), snapshot.self(), chosen, agentless.silent(), paths(snapshot))
-                        .withAccess(access.wanted(snapshot));
+        if (out) {
+            return Desired.nothing(chosen);
+        }
+        AccessTable table = access.wanted(snapshot);
+        return lastDesired
+                .of(admitted(snapshot.view(), table), snapshot.self(), chosen, agentless.silent(), paths(snapshot))
+                .withAccess(table);
+    }
+
+    /** Without a packet filter, WireGuard is the only gate, and it admits a member to every port or to none. */
+    private View admitted(View view, AccessTable table) {
+        return table.restricted().isEmpty() || !access.cannotFilter()
+                ? view
+                : view.withMembers(view.members().stream()
+                        .filter(member -> !table.restricted().contains(member.id()))
+                        .toList());
     }
 
     private Paths paths(Snapshot snapshot) {

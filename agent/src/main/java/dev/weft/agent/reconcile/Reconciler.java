@@ -4,14 +4,17 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.NetworkChange;
+import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.agent.reconcile.plan.Plan;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.rules.Applied;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +62,8 @@ public final class Reconciler implements AutoCloseable {
     private @Nullable AutoCloseable watch;
     private volatile Runnable underlayListener = () -> {};
     private volatile LongConsumer passListener = millis -> {};
+    private volatile Runnable appliedListener = () -> {};
+    private @Nullable Applied reported;
 
     public Reconciler(InterfaceConfig config, Machine machine) {
         this(config, machine, Clock.system(), DEFAULT_POLL_MILLIS);
@@ -117,6 +122,28 @@ public final class Reconciler implements AutoCloseable {
     /** Sets the listener for the duration of each successful pass, in milliseconds. */
     public void onPass(LongConsumer listener) {
         passListener = listener;
+    }
+
+    /** Sets the listener for changes of {@link #applied}; it must not block. */
+    public void onApplied(Runnable listener) {
+        appliedListener = listener;
+    }
+
+    /** Which revocations and rules are in force on the interface. */
+    public Applied applied() {
+        Snapshot snapshot = latest();
+        return new Applied(
+                snapshot != null && Desired.isUnknown(snapshot)
+                        ? Service.APPLIED_JOINING
+                        : reconcilePass.enforcement().decisions(),
+                !access().settings().isEmpty(),
+                !enforcementFailure().isEmpty());
+    }
+
+    /** Why a removal or a rule cannot be applied, and the consequence; empty if all can. */
+    public String enforcementFailure() {
+        String failure = reconcilePass.enforcement().failure();
+        return failure.isEmpty() ? access().trouble() : failure;
     }
 
     private void changed(NetworkChange change) {
@@ -350,8 +377,13 @@ public final class Reconciler implements AutoCloseable {
         } catch (RuntimeException e) {
             failures++;
             problem = e.getMessage();
-            reconcilePass.failed();
             reconcilePass.log().failed(e, retryMillis(failures));
+            reconcilePass.failed(snapshot, String.valueOf(e.getMessage()));
+        }
+        Applied now = applied();
+        if (!now.equals(reported)) {
+            reported = now;
+            appliedListener.run();
         }
     }
 

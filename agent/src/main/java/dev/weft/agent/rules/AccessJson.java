@@ -1,6 +1,7 @@
 package dev.weft.agent.rules;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Whether one member may reach another, and why.
@@ -8,13 +9,29 @@ import java.util.List;
  * @param from the sender
  * @param to the receiver
  * @param port 0 if the query names no port
+ * @param protocol {@code tcp} or {@code udp} if the answer holds for that protocol alone; otherwise empty
  * @param allowed whether access is allowed; without a port, whether any port is allowed
  * @param ports all allowed ports in rule syntax, or {@code all} or {@code none}
  * @param reasons the decision of each author whose rules apply; all of them must allow the access
  * @param wayOut how to change the outcome
+ * @param caveats why packets may fare differently, as far as this machine knows
  */
 public record AccessJson(
-        String from, String to, int port, boolean allowed, String ports, List<ReasonJson> reasons, String wayOut) {
+        String from,
+        String to,
+        int port,
+        String protocol,
+        boolean allowed,
+        String ports,
+        List<ReasonJson> reasons,
+        String wayOut,
+        List<String> caveats) {
+    /** An older agent omits the protocol and the caveats. */
+    public AccessJson {
+        protocol = Objects.requireNonNullElse(protocol, "");
+        caveats = Objects.requireNonNullElse(caveats, List.of());
+    }
+
     /**
      * The decision of one author's rules.
      *

@@ -2,7 +2,6 @@ package dev.weft.agent.rules;
 
 import dev.weft.agent.rules.RulesCheckJson.RowJson;
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.Incoming;
@@ -10,6 +9,7 @@ import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.PortSet;
 import dev.weft.controlplane.rules.Rulebook;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ final class AccessMatrix {
         for (Member member : view.members()) {
             Incoming before = now.into(member.id());
             Incoming after = then.into(member.id());
-            if (isMember(member) && !(before.isFree() && after.isFree())) {
+            if (MemberNames.isCurrent(member) && !(before.isFree() && after.isFree())) {
                 receivers
                         .computeIfAbsent(column(before, after), column -> new ArrayList<>())
                         .add(names.of(member.id()));
@@ -69,8 +69,8 @@ final class AccessMatrix {
         named.stream()
                 .filter(sender -> !sender.equals(after.receiver()))
                 .filter(sender ->
-                        view.member(sender).filter(AccessMatrix::isMember).isPresent())
-                .sorted(java.util.Comparator.comparing(names::of))
+                        view.member(sender).filter(MemberNames::isCurrent).isPresent())
+                .sorted(Comparator.comparing(names::of))
                 .forEach(sender -> {
                     Access access = new Access(text(after.from(sender)), text(before.from(sender)));
                     if (!access.equals(others)) {
@@ -79,10 +79,6 @@ final class AccessMatrix {
                     }
                 });
         return new Column(others, byAccess);
-    }
-
-    private static boolean isMember(Member member) {
-        return member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED;
     }
 
     static String text(PortSet ports) {

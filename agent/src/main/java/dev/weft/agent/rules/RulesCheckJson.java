@@ -1,6 +1,7 @@
 package dev.weft.agent.rules;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The effect that proposed rules would have, combined with other authors' rules. Members that are not listed are open
@@ -9,8 +10,14 @@ import java.util.List;
  * @param rows the resulting access
  * @param open members that would not enforce the rules that bind them
  * @param cut this machine's open TCP connections that the rules would end
+ * @param notes where the rules would do less, or more, than their lines suggest
  */
-public record RulesCheckJson(List<RowJson> rows, List<String> open, List<String> cut) {
+public record RulesCheckJson(List<RowJson> rows, List<String> open, List<String> cut, List<String> notes) {
+    /** An older agent omits the notes. */
+    public RulesCheckJson {
+        notes = Objects.requireNonNullElse(notes, List.of());
+    }
+
     /**
      * The access from a group of senders to a group of receivers.
      *

@@ -1,5 +1,8 @@
 package dev.weft.agent.rules;
 
+import dev.weft.controlplane.rules.Protocol;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Shows and signs access rules for the HTTP interface. Methods may be called from any thread and may take seconds.
  * Invalid input causes an {@link IllegalArgumentException} that explains the fix.
@@ -21,6 +24,7 @@ public interface RulesControl {
      * Whether one member may reach a port of another, and why.
      *
      * @param port 0 for any port
+     * @param protocol null for either
      */
-    AccessJson explain(String from, String to, int port);
+    AccessJson explain(String from, String to, int port, @Nullable Protocol protocol);
 }

@@ -1,6 +1,7 @@
 package dev.weft.agent.rules;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The access rules in force. Members are identified as in rules: by name, or by id if the name is ambiguous.
@@ -20,6 +21,8 @@ public record RulesJson(List<SignedJson> rules, String trouble, List<String> ope
      * @param trialSecondsLeft the time until the rules expire; 0 if they are not on trial
      * @param binds the members whose incoming traffic the rules govern
      * @param text the lines
+     * @param self whether the author is this machine
+     * @param notes where the rules do less, or more, than their lines suggest
      */
     public record SignedJson(
             String id,
@@ -28,5 +31,12 @@ public record RulesJson(List<SignedJson> rules, String trouble, List<String> ope
             String since,
             long trialSecondsLeft,
             List<String> binds,
-            String text) {}
+            String text,
+            boolean self,
+            List<String> notes) {
+        /** An older agent omits the notes. */
+        public SignedJson {
+            notes = Objects.requireNonNullElse(notes, List.of());
+        }
+    }
 }

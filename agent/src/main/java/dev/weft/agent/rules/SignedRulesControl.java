@@ -2,7 +2,6 @@ package dev.weft.agent.rules;
 
 import dev.weft.agent.os.machine.Connection;
 import dev.weft.agent.reconcile.AccessControl;
-import dev.weft.agent.rules.AccessJson.ReasonJson;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
@@ -11,20 +10,18 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
-import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
-import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
-import dev.weft.controlplane.rules.PortSet;
-import dev.weft.controlplane.rules.Rule;
+import dev.weft.controlplane.rules.Protocol;
 import dev.weft.controlplane.rules.RuleException;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.SignedText;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -47,93 +44,105 @@ public final class SignedRulesControl implements RulesControl {
     @Override
     public RulesJson state() {
         Snapshot snapshot = controlPlane.snapshot();
-        View view = snapshot.view();
-        MemberNames names = new MemberNames(view);
-        Rulebook rulebook = access.rulebook(view);
-        // Rules from this machine's settings are unsigned and exist only locally.
-        Stream<AuthorRules> settings =
-                rulebook.into(snapshot.self()).words().stream().filter(word -> word.signed() == null);
+        MemberNames names = new MemberNames(snapshot.view());
+        Rulebook rulebook = access.rulebook(snapshot);
+        RuleNotes notes = new RuleNotes(snapshot.view(), rulebook, access);
+        String digest = Applied.digest(snapshot.view());
         return new RulesJson(
-                Stream.concat(settings, rulebook.words().stream())
-                        .filter(word -> !word.file().lines().isEmpty())
-                        .map(word -> json(word, rulebook, view, names))
+                rulebook.ruleSets().stream()
+                        .filter(ruleSet -> !ruleSet.file().lines().isEmpty())
+                        .map(ruleSet -> json(ruleSet, rulebook, snapshot, names, notes))
                         .toList(),
                 access.trouble(),
-                open(rulebook, snapshot, names));
+                bound(rulebook, snapshot, member -> !enforces(member, snapshot, digest)));
     }
 
-    /** Returns warnings about rules that are not enforced. */
+    /** Returns warnings about rules and revocations that do not work as their authors expect. */
     public List<String> warnings() {
         Snapshot snapshot = controlPlane.snapshot();
-        MemberNames names = new MemberNames(snapshot.view());
-        // A member that is able to enforce the rules will do so shortly.
-        List<String> others = open(access.rulebook(snapshot.view()), snapshot, names, true, Service::couldEnforceRules);
+        Rulebook rulebook = access.rulebook(snapshot);
+        RuleNotes notes = new RuleNotes(snapshot.view(), rulebook, access);
         List<String> warnings = new ArrayList<>();
-        access.own().unclear(snapshot.view()).forEach(unclear -> warnings.add("[rules] in weft.toml: " + unclear));
-        if (!access.trouble().isEmpty()) {
-            warnings.add(access.trouble());
+        if (snapshot.standing() != Snapshot.Standing.MEMBER) {
+            return warnings;
         }
-        if (!others.isEmpty()) {
-            warnings.add("these members do not enforce the access rules that bind them: " + String.join(", ", others)
-                    + ". Their agent is older, or nftables is missing there");
+        access.settings().resolve(snapshot).doubts().forEach(doubt -> warnings.add("[rules] in weft.toml: " + doubt));
+        notes.which(
+                        snapshot.view().members(),
+                        member -> !member.id().equals(snapshot.self())
+                                && MemberNames.isCurrent(member)
+                                && isFailing(member))
+                .ifPresent(failing -> warnings.add("these members cannot apply revocations or access rules: " + failing
+                        + ". 'weft status' there says why"));
+        List<String> open = bound(rulebook, snapshot, member -> ignoresRules(member, snapshot));
+        if (!open.isEmpty()) {
+            warnings.add("these members do not enforce the access rules that bind them: " + String.join(", ", open)
+                    + ". Their agent is older: upgrade it");
         }
+        warnings.addAll(notes.warningsFor(snapshot.self()));
         return warnings;
     }
 
-    private RulesJson.SignedJson json(AuthorRules word, Rulebook rulebook, View view, MemberNames names) {
-        SignedRules signed = word.signed();
-        long left = signed != null && signed.isTrial()
-                ? access.inForce().millisLeft(signed, access.wallMillis(), access.monotonicMillis())
-                : 0;
+    private static boolean isFailing(Member member) {
+        return Applied.by(member).filter(Applied::isFailing).isPresent();
+    }
+
+    private RulesJson.SignedJson json(
+            AuthorRules ruleSet, Rulebook rulebook, Snapshot snapshot, MemberNames names, RuleNotes notes) {
+        SignedRules signed = ruleSet.signed();
+        long left = signed != null && signed.isTrial() ? access.millisLeft(signed) : 0;
         return new RulesJson.SignedJson(
-                word.author().toString(),
-                names.of(word.author()),
+                ruleSet.author().toString(),
+                names.of(ruleSet.author()),
                 entry(signed),
                 since(signed),
                 (left + 999) / 1_000,
-                view.members().stream()
-                        .filter(SignedRulesControl::isMember)
-                        .filter(member -> rulebook.into(member.id()).words().contains(word))
+                snapshot.view().members().stream()
+                        .filter(MemberNames::isCurrent)
+                        .filter(member -> rulebook.into(member.id()).ruleSets().contains(ruleSet))
                         .map(member -> names.of(member.id()))
                         .sorted()
                         .toList(),
-                word.file().write(names::of));
+                names.write(ruleSet.file()),
+                ruleSet.author().equals(snapshot.self()),
+                Stream.concat(notes.warnings(ruleSet).stream(), notes.unbound(ruleSet).stream())
+                        .toList());
     }
 
-    private static String entry(@Nullable SignedRules signed) {
+    static String entry(@Nullable SignedRules signed) {
         return signed == null ? "" : signed.entry().toString();
     }
 
-    private static String since(@Nullable SignedRules signed) {
+    static String since(@Nullable SignedRules signed) {
         return signed == null
                 ? ""
                 : signed.since().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    private static boolean isMember(Member member) {
-        return member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED;
+    /** Whether the member says that it enforces rules, and, if it says which, the present ones. */
+    private boolean enforces(Member member, Snapshot snapshot, String digest) {
+        return member.id().equals(snapshot.self())
+                ? access.state() == AccessControl.State.ENFORCED
+                : Service.enforcesRules(member.services())
+                        && Applied.by(member)
+                                .map(applied -> applied.decisions().equals(digest))
+                                .orElse(true);
     }
 
-    private List<String> open(Rulebook rulebook, Snapshot snapshot, MemberNames names) {
-        return open(rulebook, snapshot, names, access.state() == AccessControl.State.ENFORCED, Service::enforcesRules);
+    /** Whether the member's agent neither enforces rules nor closes instead, as those of earlier versions may. */
+    private static boolean ignoresRules(Member member, Snapshot snapshot) {
+        return !member.id().equals(snapshot.self())
+                && Applied.by(member).isEmpty()
+                && !Service.couldEnforceRules(member.services());
     }
 
-    /**
-     * Returns the members that are bound by rules but do not enforce them.
-     *
-     * @param enforces whether this machine enforces them
-     * @param others tests whether another member enforces them, given its services
-     */
-    private static List<String> open(
-            Rulebook rulebook,
-            Snapshot snapshot,
-            MemberNames names,
-            boolean enforces,
-            Predicate<List<Service>> others) {
+    /** The names of the matching members that answer and that rules bind. */
+    private static List<String> bound(Rulebook rulebook, Snapshot snapshot, Predicate<Member> matches) {
+        MemberNames names = new MemberNames(snapshot.view());
         return snapshot.view().members().stream()
-                .filter(member -> isMember(member) && member.status() != MemberStatus.DEAD)
+                .filter(member -> MemberNames.isCurrent(member) && member.status() != MemberStatus.DEAD)
+                .filter(matches)
                 .filter(member -> !rulebook.into(member.id()).isFree())
-                .filter(member -> member.id().equals(snapshot.self()) ? !enforces : !others.test(member.services()))
                 .map(member -> names.of(member.id()))
                 .sorted()
                 .toList();
@@ -143,35 +152,34 @@ public final class SignedRulesControl implements RulesControl {
     public RulesCheckJson check(RulesRequestJson request) {
         Snapshot snapshot = controlPlane.snapshot();
         View view = snapshot.view();
-        Rulebook now = access.rulebook(view);
-        Rulebook then = now.with(new AuthorRules(snapshot.self(), read(request, snapshot, now), null));
+        Rulebook now = access.rulebook(snapshot);
+        // Judged in the form that others would read.
+        AuthorRules draft = new AuthorRules(snapshot.self(), RuleFile.parseSigned(textToSign(request, snapshot)), null);
+        Rulebook then = now.with(draft);
         Incoming own = then.into(snapshot.self());
         MemberNames names = new MemberNames(view);
         return new RulesCheckJson(
                 new AccessMatrix(view, now, then, names).rows(),
-                open(then, snapshot, names, access.isPossible(), Service::couldEnforceRules),
+                bound(then, snapshot, member -> ignoresRules(member, snapshot)),
                 access.connections(view).stream()
                         .filter(Connection::isIncoming)
                         .flatMap(connection -> view.members().stream()
                                 .filter(member -> connection.remote().equals(member.meshIp4())
                                         || connection.remote().equals(member.meshIp6()))
-                                .filter(member -> !own.from(member.id()).contains(connection.localPort()))
+                                .filter(member -> !own.from(member.id()).contains(Protocol.TCP, connection.localPort()))
                                 .map(member -> names.of(member.id()) + " to " + names.of(snapshot.self()) + " port "
                                         + connection.localPort()))
                         .distinct()
                         .sorted()
-                        .toList());
+                        .toList(),
+                new RuleNotes(view, then, access).ofDraft(draft));
     }
 
-    private static RuleFile read(RulesRequestJson request, Snapshot snapshot, Rulebook rulebook) {
-        MemberNames names = new MemberNames(snapshot.view());
+    private String textToSign(RulesRequestJson request, Snapshot snapshot) {
         try {
-            RuleFile file = RuleFile.parse(
-                    Objects.requireNonNullElse(request.text(), ""),
-                    MemberFinder.in(snapshot.view()),
-                    rulebook.tagsAbove(snapshot.self()));
-            rulebook.requireBound(file, snapshot.self(), names::of);
-            return file;
+            String text = Objects.requireNonNullElse(request.text(), "");
+            return SignedText.write(
+                    access.rulebook(snapshot).parse(text, snapshot.self(), snapshot.view()), snapshot.view());
         } catch (RuleException e) {
             throw new IllegalArgumentException(e.in(Objects.requireNonNullElse(request.file(), "rules")), e);
         }
@@ -179,16 +187,14 @@ public final class SignedRulesControl implements RulesControl {
 
     @Override
     public RulesJson apply(RulesRequestJson request) {
-        Snapshot snapshot = controlPlane.snapshot();
-        RuleFile file = read(request, snapshot, access.rulebook(snapshot.view()));
-        sign(file, request.trialSeconds() == null ? 0 : request.trialSeconds());
+        sign(textToSign(request, controlPlane.snapshot()), request.trialSeconds() == null ? 0 : request.trialSeconds());
         return state();
     }
 
-    private void sign(RuleFile file, long trialSeconds) {
+    private void sign(String text, long trialSeconds) {
         try {
-            Snapshot unused = controlPlane
-                    .signRules(file.write(NodeId::toString), trialSeconds * 1_000)
+            controlPlane
+                    .signRules(text, trialSeconds * 1_000)
                     .orTimeout(SIGN_WITHIN_SECONDS, TimeUnit.SECONDS)
                     .join();
         } catch (CompletionException e) {
@@ -199,69 +205,19 @@ public final class SignedRulesControl implements RulesControl {
     @Override
     public RulesJson keep() {
         Snapshot snapshot = controlPlane.snapshot();
-        AuthorRules own = access.rulebook(snapshot.view())
-                .of(snapshot.self())
-                .filter(word -> word.signed() != null && word.signed().isTrial())
+        AuthorRules trial = access.rulebook(snapshot).of(snapshot.self()).stream()
+                .filter(ruleSet -> ruleSet.signed() != null && ruleSet.signed().isTrial())
+                .reduce((older, newer) -> newer)
                 .orElseThrow(
                         () -> new ControlPlaneException("no rules of this machine are on trial now; a trial that is"
                                 + " over leaves nothing: apply them again"));
-        sign(own.file(), 0);
+        sign(SignedText.write(trial.file(), snapshot.view()), 0);
         return state();
     }
 
     @Override
-    public AccessJson explain(String from, String to, int port) {
-        View view = controlPlane.snapshot().view();
-        MemberNames names = new MemberNames(view);
-        NodeId sender = MemberFinder.in(view).find(from.toLowerCase(Locale.ROOT));
-        NodeId receiver = MemberFinder.in(view).find(to.toLowerCase(Locale.ROOT));
-        Incoming incoming = access.rulebook(view).into(receiver);
-        PortSet open = incoming.from(sender);
-        // A query without a port means any port, so the first open port provides the explanation.
-        int asked = port > 0 ? port : open.isEmpty() ? 1 : open.ranges().get(0).first();
-        boolean allowed = port > 0 ? open.contains(port) : !open.isEmpty();
-        List<ReasonJson> reasons = incoming.why(sender, asked).stream()
-                .map(reason -> json(reason, names))
-                .toList();
-        return new AccessJson(
-                names.of(sender),
-                names.of(receiver),
-                port,
-                allowed,
-                AccessMatrix.text(open),
-                reasons,
-                wayOut(incoming, sender, asked, allowed, names, port > 0 ? " port " + port : ""));
-    }
-
-    private static ReasonJson json(Incoming.Reason reason, MemberNames names) {
-        SignedRules signed = reason.word().signed();
-        Rule rule = reason.rule();
-        return new ReasonJson(
-                names.of(reason.word().author()),
-                entry(signed),
-                since(signed),
-                reason.allows(),
-                rule == null ? 0 : rule.line(),
-                rule != null ? rule.text(names::of) : reason.allows() ? "no line denies it" : "no line allows it");
-    }
-
-    private static String wayOut(
-            Incoming incoming, NodeId sender, int port, boolean allowed, MemberNames names, String onPort) {
-        if (allowed) {
-            return "sign: deny " + names.of(sender) + " to " + names.of(incoming.receiver());
-        }
-        Incoming.Reason first = incoming.why(sender, port).stream()
-                .filter(reason -> !reason.allows())
-                .findFirst()
-                .orElseThrow();
-        String author = names.of(first.word().author());
-        Rule rule = first.rule();
-        if (first.word().signed() == null) {
-            return "change [rules] in weft.toml of " + author;
-        }
-        return rule != null
-                ? "take line " + rule.line() + " out of the rules of " + author
-                : "add to the rules of " + author + ": allow " + names.of(sender) + " to "
-                        + names.of(incoming.receiver()) + onPort;
+    public AccessJson explain(String from, String to, int port, @Nullable Protocol protocol) {
+        Snapshot snapshot = controlPlane.snapshot();
+        return new AccessExplanation(snapshot, access.rulebook(snapshot), from, to).of(port, protocol);
     }
 }

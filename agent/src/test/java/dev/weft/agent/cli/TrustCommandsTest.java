@@ -48,8 +48,8 @@ class TrustCommandsTest {
         assertThat(print("revoke", "node2", "--since", "2026-01-02T04:04:09+01:00")
                         .lines())
                 .hasSize(3)
-                .anyMatch(
-                        line -> line.startsWith("Revoked node2 (") && line.contains("a restart does not bring it back"))
+                .anyMatch(line -> line.startsWith("Revoked node2 (")
+                        && line.contains("In force on 0 of 1 machine; waiting for: node1 ("))
                 .contains("What it signed up to its entry 1 counts, nothing after that.")
                 .contains("Nobody else is out because of it.");
         assertThat(agent.controlPlane.revoked.values()).containsExactly(OptionalLong.of(2));
@@ -95,7 +95,7 @@ class TrustCommandsTest {
     void revokingTellsWhoseRulesEnd() {
         assertThat(CommandRun.in(folder, "revoke", "node2", "--yes").err()).isEmpty();
         assertThat(CommandRun.in(folder, "revoke", "node1", "--yes").err())
-                .startsWith("The access rules of node1 end, which bind node2: 'weft rules' shows them");
+                .startsWith("The access rules of node1 end, which bind node2: 'weft rules --author node1' prints them");
     }
 
     @Test

@@ -166,6 +166,7 @@ class OpenApiTest {
                         "GET|/v1/plane|/v1/plane|",
                         "GET|/v1/export|/v1/export|",
                         "GET|/v1/rules|/v1/rules|",
+                        "GET|/v1/enforcement|/v1/enforcement|",
                         "POST|/v1/rules/check|/v1/rules/check|{\"text\":\"allow all to all\"}",
                         "POST|/v1/rules/check|/v1/rules/check|{\"text\":\"no\"}",
                         "POST|/v1/rules|/v1/rules|{\"text\":\"allow all to all\",\"trialSeconds\":300}",

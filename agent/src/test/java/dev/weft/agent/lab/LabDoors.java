@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Opens TCP and UDP ports on nodes, for IPv4 and IPv6, and probes many of them from a single process. */
+/** Opens TCP and UDP ports on nodes, for IPv4 and IPv6, and probes many of them at once. */
 final class LabDoors {
     /** Replies to every client with one letter. */
     private static final String SERVER = """
@@ -29,12 +29,15 @@ final class LabDoors {
     private static final String GUEST = """
             use IO::Socket::IP; use IO::Select; $SIG{PIPE} = "IGNORE";
             for my $door (@ARGV) {
+              next if fork // die "fork: $!";
               my ($protocol, $address, $port) = split " ", $door;
               my $socket = IO::Socket::IP->new(PeerHost => $address, PeerPort => $port, Timeout => 2,
-                Type => $protocol eq "tcp" ? SOCK_STREAM : SOCK_DGRAM) or next;
+                Type => $protocol eq "tcp" ? SOCK_STREAM : SOCK_DGRAM) or exit;
               $socket->send("x") if $protocol eq "udp";
               print "$door\n" if IO::Select->new($socket)->can_read(2) && sysread($socket, my $letter, 1);
+              exit;
             }
+            1 while wait > 0;
             """;
 
     private LabDoors() {}

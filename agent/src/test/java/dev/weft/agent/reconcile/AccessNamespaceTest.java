@@ -6,6 +6,7 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandException;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.rules.PortSet;
+import dev.weft.controlplane.rules.Protocol;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -82,25 +83,24 @@ class AccessNamespaceTest extends NamespaceMesh {
             {"deny " + THIRD + " to all port 5002"},
             {"allow all to all port 5003", "allow " + THIRD + " to " + SELF},
             {"deny " + SECOND + " to all"},
+            {"allow all to all port 5001/tcp,5002/udp,5003", "deny " + THIRD + " to all port 5003/udp"},
             {""}
         }) {
             rule(rules);
             Snapshot snapshot = saying(rules);
             for (int from : List.of(2, 3)) {
-                PortSet open = first.access()
-                        .rulebook(snapshot.view())
-                        .into(snapshot.self())
-                        .from(Worlds.node(from));
+                PortSet open =
+                        first.access().rulebook(snapshot).into(snapshot.self()).from(Worlds.node(from));
                 for (InetAddress to : addresses()) {
                     String what = String.join("; ", rules) + ": " + from + " to " + to;
                     assertThat(node(from).pings(to)).as(what).isEqualTo(!open.isEmpty());
                     for (int port : PORTS) {
                         assertThat(Doors.tcp(node(from), to, port))
                                 .as(what + " tcp " + port)
-                                .isEqualTo(open.contains(port));
+                                .isEqualTo(open.contains(Protocol.TCP, port));
                         assertThat(Doors.udp(node(from), to, port))
                                 .as(what + " udp " + port)
-                                .isEqualTo(open.contains(port));
+                                .isEqualTo(open.contains(Protocol.UDP, port));
                     }
                 }
             }

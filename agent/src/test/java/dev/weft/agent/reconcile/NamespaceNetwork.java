@@ -106,6 +106,14 @@ final class NamespaceNetwork implements NetworkState, AutoCloseable {
     }
 
     @Override
+    public void switchOff(int index) {
+        var unused = call(() -> {
+            netlink.switchOff(index);
+            return index;
+        });
+    }
+
+    @Override
     public OptionalInt filterGeneration() {
         return call(netlink::filterGeneration);
     }

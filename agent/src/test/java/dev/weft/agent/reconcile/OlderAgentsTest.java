@@ -71,7 +71,7 @@ class OlderAgentsTest {
                 .containsExactly("node2");
 
         plane.snapshot = Worlds.saying(plane.snapshot, 1, "deny " + Worlds.node(4) + " to all");
-        access.set(access.wanted(plane.snapshot));
+        access.set(access.wanted(plane.snapshot), false);
 
         assertThat(rules.warnings()).singleElement().asString().contains("that bind them: node2. ");
     }

@@ -5,7 +5,9 @@ import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.controlplane.rules.Protocol;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Access rules that return canned responses to any input, except that malformed text is rejected. */
 public final class FakeRules implements RulesControl {
@@ -22,7 +24,9 @@ public final class FakeRules implements RulesControl {
                         SINCE,
                         299,
                         List.of("node2"),
-                        "allow node1 to node2 port 22\n")),
+                        "allow node1 to node2 port 22\n",
+                        true,
+                        List.of("these rules do not bind node3"))),
                 "nft is not installed",
                 List.of("node2"));
     }
@@ -37,7 +41,8 @@ public final class FakeRules implements RulesControl {
                         new RulesCheckJson.RowJson(List.of("node2"), List.of("node1"), false, "22", "all"),
                         new RulesCheckJson.RowJson(List.of("node2"), List.of(), true, "none", "all")),
                 List.of("node2"),
-                List.of("node3 to node1 port 80"));
+                List.of("node3 to node1 port 80"),
+                List.of("these rules do not bind node3"));
     }
 
     @Override
@@ -52,14 +57,16 @@ public final class FakeRules implements RulesControl {
     }
 
     @Override
-    public AccessJson explain(String from, String to, int port) {
+    public AccessJson explain(String from, String to, int port, @Nullable Protocol protocol) {
         return new AccessJson(
                 from,
                 to,
                 port,
+                protocol == null ? "" : protocol.keyword(),
                 false,
                 "22",
                 List.of(new AccessJson.ReasonJson("node1", ENTRY, SINCE, false, 0, "no line allows it")),
-                "add to the rules of node1: allow " + from + " to " + to + " port " + port);
+                "add to the rules of node1: allow " + from + " to " + to + " port " + port,
+                List.of());
     }
 }

@@ -246,6 +246,11 @@ public final class Ledger {
         return publishedRules.all(records.times());
     }
 
+    /** The digests of the rules that an author has signed since its feed forked; its next rules must name them. */
+    public List<Long> rulesSinceFork(NodeId author) {
+        return publishedRules.sinceFork(author);
+    }
+
     /** Which of an author's entries with access rules still matter. */
     Set<Long> mattersOfRules(NodeId author, long wallMillis) {
         return publishedRules.mattering(author, wallMillis);

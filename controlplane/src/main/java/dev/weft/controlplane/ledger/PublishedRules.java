@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The access rules that members have signed, assembled from their parts. Depends only on the entries that count. A text
  * takes the feed position of its newest parts, so the text that an author signed last is the newest.
+ * {@link RulesSuccession} says which texts it replaces.
  */
 final class PublishedRules {
     /** Expired trials are kept this long, for nodes that were offline during the trial. */
@@ -40,10 +41,10 @@ final class PublishedRules {
     /** The members that have signed rules; few do. */
     private final Set<NodeId> authors = new TreeSet<>();
     /** Caches the results of {@link #of}; a change evicts the author. */
-    private final Map<NodeId, List<Text>> known = new HashMap<>();
+    private final Map<NodeId, RulesSuccession> known = new HashMap<>();
 
     /** A complete text. */
-    private record Text(List<Entry> parts, String text, long trialMillis) {
+    record Text(List<Entry> parts, long digest, String text, long trialMillis) {
         long place() {
             return parts.stream().mapToLong(Entry::sequence).min().orElse(0);
         }
@@ -66,7 +67,9 @@ final class PublishedRules {
         if (entry.kind() == EventCodec.ACCESS_RULES) {
             boolean unused = authors.add(entry.author());
             known.remove(entry.author());
-        } else if (entry.kind() == EventCodec.CHECKPOINT) {
+        } else if (entry.kind() == EventCodec.CHECKPOINT
+                || (authors.contains(entry.author())
+                        && feeds.forkedAt(entry.author()).isPresent())) {
             known.remove(entry.author());
         }
     }
@@ -78,15 +81,25 @@ final class PublishedRules {
 
     /** Ordered by author, then oldest first. */
     List<SignedRules> all(EntryTimes times) {
-        return authors.stream()
-                .flatMap(author -> of(author).stream())
-                .map(text -> new SignedRules(
-                        text.last().author(),
+        List<SignedRules> all = new ArrayList<>();
+        for (NodeId author : authors) {
+            RulesSuccession succession = of(author);
+            for (Text text : succession.standing()) {
+                all.add(new SignedRules(
+                        author,
                         text.last().ref(),
                         times.at(text.last()),
                         text.trialMillis(),
-                        text.text()))
-                .toList();
+                        text.text(),
+                        succession.concurrentWith(text)));
+            }
+        }
+        return all;
+    }
+
+    /** See {@link RulesSuccession#sinceFork}. */
+    List<Long> sinceFork(NodeId author) {
+        return authors.contains(author) ? of(author).sinceFork() : List.of();
     }
 
     /** The author's rule entries that a checkpoint must keep. */
@@ -102,7 +115,7 @@ final class PublishedRules {
                 mattering.add(entry.sequence());
             }
         }
-        for (Text text : of(author)) {
+        for (Text text : of(author).standing()) {
             long over = HybridTime.wallMillis(text.last().time()) + text.trialMillis() + TRIAL_KEPT_MILLIS;
             if (text.trialMillis() == 0 || over > wallMillis) {
                 text.parts().forEach(part -> mattering.add(part.sequence()));
@@ -111,11 +124,11 @@ final class PublishedRules {
         return mattering;
     }
 
-    private List<Text> of(NodeId author) {
+    private RulesSuccession of(NodeId author) {
         return known.computeIfAbsent(author, this::read);
     }
 
-    private List<Text> read(NodeId author) {
+    private RulesSuccession read(NodeId author) {
         Map<Key, @Nullable Entry[]> parts = new LinkedHashMap<>();
         int most = mayInvite.test(author) ? AccessRules.MAX_PARTS : RulesText.MAX_OWN_PARTS;
         for (Entry entry : feeds.counting(author)) {
@@ -134,14 +147,9 @@ final class PublishedRules {
                 RulesText.join(all.stream()
                                 .map(entry -> (AccessRules) EventCodec.decode(entry))
                                 .toList())
-                        .ifPresent(text -> whole.add(new Text(all, text, key.trialMillis())));
+                        .ifPresent(text -> whole.add(new Text(all, key.digest(), text, key.trialMillis())));
             }
         });
-        whole.sort(Comparator.comparingLong(Text::place));
-        int newest = 0;
-        for (int i = 0; i < whole.size(); i++) {
-            newest = whole.get(i).trialMillis() == 0 ? i : newest;
-        }
-        return List.copyOf(whole.subList(newest, whole.size()));
+        return new RulesSuccession(whole, feeds, author);
     }
 }

@@ -120,6 +120,7 @@ public final class Enrolment {
                 SqliteFeedStore.open(folder.ledgerFile(), network, crypto, LedgerLimits.MAX_ENTRY_BYTES)) {
             store.append(List.of(first), true);
         }
+        folder.setJoining(first.kind() == EventCodec.ADMISSION);
         folder.writeMembership(new StateFolder.Membership(network, contacts));
     }
 

@@ -65,7 +65,18 @@ public final class NodePlane implements ControlPlane {
         this.config = config;
         this.wireguardPublicKey = wireguardPublicKey;
         this.core = core;
+        boolean isJoining = folder.isJoining();
+        if (isJoining) {
+            core.awaitFirstSync();
+        }
         this.publisher = new Publisher(core);
+        if (isJoining) {
+            publisher.subscribe((snapshot, events) -> {
+                if (snapshot.standing() == Snapshot.Standing.MEMBER && folder.isJoining()) {
+                    folder.setJoining(false);
+                }
+            });
+        }
     }
 
     /**
@@ -191,16 +202,17 @@ public final class NodePlane implements ControlPlane {
         return loop.failure();
     }
 
-    /** The facts may each be within their limits and still be too large for one entry together. */
+    /** Whether the facts fit into one entry; they may each be within their limits and still be too large together. */
+    public static boolean fits(LocalFacts facts) {
+        return entryBytes(facts) <= LedgerLimits.MAX_ENTRY_BYTES;
+    }
+
+    private static int entryBytes(LocalFacts facts) {
+        return EventCodec.encode(Announced.of(facts)).length + Entry.MAX_OVERHEAD_BYTES;
+    }
+
     private static void checkSize(LocalFacts facts) {
-        int bytes = EventCodec.encode(new Announced(
-                                facts.name(),
-                                facts.wireguardKey(),
-                                facts.endpoints(),
-                                facts.controlEndpoints(),
-                                facts.services()))
-                        .length
-                + Entry.MAX_OVERHEAD_BYTES;
+        int bytes = entryBytes(facts);
         if (bytes > LedgerLimits.MAX_ENTRY_BYTES) {
             throw new ControlPlaneException("this node's announcement takes " + bytes + " bytes, and at most "
                     + LedgerLimits.MAX_ENTRY_BYTES
@@ -269,6 +281,15 @@ public final class NodePlane implements ControlPlane {
             }));
         }
         return left;
+    }
+
+    /** Reports that all entries of a service or a file have been taken, which completes a newcomer's first sync. */
+    public CompletableFuture<Snapshot> tookAll() {
+        return submit(now -> {
+                    core.holdsAllOf(null);
+                    return publisher;
+                })
+                .thenApply(Publisher::snapshot);
     }
 
     /** Runs the reader on the core's thread; it must not modify or retain any part of the ledger. */

@@ -27,6 +27,9 @@ final class StateFolder implements AutoCloseable {
     private static final String NETWORK_FILE = "network.json";
     private static final String LEDGER_FILE = "ledger.db";
     private static final String LOCK_FILE = "lock";
+    /** Exists from the admission until the first sync is complete; its content does not matter. */
+    private static final String JOINING_FILE = "joining";
+
     private static final int FORMAT_VERSION = 1;
     private static final int MAX_NETWORK_FILE_BYTES = 64 * 1024;
 
@@ -111,6 +114,23 @@ final class StateFolder implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new StoreException("cannot clean up " + folder + ": " + e.getMessage(), e);
+        }
+    }
+
+    boolean isJoining() {
+        return Files.exists(folder.resolve(JOINING_FILE));
+    }
+
+    void setJoining(boolean joining) {
+        Path file = folder.resolve(JOINING_FILE);
+        try {
+            if (joining) {
+                SecretFiles.write(file, new byte[0]);
+            } else {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new StoreException("cannot delete " + file + ": " + e.getMessage(), e);
         }
     }
 

@@ -141,7 +141,7 @@ public final class CoordinatorPlane extends LedPlane {
         @Override
         public void state(CoordinatorState now) {
             if (now.phase() == CoordinatorState.Phase.IN_STEP) {
-                inStep.complete(null);
+                var unused = node.tookAll().whenComplete((snapshot, failure) -> inStep.complete(null));
             }
         }
     }

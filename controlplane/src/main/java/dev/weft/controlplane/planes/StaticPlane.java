@@ -97,20 +97,24 @@ public final class StaticPlane extends LedPlane {
                     .log();
             return CompletableFuture.failedFuture(e);
         }
-        return node.take(members.entries()).thenAccept(left -> {
-            long refused = left.values().stream()
-                    .filter(verdict -> !verdict.isHarmless() && !verdict.isOverruled())
-                    .count();
-            freshness = new Freshness(
-                    members.exportedAt(),
-                    refused == 0 ? "" : file + " holds " + refused + " entries that do not count: the log names them");
-            LOG.atInfo()
-                    .setMessage("members-file.read")
-                    .addKeyValue("file", file)
-                    .addKeyValue("exportedAt", members.exportedAt())
-                    .addKeyValue("entries", members.entries().size())
-                    .log();
-        });
+        return node.take(members.entries())
+                .thenCompose(left -> node.tookAll().thenApply(unused -> left))
+                .thenAccept(left -> {
+                    long refused = left.values().stream()
+                            .filter(verdict -> !verdict.isHarmless() && !verdict.isOverruled())
+                            .count();
+                    freshness = new Freshness(
+                            members.exportedAt(),
+                            refused == 0
+                                    ? ""
+                                    : file + " holds " + refused + " entries that do not count: the log names them");
+                    LOG.atInfo()
+                            .setMessage("members-file.read")
+                            .addKeyValue("file", file)
+                            .addKeyValue("exportedAt", members.exportedAt())
+                            .addKeyValue("entries", members.entries().size())
+                            .log();
+                });
     }
 
     @Override

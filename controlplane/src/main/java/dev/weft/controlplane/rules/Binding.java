@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     rules do not count, or a machine would open up when its service stops
  * @param clauses the rules that apply to the receiver
  */
-record Binding(AuthorRules word, boolean closes, List<Clause> clauses) {
+record Binding(AuthorRules ruleSet, boolean closes, List<Clause> clauses) {
     Binding {
         clauses = List.copyOf(clauses);
     }
@@ -47,9 +47,9 @@ record Binding(AuthorRules word, boolean closes, List<Clause> clauses) {
     }
 
     /** The rule that decides access to a port; empty when the port is closed or open by default. */
-    Optional<Rule> decides(NodeId sender, int port) {
+    Optional<Rule> decides(NodeId sender, Protocol protocol, int port) {
         List<Rule> about = clauses.stream()
-                .filter(clause -> clause.isAbout(sender) && clause.ports().contains(port))
+                .filter(clause -> clause.isAbout(sender) && clause.ports().contains(protocol, port))
                 .map(Clause::rule)
                 .toList();
         return about.stream()

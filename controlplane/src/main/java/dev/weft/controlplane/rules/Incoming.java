@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The traffic that one member accepts, from which senders, and why. */
@@ -23,7 +24,20 @@ public final class Incoming {
      * @param rule the deciding rule; null when the default applies
      */
     public record Reason(
-            AuthorRules word, boolean allows, @Nullable Rule rule) {}
+            AuthorRules ruleSet, boolean allows, @Nullable Rule rule) {}
+
+    /** The traffic that both this and the other accept. */
+    public Incoming and(Incoming other) {
+        return new Incoming(
+                receiver,
+                Stream.concat(bindings.stream(), other.bindings.stream()).toList());
+    }
+
+    /** Whether both accept the same traffic. */
+    public boolean acceptsSameAs(Incoming other) {
+        return fromOthers().equals(other.fromOthers())
+                && and(other).named().stream().allMatch(sender -> from(sender).equals(other.from(sender)));
+    }
 
     public NodeId receiver() {
         return receiver;
@@ -66,25 +80,26 @@ public final class Incoming {
     }
 
     /** The decision of each author with rules for this receiver. Traffic passes only if all of them allow it. */
-    public List<Reason> why(NodeId sender, int port) {
+    public List<Reason> why(NodeId sender, Protocol protocol, int port) {
         return bindings.stream()
                 .map(binding -> {
-                    Optional<Rule> rule = binding.decides(sender, port);
-                    return new Reason(binding.word(), binding.ports(sender).contains(port), rule.orElse(null));
+                    Optional<Rule> rule = binding.decides(sender, protocol, port);
+                    return new Reason(
+                            binding.ruleSet(), binding.ports(sender).contains(protocol, port), rule.orElse(null));
                 })
                 .toList();
     }
 
     /** The rule sets that apply to this receiver. */
-    public List<AuthorRules> words() {
-        return bindings.stream().map(Binding::word).toList();
+    public List<AuthorRules> ruleSets() {
+        return bindings.stream().map(Binding::ruleSet).distinct().toList();
     }
 
     /** The rule set closest to the receiver that blocks the sender on some port; null if there is none. */
     public @Nullable AuthorRules refuses(@Nullable NodeId sender) {
         return bindings.stream()
                 .filter(binding -> !binding.ports(sender).isAll())
-                .map(Binding::word)
+                .map(Binding::ruleSet)
                 .findFirst()
                 .orElse(null);
     }

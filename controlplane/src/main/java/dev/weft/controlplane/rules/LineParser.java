@@ -1,6 +1,7 @@
 package dev.weft.controlplane.rules;
 
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.rules.RuleFile.Line;
 import dev.weft.controlplane.rules.RuleFile.Tag;
 import java.util.Arrays;
@@ -8,15 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Reads one line of a file of access rules. Case, tabs and spaces do not matter. */
 final class LineParser {
-    static final Line BLANK = new Line(null, null, "");
+    static final Line BLANK = new Line(null, null, null, "");
 
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?");
-    private static final Pattern PORTS = Pattern.compile("([0-9]{1,5})(?:-([0-9]{1,5}))?");
-    private static final Pattern UNSEEN = Pattern.compile("[\\p{Cntrl}\\p{Cf}]");
+    private static final Pattern UNSEEN = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}]");
     private static final String RULE = "'allow MEMBER to MEMBER port 22,443'";
 
     private final MemberFinder finder;
@@ -35,12 +34,13 @@ final class LineParser {
                 .filter(word -> !word.isEmpty())
                 .toList();
         if (words.isEmpty()) {
-            return comment.isEmpty() ? BLANK : new Line(null, null, comment);
+            return comment.isEmpty() ? BLANK : new Line(null, null, null, comment);
         }
         try {
             return switch (words.get(0)) {
-                case Rule.ALLOW, Rule.DENY -> new Line(rule(words, number), null, comment);
-                case "tag" -> new Line(null, tag(words), comment);
+                case Rule.ALLOW, Rule.DENY -> Line.of(rule(words, number), comment);
+                case "tag" -> new Line(null, tag(words), null, comment);
+                case "renamed" -> Line.of(name(words), comment);
                 default ->
                     throw new IllegalArgumentException("a line begins with allow, deny or tag, not with '"
                             + words.get(0) + "'; for example: " + RULE);
@@ -60,11 +60,19 @@ final class LineParser {
         if (from instanceof Party.Offering) {
             throw new IllegalArgumentException("a service only receives: write it after 'to'");
         }
-        PortSet ports = words.size() == 4 ? null : ports(words.subList(4, words.size()));
-        if (ports != null && to instanceof Party.Offering) {
-            throw new IllegalArgumentException("a service has a port of its own: leave out 'port'");
+        PortSet ports = words.size() == 4 ? PortSet.ALL : ports(words.subList(4, words.size()));
+        boolean allows = words.get(0).equals(Rule.ALLOW);
+        if (!allows && !ports.isAll() && to instanceof Party.Offering) {
+            throw new IllegalArgumentException("a service is denied on whichever port it has: leave out 'port'");
         }
-        return new Rule(number, words.get(0).equals(Rule.ALLOW), from, to, ports == null ? PortSet.ALL : ports);
+        return new Rule(number, allows, from, to, ports);
+    }
+
+    private RuleFile.Name name(List<String> words) {
+        if (words.size() != 4 || !words.get(2).equals("from")) {
+            throw new IllegalArgumentException("say which name a member had, for example: renamed attic from server");
+        }
+        return new RuleFile.Name(finder.find(words.get(1)), NodeName.check(words.get(3)));
     }
 
     private Party party(String word) {
@@ -86,31 +94,17 @@ final class LineParser {
         return word;
     }
 
-    private static @Nullable PortSet ports(List<String> words) {
-        if (!words.get(0).equals("port") && !words.get(0).equals("ports")) {
+    private static PortSet ports(List<String> words) {
+        boolean hasKeyword = words.get(0).equals("port") || words.get(0).equals("ports");
+        // With its protocol, a port is recognizable without the keyword.
+        if (!hasKeyword && !words.get(0).contains("/")) {
             throw new IllegalArgumentException(
                     "after the receiver comes 'port' or nothing, not '" + words.get(0) + "'");
-        } else if (words.size() == 1) {
+        } else if (hasKeyword && words.size() == 1) {
             throw new IllegalArgumentException("say which port, for example: port 22,8000-8100");
         }
-        PortSet ports = PortSet.NONE;
-        for (String word : words.subList(1, words.size())) {
-            ports = ports.union(range(word));
-        }
-        return ports;
-    }
-
-    private static PortSet range(String word) {
-        var matcher = PORTS.matcher(word);
-        if (matcher.matches()) {
-            int first = Integer.parseInt(matcher.group(1));
-            int last = matcher.group(2) == null ? first : Integer.parseInt(matcher.group(2));
-            if (first >= 1 && first <= last && last <= PortSet.MAX_PORT) {
-                return PortSet.of(first, last);
-            }
-        }
-        throw new IllegalArgumentException("'" + word + "' is not a port: use numbers from 1 to " + PortSet.MAX_PORT
-                + ", or a range such as 8000-8100");
+        return PortSet.union(
+                words.stream().skip(hasKeyword ? 1 : 0).map(PortSet::parse).toList());
     }
 
     private Tag tag(List<String> words) {

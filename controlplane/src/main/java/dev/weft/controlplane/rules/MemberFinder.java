@@ -1,12 +1,14 @@
 package dev.weft.controlplane.rules;
 
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Resolves a word in a rule to a member. */
@@ -22,19 +24,17 @@ public interface MemberFinder {
      */
     NodeId find(String word);
 
-    /** Accepts names, ids and short ids, as a user would write them. */
+    /** Accepts the current members by name, host name, id or short id, as a user would write them. */
     static MemberFinder in(View view) {
-        List<Member> members = view.members().stream()
-                .filter(member -> member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED)
-                .toList();
-        return word -> {
-            for (Function<Member, String> way : List.<Function<Member, String>>of(
-                    member -> member.id().toString(),
-                    Member::name,
-                    member -> member.id().shortText())) {
-                List<Member> found = members.stream()
-                        .filter(member -> way.apply(member).equals(word))
-                        .toList();
+        List<Member> members =
+                view.members().stream().filter(MemberNames::isCurrent).toList();
+        return typed -> {
+            String word = withoutDomain(typed);
+            for (Predicate<Member> way : List.<Predicate<Member>>of(
+                    member -> member.id().toString().equals(word),
+                    member -> member.name().equals(word),
+                    member -> couldMean(word, member))) {
+                List<Member> found = members.stream().filter(way).toList();
                 if (found.size() > 1) {
                     throw new IllegalArgumentException(found.size() + " members are called '" + word
                             + "': name one by its id, "
@@ -46,8 +46,36 @@ public interface MemberFinder {
                     return found.get(0).id();
                 }
             }
-            throw new IllegalArgumentException("no member is called '" + word + "'" + nearest(word, members));
+            throw new IllegalArgumentException(unknown(word, view));
         };
+    }
+
+    /** Also accepts the full ids of these nodes, which need not be members any more. */
+    default MemberFinder orIdOf(Collection<NodeId> nodes) {
+        Map<String, NodeId> ids = nodes.stream().collect(Collectors.toMap(NodeId::toString, id -> id));
+        return word -> Optional.ofNullable(ids.get(word)).orElseGet(() -> find(word));
+    }
+
+    /** Reduces the host names {@code NAME.weft} and {@code NAME.NETWORK.weft} to the name. */
+    static String withoutDomain(String word) {
+        return word.matches("[^.]+(\\.[^.]+)?\\.weft\\.?") ? word.substring(0, word.indexOf('.')) : word;
+    }
+
+    /** Whether the word is the member's name, id or short id, or the host name it gets when its name is shared. */
+    static boolean couldMean(String word, Member member) {
+        String shortId = member.id().shortText();
+        return word.equals(member.name())
+                || word.equals(shortId)
+                || word.equals(member.id().toString())
+                || word.equals(member.name() + "-" + shortId);
+    }
+
+    /** Says that no member has this name, and suggests one. */
+    static String unknown(String word, View view) {
+        return "no member is called '" + word + "'"
+                + nearest(
+                        word,
+                        view.members().stream().filter(MemberNames::isCurrent).toList());
     }
 
     private static String nearest(String word, List<Member> members) {

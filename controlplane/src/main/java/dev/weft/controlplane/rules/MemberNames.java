@@ -6,30 +6,60 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** How a person would write members in a rule: by name, or by id where several have that name. */
+/** How a person would write members in a rule: by name, or by id where the name could mean something else. */
 public final class MemberNames {
     private final Map<NodeId, String> names = new HashMap<>();
+    private final Map<NodeId, Member> members = new HashMap<>();
 
     public MemberNames(View view) {
-        Map<String, Integer> uses = new HashMap<>();
+        Map<String, Integer> uses = new HashMap<>(Map.of(Party.Everybody.WORD, 1));
         for (Member member : view.members()) {
-            if (isHere(member)) {
-                int unused = uses.merge(member.name(), 1, Integer::sum);
+            members.put(member.id(), member);
+            uses.merge(member.id().toString(), 1, Integer::sum);
+            if (isCurrent(member)) {
+                uses.merge(member.name(), 1, Integer::sum);
             }
         }
         for (Member member : view.members()) {
-            if (isHere(member) && uses.getOrDefault(member.name(), 0) == 1) {
+            if (isCurrent(member) && uses.getOrDefault(member.name(), 0) == 1) {
                 names.put(member.id(), member.name());
             }
         }
     }
 
-    private static boolean isHere(Member member) {
+    /** Whether the member has neither left nor been revoked. */
+    public static boolean isCurrent(Member member) {
         return member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED;
     }
 
+    static String withId(Member member) {
+        return member.name() + " (" + member.id().shortText() + ")";
+    }
+
+    /** The member as a rule names it. */
     public String of(NodeId member) {
         return names.getOrDefault(member, member.toString());
+    }
+
+    /** The member as a message names it: by name, and with its short id where that is needed to tell it apart. */
+    public String label(NodeId id) {
+        Member member = members.get(id);
+        return names.getOrDefault(id, member == null ? id.shortText() : withId(member));
+    }
+
+    /** Renders rules for people. Signing the result gives rules with the same meaning. */
+    public String write(RuleFile file) {
+        return new RuleFile(file.lines().stream()
+                        .filter(line -> !isImplied(line.name()))
+                        .toList())
+                .write(this::of);
+    }
+
+    /** Signing records each member's present name anyway. */
+    private boolean isImplied(RuleFile.@Nullable Name name) {
+        Member member = name == null ? null : members.get(name.member());
+        return name != null && member != null && member.name().equals(name.name());
     }
 }

@@ -4,17 +4,20 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * A set of ports from 1 to 65535, for both TCP and UDP.
- *
- * @param ranges ascending; neither overlapping nor adjacent
+ * A set of TCP and UDP ports from 1 to 65535. The ranges of a protocol are ascending, and neither overlapping nor
+ * adjacent.
  */
-public record PortSet(List<Range> ranges) {
+public record PortSet(List<Range> tcp, List<Range> udp) {
     public static final int MAX_PORT = 65_535;
-    public static final PortSet NONE = new PortSet(List.of());
+    public static final PortSet NONE = new PortSet(List.of(), List.of());
     public static final PortSet ALL = of(1, MAX_PORT);
+
+    private static final Pattern TEXT = Pattern.compile("(?:(tcp|udp)/)?([0-9]{1,5})(?:-([0-9]{1,5}))?(?:/(tcp|udp))?");
 
     /** An inclusive range of ports. */
     public record Range(int first, int last) {
@@ -25,26 +28,72 @@ public record PortSet(List<Range> ranges) {
     }
 
     public PortSet {
-        ranges = List.copyOf(ranges);
+        tcp = List.copyOf(tcp);
+        udp = List.copyOf(udp);
     }
 
+    /** A range of ports of both protocols. */
     public static PortSet of(int first, int last) {
         if (first < 1 || last > MAX_PORT || first > last) {
             throw new IllegalArgumentException("ports from " + first + " to " + last);
         }
-        return new PortSet(List.of(new Range(first, last)));
+        List<Range> range = List.of(new Range(first, last));
+        return new PortSet(range, range);
+    }
+
+    /**
+     * Parses a port or a range, such as {@code 22}, {@code 8000-8100}, {@code 22/tcp} or {@code tcp/22}.
+     *
+     * @throws IllegalArgumentException with a message that shows the valid forms
+     */
+    public static PortSet parse(String text) {
+        Matcher matcher = TEXT.matcher(text.toLowerCase(Locale.ROOT));
+        if (matcher.matches() && (matcher.group(1) == null || matcher.group(4) == null)) {
+            int first = Integer.parseInt(matcher.group(2));
+            int last = matcher.group(3) == null ? first : Integer.parseInt(matcher.group(3));
+            String protocol = matcher.group(1) == null ? matcher.group(4) : matcher.group(1);
+            if (first >= 1 && first <= last && last <= MAX_PORT) {
+                PortSet both = of(first, last);
+                return protocol == null ? both : both.only(Protocol.valueOf(protocol.toUpperCase(Locale.ROOT)));
+            }
+        }
+        throw new IllegalArgumentException("'" + text + "' is not a port: use numbers from 1 to " + MAX_PORT
+                + ", a range such as 8000-8100, or 22/tcp for one protocol");
+    }
+
+    public List<Range> ranges(Protocol protocol) {
+        return protocol == Protocol.TCP ? tcp : udp;
+    }
+
+    /** The part of this set that belongs to one protocol. */
+    public PortSet only(Protocol protocol) {
+        return protocol == Protocol.TCP ? new PortSet(tcp, List.of()) : new PortSet(List.of(), udp);
     }
 
     public boolean isEmpty() {
-        return ranges.isEmpty();
+        return tcp.isEmpty() && udp.isEmpty();
     }
 
     public boolean isAll() {
         return equals(ALL);
     }
 
-    public boolean contains(int port) {
-        return ranges.stream().anyMatch(range -> range.first() <= port && port <= range.last());
+    public boolean contains(Protocol protocol, int port) {
+        return ranges(protocol).stream().anyMatch(range -> range.first() <= port && port <= range.last());
+    }
+
+    /** The ports that this set holds for both protocols. */
+    PortSet narrowedToBothProtocols() {
+        return intersect(swapped());
+    }
+
+    /** Both protocols of each port that this set holds for either. */
+    PortSet widenedToBothProtocols() {
+        return union(swapped());
+    }
+
+    private PortSet swapped() {
+        return new PortSet(/* tcp= */ udp, /* udp= */ tcp);
     }
 
     public PortSet union(PortSet other) {
@@ -53,8 +102,12 @@ public record PortSet(List<Range> ranges) {
 
     /** The union of all the sets. */
     static PortSet union(Collection<PortSet> sets) {
+        return new PortSet(merged(sets, Protocol.TCP), merged(sets, Protocol.UDP));
+    }
+
+    private static List<Range> merged(Collection<PortSet> sets, Protocol protocol) {
         List<Range> all = new ArrayList<>();
-        sets.forEach(set -> all.addAll(set.ranges));
+        sets.forEach(set -> all.addAll(set.ranges(protocol)));
         all.sort(Comparator.comparingInt(Range::first));
         List<Range> merged = new ArrayList<>();
         for (Range range : all) {
@@ -65,20 +118,24 @@ public record PortSet(List<Range> ranges) {
                 merged.add(range);
             }
         }
-        return new PortSet(merged);
+        return merged;
     }
 
     public PortSet intersect(PortSet other) {
         return isAll()
                 ? other
-                : other.isAll() ? this : others().union(other.others()).others();
+                : other.isAll() ? this : complement().union(other.complement()).complement();
     }
 
     public PortSet minus(PortSet other) {
-        return other.isEmpty() ? this : intersect(other.others());
+        return other.isEmpty() ? this : intersect(other.complement());
     }
 
-    private PortSet others() {
+    private PortSet complement() {
+        return new PortSet(gaps(tcp), gaps(udp));
+    }
+
+    private static List<Range> gaps(List<Range> ranges) {
         List<Range> gaps = new ArrayList<>();
         int next = 1;
         for (Range range : ranges) {
@@ -90,12 +147,19 @@ public record PortSet(List<Range> ranges) {
         if (next <= MAX_PORT) {
             gaps.add(new Range(next, MAX_PORT));
         }
-        return new PortSet(gaps);
+        return gaps;
     }
 
-    /** As written in a rule: {@code 22,8000-8100}. */
+    /** As written in a rule: {@code 8000-8100,22/tcp}. */
     @Override
     public String toString() {
-        return ranges.stream().map(Range::toString).collect(Collectors.joining(","));
+        PortSet both = narrowedToBothProtocols();
+        List<String> parts = new ArrayList<>();
+        both.tcp.forEach(range -> parts.add(range.toString()));
+        PortSet rest = minus(both);
+        for (Protocol protocol : Protocol.values()) {
+            rest.ranges(protocol).forEach(range -> parts.add(range + "/" + protocol.keyword()));
+        }
+        return String.join(",", parts);
     }
 }

@@ -10,11 +10,16 @@ import java.util.function.Function;
  * @param allows whether it allows or denies
  * @param from the sender
  * @param to the receiver
- * @param ports the ports it covers; all when the line names none
+ * @param ports the ports it covers; all when the line names none. A service is covered only on these
  */
 public record Rule(int line, boolean allows, Party from, Party to, PortSet ports) {
     static final String ALLOW = "allow";
     static final String DENY = "deny";
+
+    /** Whether it opens a service only where that is announced on certain ports. */
+    public boolean isPinned() {
+        return to instanceof Party.Offering && !ports.isAll();
+    }
 
     /** The rule as written in a file, using the given member names. */
     public String text(Function<NodeId, String> names) {

@@ -6,11 +6,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,17 +36,41 @@ public record RuleFile(List<Line> lines) {
     /** The size limit, with names replaced by ids. */
     public static final int MAX_BYTES = 256 * 1024;
 
-    /** Has no rules, and so forbids nothing. */
-    public static final RuleFile EMPTY = new RuleFile(List.of());
-
     /**
      * One line.
      *
      * @param rule null unless the line is a rule
      * @param tag null unless the line assigns a tag
+     * @param name null unless the line records a name
      * @param comment from the {@code #} on; empty when there is none
      */
-    public record Line(@Nullable Rule rule, @Nullable Tag tag, String comment) {}
+    public record Line(
+            @Nullable Rule rule,
+            @Nullable Tag tag,
+            @Nullable Name name,
+            String comment) {
+        static Line of(Rule rule, String comment) {
+            return new Line(rule, null, null, comment);
+        }
+
+        static Line of(Name name, String comment) {
+            return new Line(null, null, name, comment);
+        }
+
+        String text(Function<NodeId, String> names) {
+            String statement = rule != null
+                    ? rule.text(names)
+                    : tag != null ? tag.text(names) : name != null ? name.text(names) : "";
+            return statement + (statement.isEmpty() || comment.isEmpty() ? "" : " ") + comment;
+        }
+    }
+
+    /** A name that a member had when rules about it were signed; see {@link Namesakes}. */
+    public record Name(NodeId member, String name) {
+        String text(Function<NodeId, String> names) {
+            return "renamed " + names.apply(member) + " from " + name;
+        }
+    }
 
     /**
      * Assigns a tag to some members.
@@ -69,27 +98,27 @@ public record RuleFile(List<Line> lines) {
      * @throws RuleException when a line is invalid
      */
     public static RuleFile parse(String text, MemberFinder finder, Collection<String> tagsAbove) {
-        RuleFile file = read(text, finder);
+        RuleFile file = read(text, new LineParser(finder)::parse);
         FileCheck.check(file, tagsAbove);
         return file;
     }
 
     /**
-     * Parses a signed file, which its author has already checked. Tags or members that it refers to may be gone by now;
-     * such references grant nothing.
+     * Parses a {@link SignedText}, which its author has already checked. Tags or members that it refers to may be gone
+     * by now.
      */
     public static RuleFile parseSigned(String text) {
-        return read(text, MemberFinder.BY_ID);
+        LineParser parser = new LineParser(MemberFinder.BY_ID);
+        return read(text, (line, number) -> SignedText.read(parser, line, number));
     }
 
-    private static RuleFile read(String text, MemberFinder finder) {
+    private static RuleFile read(String text, BiFunction<String, Integer, Line> parser) {
         if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
             throw new RuleException(0, "it has more than " + MAX_BYTES + " bytes; use tags to shorten it");
         }
-        LineParser parser = new LineParser(finder);
         List<Line> lines = new ArrayList<>();
         for (String line : text.split("\r\n|\r|\n", -1)) {
-            lines.add(parser.parse(line, lines.size() + 1));
+            lines.add(parser.apply(line, lines.size() + 1));
         }
         while (!lines.isEmpty() && lines.get(lines.size() - 1).equals(LineParser.BLANK)) {
             lines.remove(lines.size() - 1);
@@ -113,22 +142,41 @@ public record RuleFile(List<Line> lines) {
         for (Line line : lines) {
             Tag tag = line.tag();
             if (tag != null) {
-                boolean unused = tags.computeIfAbsent(tag.name(), name -> new java.util.TreeSet<>())
-                        .addAll(tag.members());
+                tags.computeIfAbsent(tag.name(), name -> new TreeSet<>()).addAll(tag.members());
             }
         }
         return tags;
     }
 
-    /** Renders the whole file, using the given member names. */
-    public String write(Function<NodeId, String> names) {
-        return lines.stream().map(line -> write(line, names) + "\n").collect(Collectors.joining());
+    /** The tags that its rules refer to. */
+    SortedSet<String> usedTags() {
+        return parties(Party.Tagged.class).map(Party.Tagged::tag).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static String write(Line line, Function<NodeId, String> names) {
-        Rule rule = line.rule();
-        Tag tag = line.tag();
-        String said = rule != null ? rule.text(names) : tag != null ? tag.text(names) : "";
-        return said + (said.isEmpty() || line.comment().isEmpty() ? "" : " ") + line.comment();
+    /** The members that its rules and tags mention. */
+    public SortedSet<NodeId> members() {
+        return Stream.concat(
+                        parties(Party.One.class).map(Party.One::member),
+                        tags().values().stream().flatMap(Set::stream))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private <T extends Party> Stream<T> parties(Class<T> kind) {
+        return rules().stream()
+                .flatMap(rule -> Stream.of(rule.from(), rule.to()))
+                .filter(kind::isInstance)
+                .map(kind::cast);
+    }
+
+    /** The recorded names of each member. */
+    Map<NodeId, Set<String>> names() {
+        return lines.stream()
+                .flatMap(line -> Stream.ofNullable(line.name()))
+                .collect(Collectors.groupingBy(Name::member, Collectors.mapping(Name::name, Collectors.toSet())));
+    }
+
+    /** Renders the whole file, using the given member names. */
+    public String write(Function<NodeId, String> names) {
+        return lines.stream().map(line -> line.text(names) + "\n").collect(Collectors.joining());
     }
 }

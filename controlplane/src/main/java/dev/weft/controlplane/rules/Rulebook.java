@@ -1,77 +1,87 @@
 package dev.weft.controlplane.rules;
 
 import dev.weft.controlplane.Member;
-import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rules in force and the members they bind: their author, and everyone the author invited, directly or indirectly.
- * Traffic passes only if every author with rules for its receiver allows it. So no member can open what a member above
+ * Traffic passes only if every rule set that covers its receiver allows it. So no member can open what a member above
  * it has closed, and the order in which rules arrive does not matter.
+ *
+ * <p>An author has one rule set, or several where it is uncertain which one it meant; then all of them apply. Not
+ * thread-safe.
  */
 public final class Rulebook {
-    private final Map<NodeId, Member> members = new HashMap<>();
-    private final Map<NodeId, AuthorRules> words = new TreeMap<>();
+    private final Map<NodeId, Member> members;
+    private final Map<NodeId, List<AuthorRules>> byAuthor;
     /** The rules from this machine's settings, which bind only this machine. */
     private final @Nullable AuthorRules settings;
 
+    private final IdentityHashMap<AuthorRules, Scope> scopes = new IdentityHashMap<>();
+
     /** Ignores the rules of members that have left or were revoked, because nobody could ever change them. */
-    public Rulebook(View view, Collection<AuthorRules> words) {
-        this.settings = null;
+    public Rulebook(View view, Collection<AuthorRules> ruleSets) {
+        this(new HashMap<>(), new TreeMap<>(), null);
         view.members().forEach(member -> members.put(member.id(), member));
-        for (AuthorRules word : words) {
-            if (isMember(word.author())) {
-                this.words.put(word.author(), word);
+        for (AuthorRules ruleSet : ruleSets) {
+            if (isMember(ruleSet.author())) {
+                byAuthor.computeIfAbsent(ruleSet.author(), author -> new ArrayList<>())
+                        .add(ruleSet);
             }
         }
     }
 
-    private boolean isMember(NodeId node) {
-        Member member = members.get(node);
-        return member != null && member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED;
+    private Rulebook(
+            Map<NodeId, Member> members, Map<NodeId, List<AuthorRules>> byAuthor, @Nullable AuthorRules settings) {
+        this.members = members;
+        this.byAuthor = byAuthor;
+        this.settings = settings;
     }
 
-    /** A copy in which the draft replaces its author's rules. */
-    public Rulebook with(AuthorRules draft) {
-        Map<NodeId, AuthorRules> changed = new TreeMap<>(words);
-        changed.put(draft.author(), draft);
+    /** Whether the node is a member that has neither left nor been revoked. */
+    public boolean isMember(NodeId node) {
+        Member member = members.get(node);
+        return member != null && MemberNames.isCurrent(member);
+    }
+
+    /** A copy in which these rules replace their author's signed rules, or its settings if that is what they are. */
+    public Rulebook with(AuthorRules ruleSet) {
+        if (ruleSet.isSettings()) {
+            return new Rulebook(members, byAuthor, ruleSet.file().lines().isEmpty() ? null : ruleSet);
+        }
+        Map<NodeId, List<AuthorRules>> changed = new TreeMap<>(byAuthor);
+        changed.put(ruleSet.author(), List.of(ruleSet));
         return new Rulebook(members, changed, settings);
     }
 
-    /** A copy that includes the rules from a machine's settings. */
-    public Rulebook with(OwnRules own, View view, NodeId self) {
-        return own.isEmpty() ? this : new Rulebook(members, words, own.word(view, self));
+    /** All rule sets: those of the settings first, then the others by author. */
+    public List<AuthorRules> ruleSets() {
+        return Stream.concat(
+                        Stream.ofNullable(settings), byAuthor.values().stream().flatMap(List::stream))
+                .toList();
     }
 
-    private Rulebook(Map<NodeId, Member> members, Map<NodeId, AuthorRules> words, @Nullable AuthorRules settings) {
-        this.settings = settings;
-        this.members.putAll(members);
-        this.words.putAll(words);
-    }
-
-    /** The rule sets, sorted by author. */
-    public Collection<AuthorRules> words() {
-        return List.copyOf(words.values());
-    }
-
-    public Optional<AuthorRules> of(NodeId author) {
-        return Optional.ofNullable(words.get(author));
+    /** The rule sets that an author has signed, oldest first. */
+    public List<AuthorRules> of(NodeId author) {
+        return byAuthor.getOrDefault(author, List.of());
     }
 
     /** The authors whose rules bind the member: the member itself, then its chain of inviters up to the founder. */
@@ -86,13 +96,32 @@ public final class Rulebook {
     }
 
     /**
-     * Rejects lines that name a receiver the author's rules do not bind.
+     * Parses rules that a member is about to sign. They may go on mentioning the tags and former members that its
+     * present rules mention, so that those can always be signed again.
      *
-     * @param names for the message
+     * @throws RuleException when a line is invalid, or names a receiver that the author's rules do not bind
      */
-    public void requireBound(RuleFile file, NodeId author, Function<NodeId, String> names) {
+    public RuleFile parse(String text, NodeId author, View view) {
+        Set<NodeId> known = new HashSet<>(members.keySet());
+        Set<String> tags = new HashSet<>();
+        for (AuthorRules present : of(author)) {
+            known.addAll(present.file().members());
+            tags.addAll(present.file().usedTags());
+        }
+        above(author).stream()
+                .skip(1)
+                .flatMap(above -> of(above).stream())
+                .forEach(ruleSet -> tags.addAll(ruleSet.file().tags().keySet()));
+        RuleFile file = RuleFile.parse(text, MemberFinder.in(view).orIdOf(known), tags);
+        requireBound(file, author, new MemberNames(view)::of);
+        return file;
+    }
+
+    private void requireBound(RuleFile file, NodeId author, Function<NodeId, String> names) {
         for (Rule rule : file.rules()) {
-            if (rule.to() instanceof Party.One one && !above(one.member()).contains(author)) {
+            if (rule.to() instanceof Party.One one
+                    && isMember(one.member())
+                    && !above(one.member()).contains(author)) {
                 throw new RuleException(
                         rule.line(),
                         "rules bind only their signer and members who joined through it, and "
@@ -103,63 +132,76 @@ public final class Rulebook {
         }
     }
 
-    /** Tags that the author's rules may use because members above the author assigned them. */
-    public SortedSet<String> tagsAbove(NodeId author) {
-        SortedSet<String> tags = new TreeSet<>();
-        above(author).stream()
-                .skip(1)
-                .forEach(above -> of(above)
-                        .ifPresent(word -> tags.addAll(word.file().tags().keySet())));
-        return tags;
-    }
-
-    private Set<NodeId> tagged(String tag, List<NodeId> givers) {
-        Set<NodeId> tagged = new TreeSet<>();
-        givers.forEach(giver ->
-                of(giver).ifPresent(word -> tagged.addAll(word.file().tags().getOrDefault(tag, new TreeSet<>()))));
-        return tagged;
-    }
-
     /** The traffic that a member accepts. */
     public Incoming into(NodeId receiver) {
-        List<NodeId> above = above(receiver);
         List<Binding> bindings = new ArrayList<>();
         if (settings != null && settings.author().equals(receiver)) {
-            bindings.add(binding(settings, receiver, above));
+            bindings.add(binding(settings, receiver, receiver));
         }
-        for (int i = 0; i < above.size(); i++) {
-            AuthorRules word = words.get(above.get(i));
-            if (word != null) {
-                Binding binding = binding(word, receiver, above.subList(i, above.size()));
-                if (binding.saysAnything()) {
-                    bindings.add(binding);
-                }
-            }
-        }
+        above(receiver).forEach(author -> of(author).forEach(ruleSet -> bindings.addAll(bindings(ruleSet, receiver))));
         return new Incoming(receiver, bindings);
     }
 
-    private Binding binding(AuthorRules word, NodeId receiver, List<NodeId> givers) {
-        List<Binding.Clause> clauses = new ArrayList<>();
-        boolean closes = false;
-        Map<String, Set<NodeId>> tags = new HashMap<>();
-        for (Rule rule : word.file().rules()) {
-            PortSet ports = portsAt(rule, receiver, givers, tags);
-            if (!ports.isEmpty()) {
-                clauses.add(new Binding.Clause(rule, ports, senders(rule.from(), givers, tags)));
-                closes |= rule.allows() && !(rule.to() instanceof Party.Offering);
-            }
-        }
-        return new Binding(word, closes, clauses);
+    /** The members that the rules would restrict, had they joined through the author. */
+    public List<NodeId> unbound(AuthorRules ruleSet) {
+        return ruleSet.isSettings()
+                ? List.of()
+                : members.keySet().stream()
+                        .filter(member -> isMember(member) && !above(member).contains(ruleSet.author()))
+                        .filter(member -> !bindings(ruleSet, member).isEmpty())
+                        .toList();
     }
 
-    /** Empty when the rule does not apply to the receiver. */
-    private PortSet portsAt(Rule rule, NodeId receiver, List<NodeId> givers, Map<String, Set<NodeId>> tags) {
-        if (rule.to() instanceof Party.Offering offering) {
-            return servicePorts(receiver, offering.service());
+    /** Maps each member that has the name of members that the rules mention to those; see {@link Namesakes}. */
+    public SortedMap<NodeId, SortedSet<NodeId>> namesakes(AuthorRules ruleSet) {
+        return ruleSet.isSettings() ? new TreeMap<>() : Namesakes.in(ruleSet.file(), members);
+    }
+
+    /** The tags that the rules use and nobody assigns any more. */
+    public List<String> unassignedTags(AuthorRules ruleSet) {
+        return ruleSet.file().usedTags().stream()
+                .filter(tag -> scope(ruleSet).of(new Party.Tagged(tag)).possible() == null)
+                .toList();
+    }
+
+    private Scope scope(AuthorRules ruleSet) {
+        return scopes.computeIfAbsent(ruleSet, same -> {
+            List<List<AuthorRules>> authors = new ArrayList<>(List.of(List.of(ruleSet)));
+            above(ruleSet.author()).stream()
+                    .skip(ruleSet.isSettings() ? 0 : 1)
+                    .map(this::of)
+                    .forEach(authors::add);
+            return new Scope(authors, members);
+        });
+    }
+
+    private List<Binding> bindings(AuthorRules ruleSet, NodeId receiver) {
+        return Stream.concat(Stream.of(receiver), scope(ruleSet).namesakeOf(receiver).stream())
+                .map(role -> binding(ruleSet, receiver, role))
+                .filter(Binding::saysAnything)
+                .toList();
+    }
+
+    /** @param role the receiver, or a member whose restrictions it inherits */
+    private Binding binding(AuthorRules ruleSet, NodeId receiver, NodeId role) {
+        Scope scope = scope(ruleSet);
+        List<Binding.Clause> clauses = new ArrayList<>();
+        boolean closes = false;
+        for (Rule rule : ruleSet.file().rules()) {
+            PortSet ports;
+            if (rule.to() instanceof Party.Offering offering) {
+                ports = servicePorts(receiver, offering.service()).intersect(rule.ports());
+            } else {
+                Scope.Meaning to = scope.of(rule.to());
+                closes |= rule.allows() && to.isPossibly(role);
+                ports = (rule.allows() ? to.isCertainly(role) : to.isPossibly(role)) ? rule.ports() : PortSet.NONE;
+            }
+            if (!ports.isEmpty()) {
+                clauses.add(new Binding.Clause(
+                        rule, ports, rule.allows() ? scope.of(rule.from()).certain() : scope.denied(rule.from())));
+            }
         }
-        Set<NodeId> receivers = senders(rule.to(), givers, tags);
-        return receivers == null || receivers.contains(receiver) ? rule.ports() : PortSet.NONE;
+        return new Binding(ruleSet, closes, clauses);
     }
 
     private PortSet servicePorts(NodeId receiver, String service) {
@@ -171,15 +213,5 @@ public final class Rulebook {
             }
         }
         return ports;
-    }
-
-    /** Null means all members. */
-    private @Nullable Set<NodeId> senders(Party party, List<NodeId> givers, Map<String, Set<NodeId>> tags) {
-        if (party instanceof Party.One one) {
-            return Set.of(one.member());
-        }
-        return party instanceof Party.Tagged tagged
-                ? tags.computeIfAbsent(tagged.tag(), tag -> tagged(tag, givers))
-                : null;
     }
 }

@@ -13,6 +13,7 @@ import dev.weft.controlplane.ledger.event.RulesText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,5 +138,57 @@ class PublishedRulesTest extends LedgerStory {
             assertThat(Replay.view(network, CRYPTO, founder.id, shuffled)).isEqualTo(ledger.view());
         }
         assertThat(texts()).containsExactlyInAnyOrder("x", longText, "y");
+    }
+
+    /** Returns the author to the state of a backup that holds this many entries. */
+    private static void restore(Author author, int entries) {
+        author.feed.subList(entries, author.feed.size()).clear();
+    }
+
+    private List<String> inForce() {
+        return ledger.view().rules().stream()
+                .map(rules ->
+                        rules.text().lines().findFirst().orElse("") + " beside " + new TreeSet<>(rules.concurrent()))
+                .toList();
+    }
+
+    @Test
+    void theNewestRulesOfBothBranchesOfAForkApply() {
+        take(sign(founder, "trunk", 0).toArray(Entry[]::new));
+        int backup = founder.feed.size();
+        take(sign(founder, "replaced", 0).toArray(Entry[]::new));
+        take(founder.announce("founder"), founder.announce("founder"));
+        take(sign(founder, "older and open", 0).toArray(Entry[]::new));
+        restore(founder, backup);
+
+        assertThat(ledger.offer(sign(founder, "newer and strict", 0).get(0))).isEqualTo(Verdict.FORK);
+
+        assertThat(inForce()).containsExactly("newer and strict beside []", "older and open beside [0]");
+        List<Entry> shuffled = new ArrayList<>(ledger.feeds().entries());
+        for (int i = 0; i < 20; i++) {
+            Collections.shuffle(shuffled, random);
+            assertThat(Replay.view(network, CRYPTO, founder.id, shuffled)).isEqualTo(ledger.view());
+        }
+    }
+
+    @Test
+    void rulesSignedInKnowledgeOfBothBranchesReplaceBoth() {
+        int backup = founder.feed.size();
+        take(sign(founder, "lost", 0).toArray(Entry[]::new));
+        restore(founder, backup);
+        assertThat(ledger.offer(founder.announce("founder"))).isEqualTo(Verdict.FORK);
+        take(sign(founder, "restored", 0).toArray(Entry[]::new));
+
+        take(sign(founder, RulesText.replacing("trial", ledger.rulesSinceFork(founder.id)), 60_000)
+                .toArray(Entry[]::new));
+        assertThat(inForce()).containsExactly("lost beside []", "restored beside [0]", "trial beside []");
+
+        take(sign(founder, RulesText.replacing("merged", ledger.rulesSinceFork(founder.id)), 0)
+                .toArray(Entry[]::new));
+        assertThat(inForce()).containsExactly("merged beside []");
+
+        take(founder.write(Checkpoints.of(ledger, founder.id, Author.START_MILLIS + 2 * DAY)
+                .orElseThrow()));
+        assertThat(inForce()).containsExactly("merged beside []");
     }
 }

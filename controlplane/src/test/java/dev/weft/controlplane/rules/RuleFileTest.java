@@ -52,6 +52,15 @@ class RuleFileTest {
     }
 
     @Test
+    void hostNamesAndProtocolsAreReadAsPeopleTypeThem() {
+        assertThat(
+                        write(
+                                parse(
+                                        "allow laptop.weft to Server.net.weft.\u00a0port 22/TCP, udp/53 80/tcp 80/udp\ndeny anna to all tcp/25-26")))
+                .isEqualTo("allow laptop to server port 80,22/tcp,53/udp\ndeny anna to all port 25-26/tcp\n");
+    }
+
+    @Test
     void whatIsSignedHoldsIdsAndIsReadToTheSameFile() {
         RuleFile file = parse("tag a = anna\ndeny tag:a to server port 1-80 # not yet\nallow laptop to all");
         String signed = file.write(NodeId::toString);
@@ -81,7 +90,12 @@ class RuleFileTest {
                 "allow laptop to server port ssh|'ssh' is not a port",
                 "allow tag:boss to server|nobody has the tag 'boss'; add a line such as: tag boss = laptop, anna",
                 "allow service:chat to server|a service only receives",
-                "allow all to service:chat port 80|a service has a port of its own",
+                "deny all to service:chat port 80|a service is denied on whichever port it has",
+                "allow laptop to server port 22 tcp|'tcp' is not a port",
+                "allow laptop to server port udp/22/tcp|'udp/22/tcp' is not a port",
+                "allow laptop to server port 22/icmp|or 22/tcp for one protocol",
+                "allow laptop.example.org to server|no member is called 'laptop.example.org'",
+                "renamed laptop|say which name a member had",
                 "allow all to service:chat|no line closes the others; add one",
                 "tag staff|say who gets which tag",
                 "tag -x = anna|'-x' is not a valid name for a tag",

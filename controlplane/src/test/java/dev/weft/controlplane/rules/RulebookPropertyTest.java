@@ -31,7 +31,7 @@ class RulebookPropertyTest {
                     Set<NodeId> high = new HashSet<>(above.subList(i, above.size()));
                     Rulebook higher = new Rulebook(
                             tree.view(),
-                            tree.words.stream()
+                            tree.ruleSets.stream()
                                     .filter(word -> high.contains(word.author()))
                                     .toList());
                     for (Member sender : tree.members) {
@@ -58,7 +58,7 @@ class RulebookPropertyTest {
             Collections.shuffle(shuffled, random);
             tree.members.clear();
             tree.members.addAll(shuffled);
-            Collections.shuffle(tree.words, random);
+            Collections.shuffle(tree.ruleSets, random);
             assertThat(matrix(tree)).as("seed %s", seed).isEqualTo(before);
         }
     }
@@ -72,9 +72,9 @@ class RulebookPropertyTest {
             Member receiver = tree.members.get(random.nextInt(MEMBERS));
             int port = 1 + random.nextInt(6);
             Incoming incoming = tree.rulebook().into(receiver.id());
-            assertThat(incoming.why(sender.id(), port).stream().allMatch(Incoming.Reason::allows))
+            assertThat(incoming.why(sender.id(), Protocol.TCP, port).stream().allMatch(Incoming.Reason::allows))
                     .as("seed %s", seed)
-                    .isEqualTo(incoming.from(sender.id()).contains(port));
+                    .isEqualTo(incoming.from(sender.id()).contains(Protocol.TCP, port));
         }
     }
 

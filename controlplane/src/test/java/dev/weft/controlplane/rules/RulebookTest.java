@@ -77,7 +77,7 @@ class RulebookTest {
         assertThat(tree.ports("printer", "admin")).isEqualTo("all");
         assertThat(tree.ports("server", "admin")).isEqualTo("none");
 
-        tree.words.clear();
+        tree.ruleSets.clear();
         tree.says("hub", "tag staff = laptop", "allow tag:staff to server").says("admin", "tag staff = printer");
         assertThat(tree.ports("printer", "server")).isEqualTo("none");
     }
@@ -85,7 +85,7 @@ class RulebookTest {
     @Test
     void whatSomebodySaidWhoHasLeftOrWasRevokedEnds() {
         for (MemberStatus gone : List.of(MemberStatus.LEFT, MemberStatus.REVOKED)) {
-            tree.words.clear();
+            tree.ruleSets.clear();
             tree.says("admin", "allow admin to all");
             tree.members.replaceAll(
                     member -> member.name().equals("admin") ? Tree.member("admin", "hub", gone) : member);
@@ -99,11 +99,61 @@ class RulebookTest {
     void aVerdictIsExplainedByTheLinesOfAllWhoSpeak() {
         tree.says("hub", "# doors", "allow all to laptop port 22").says("admin", "allow server to laptop");
 
-        List<Incoming.Reason> why = tree.rulebook().into(Tree.id("laptop")).why(Tree.id("printer"), 22);
+        List<Incoming.Reason> why = tree.rulebook().into(Tree.id("laptop")).why(Tree.id("printer"), Protocol.TCP, 22);
 
-        assertThat(why).extracting(reason -> reason.word().author()).containsExactly(Tree.id("admin"), Tree.id("hub"));
+        assertThat(why)
+                .extracting(reason -> reason.ruleSet().author())
+                .containsExactly(Tree.id("admin"), Tree.id("hub"));
         assertThat(why).extracting(Incoming.Reason::allows).containsExactly(false, true);
         assertThat(why.get(0).rule()).isNull();
         assertThat(Objects.requireNonNull(why.get(1).rule()).line()).isEqualTo(2);
+    }
+
+    @Test
+    void aRuleMayNameOneProtocol() {
+        tree.says("hub", "allow laptop to server port 22/tcp,53", "deny laptop to all port udp/53");
+
+        assertThat(tree.ports("laptop", "server")).isEqualTo("22/tcp,53/tcp");
+    }
+
+    @Test
+    void aPinnedServiceOpensNoOtherPort() {
+        tree.add("rogue", "hub", Tree.service("chat", 22));
+        tree.says("hub", "allow admin to all", "allow all to service:chat port 7000/tcp");
+
+        assertThat(tree.ports("printer", "server")).isEqualTo("7000/tcp");
+        assertThat(tree.ports("printer", "rogue")).isEqualTo("none");
+    }
+
+    @Test
+    void theMembersThatRulesSeemToCoverAndDoNotBindAreKnown() {
+        tree.says("admin", "deny printer to all").says("admin", "tag t = server, laptop", "allow admin to tag:t");
+
+        assertThat(tree.rulebook().unbound(tree.ruleSets.get(0)))
+                .containsExactlyInAnyOrder(Tree.id("hub"), Tree.id("server"));
+        assertThat(tree.rulebook().unbound(tree.ruleSets.get(1))).containsExactly(Tree.id("server"));
+    }
+
+    @Test
+    void aTagThatVanishesOpensNothing() {
+        tree.says("hub", "tag staff = laptop")
+                .says("admin", "allow server to tag:staff port 22", "deny tag:staff to admin");
+        assertThat(tree.ports("server", "printer")).isEqualTo("all");
+
+        tree.ruleSets.remove(0);
+
+        assertThat(tree.ports("printer", "laptop")).isEqualTo("none");
+        assertThat(tree.ports("laptop", "admin")).isEqualTo("none");
+        assertThat(tree.rulebook().unassignedTags(tree.ruleSets.get(0))).containsExactly("staff");
+    }
+
+    @Test
+    void aTagOnWhichTwoBranchesDisagreeGrantsWhatBothGrantAndDeniesWhatEitherDenies() {
+        tree.says("hub", "tag staff = laptop, server").says("hub", "tag staff = printer, server");
+        tree.says("admin", "allow tag:staff to admin", "deny tag:staff to laptop");
+
+        assertThat(tree.ports("server", "admin")).isEqualTo("all");
+        assertThat(tree.ports("printer", "admin")).isEqualTo("none");
+        assertThat(tree.ports("printer", "laptop")).isEqualTo("none");
     }
 }

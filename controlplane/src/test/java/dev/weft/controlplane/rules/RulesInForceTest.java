@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.feed.EntryRef;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A trial ends by itself, whatever the clock does. */
@@ -65,11 +67,40 @@ class RulesInForceTest {
     }
 
     @Test
-    void rulesOfALaterVersionAreToldAndBindNobody() {
+    void rulesOfALaterVersionDenyEverythingAndSayWhy() {
         SignedRules later = signed(2, 0, "limit all to server 5/s\n");
-        assertThat(isOpen(WALL, 0, later)).isTrue();
-        assertThat(inForce.unreadable()).containsOnlyKeys(later.entry());
+
+        assertThat(isOpen(WALL, 0, later)).isFalse();
+        assertThat(inForce.unreadable(later)).get().asString().contains("line 1");
         assertThat(isOpen(WALL, 0)).isTrue();
-        assertThat(inForce.unreadable()).isEmpty();
+        assertThat(inForce.unreadable(later)).isEmpty();
+    }
+
+    @Test
+    void aMachineThatBootsInThePastDoesNotReopenAnOldTrial() {
+        assertThat(isOpen(0, 0, signed(1, 0, CLOSED), signed(2, TRIAL, ""))).isFalse();
+    }
+
+    @Test
+    void concurrentRulesApplyTogether() {
+        SignedRules open =
+                new SignedRules(Tree.id("hub"), new EntryRef(Tree.id("hub"), 2), Tree.SIGNED_AT, 0, "", Set.of(0));
+
+        assertThat(isOpen(WALL, 0, signed(2, 0, CLOSED), open)).isFalse();
+    }
+
+    @Test
+    void whatFollowsEachTrialIsKnownInAdvance() {
+        SignedRules longer = signed(2, 2 * TRIAL, "deny all to all port 1");
+        SignedRules shorter = signed(3, TRIAL, "");
+
+        List<RulesInForce.TrialEnd> ends =
+                inForce.trialEnds(tree.view(signed(1, 0, CLOSED), longer, shorter), List.of(Tree.id("hub")), WALL, 0);
+
+        assertThat(ends).extracting(RulesInForce.TrialEnd::trial).containsExactly(shorter, longer);
+        assertThat(ends)
+                .extracting(end ->
+                        end.afterwards().into(Tree.id("server")).fromOthers().toString())
+                .containsExactly("2-65535", "");
     }
 }

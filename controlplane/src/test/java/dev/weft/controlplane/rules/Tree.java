@@ -23,7 +23,7 @@ final class Tree {
     private static final NetworkId NETWORK = NetworkId.of(new byte[] {1});
 
     final List<Member> members = new ArrayList<>();
-    final List<AuthorRules> words = new ArrayList<>();
+    final List<AuthorRules> ruleSets = new ArrayList<>();
 
     static NodeId id(String name) {
         return NodeId.fromBytes(
@@ -66,14 +66,40 @@ final class Tree {
 
     /** Adds an author's rules, parsed as that author's agent would parse them. */
     Tree says(String author, String... lines) {
-        RuleFile file = RuleFile.parse(
-                String.join("\n", lines), MemberFinder.in(view()), rulebook().tagsAbove(id(author)));
-        words.add(new AuthorRules(id(author), RuleFile.parseSigned(file.write(NodeId::toString)), null));
+        RuleFile file = RuleFile.parse(String.join("\n", lines), MemberFinder.in(view()), List.of("staff"));
+        ruleSets.add(new AuthorRules(id(author), RuleFile.parseSigned(SignedText.write(file, view())), null));
         return this;
     }
 
+    /** Gives a member another name or status; it keeps its id. */
+    Tree change(String member, String name, MemberStatus status) {
+        members.replaceAll(old -> !old.id().equals(id(member))
+                ? old
+                : new Member(
+                        old.id(),
+                        name,
+                        status,
+                        old.incarnation(),
+                        old.since(),
+                        old.cause(),
+                        old.admin(),
+                        null,
+                        old.meshIp6(),
+                        old.wireguardKey(),
+                        List.of(),
+                        List.of(),
+                        old.services(),
+                        false,
+                        old.inviter()));
+        return this;
+    }
+
+    Tree rename(String member, String name) {
+        return change(member, name, MemberStatus.ALIVE);
+    }
+
     Rulebook rulebook() {
-        return new Rulebook(view(), words);
+        return new Rulebook(view(), ruleSets);
     }
 
     /** The ports of {@code to} that {@code from} may access. */

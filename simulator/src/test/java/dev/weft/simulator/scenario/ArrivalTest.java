@@ -3,6 +3,7 @@ package dev.weft.simulator.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -84,5 +85,45 @@ class ArrivalTest {
 
         assertThat(mesh.runUntil(() -> mesh.allShow(newcomer, MemberStatus.DEAD), 20_000))
                 .isLessThan(8_000);
+    }
+
+    /** A member's agent adds peers, so it must know every rule by then. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void aNewcomerIsAMemberOnlyOnceItHoldsTheRules(long seed) {
+        VirtualMesh mesh = new VirtualMesh(seed, 4, 0.3);
+        SimulatedNode founder = mesh.nodes.get(0);
+        mesh.bootAll();
+        mesh.run(4_000);
+        for (int version = 1; version <= 300; version++) {
+            String text = "deny all to all port " + version;
+            mesh.command(founder, (core, now) -> core.signRules(text, 0, now));
+            mesh.run(10);
+        }
+        SimulatedNode newcomer = mesh.admit(founder, LONG, false);
+
+        mesh.boot(newcomer);
+        for (int millis = 0; millis < 2_000 && newcomer.core().standing() == Snapshot.Standing.JOINING; millis++) {
+            mesh.run(1);
+        }
+
+        assertThat(newcomer.core().standing()).isEqualTo(Snapshot.Standing.MEMBER);
+        assertThat(newcomer.core().ledgerView().rules())
+                .isEqualTo(founder.core().ledgerView().rules());
+    }
+
+    @Test
+    void rulesThatAMemberHasHeardSurviveAPowerCut() {
+        VirtualMesh mesh = new VirtualMesh(1, 2, 0.3);
+        SimulatedNode member = mesh.nodes.get(1);
+        mesh.bootAll();
+        mesh.run(4_000);
+        mesh.command(mesh.nodes.get(0), (core, now) -> core.signRules("deny all to all", 0, now));
+        mesh.run(1_000);
+
+        mesh.losePower(member);
+        mesh.boot(member);
+
+        assertThat(member.core().ledgerView().rules()).hasSize(1);
     }
 }

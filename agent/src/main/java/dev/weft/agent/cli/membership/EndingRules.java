@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Finds the access rules that end when their signer's membership ends. */
+/** Says what the end of a membership means for the access rules. */
 final class EndingRules {
     private EndingRules() {}
 
@@ -17,15 +17,8 @@ final class EndingRules {
      * @param members supplies their names or ids; called only if there are rules
      */
     static String of(WeftCommand command, Supplier<List<String>> members) {
-        RulesJson rules;
-        try {
-            rules = command.ask(agent -> agent.get("/v1/rules", RulesJson.class));
-        } catch (RefusedException e) {
-            // An agent that has not been restarted since the update does not support rules.
-            return "";
-        }
-        List<RulesJson.SignedJson> binding = rules.rules().stream()
-                .filter(signed -> signed.binds().stream().anyMatch(bound -> !bound.equals(signed.author())))
+        List<RulesJson.SignedJson> binding = rules(command).stream()
+                .filter(signed -> !signed.notes().isEmpty() || bindsOthers(signed))
                 .toList();
         if (binding.isEmpty()) {
             return "";
@@ -33,9 +26,37 @@ final class EndingRules {
         List<String> leaving = members.get();
         return binding.stream()
                 .filter(signed -> leaving.contains(signed.id()) || leaving.contains(signed.author()))
-                .map(signed -> "The access rules of " + signed.author() + " end, which bind "
-                        + String.join(", ", signed.binds())
-                        + ": 'weft rules' shows them, to be signed by somebody else.\n")
+                .map(signed -> !bindsOthers(signed)
+                        ? notes(signed)
+                        : "The access rules of " + signed.author() + " end, which bind "
+                                + String.join(", ", signed.binds())
+                                + ": 'weft rules --author " + signed.author() + "' prints them until then, to be signed"
+                                + " by somebody else.\n")
                 .collect(Collectors.joining());
+    }
+
+    /** The notes on rules that still mention a former member, such as that another machine has its name. */
+    static String notesAbout(WeftCommand command, String id) {
+        return rules(command).stream()
+                .filter(signed -> signed.text().contains(id))
+                .map(EndingRules::notes)
+                .collect(Collectors.joining());
+    }
+
+    private static boolean bindsOthers(RulesJson.SignedJson signed) {
+        return signed.binds().stream().anyMatch(bound -> !bound.equals(signed.author()));
+    }
+
+    private static String notes(RulesJson.SignedJson signed) {
+        return signed.notes().stream().map(note -> "Note: " + note + ".\n").collect(Collectors.joining());
+    }
+
+    private static List<RulesJson.SignedJson> rules(WeftCommand command) {
+        try {
+            return command.ask(agent -> agent.get("/v1/rules", RulesJson.class)).rules();
+        } catch (RefusedException e) {
+            // An agent that has not been restarted since the update does not support rules.
+            return List.of();
+        }
     }
 }

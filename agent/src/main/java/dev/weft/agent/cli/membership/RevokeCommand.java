@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.ConfirmationPrompt;
 import dev.weft.agent.cli.text.Query;
 import dev.weft.agent.cli.text.TimeConverter;
@@ -36,8 +37,11 @@ import picocli.CommandLine.Parameters;
             "--cut and --since, everything counts that is known of it now. For a stolen machine, say since when it is not",
             "yours. On a terminal the command asks first, and shows who else is revoked with it.",
             "",
-            "Machines that it revoked after the cut stay out, and invites that it withdrew stay withdrawn, for good, unless",
-            "--restore names them. --dry-run lists them.",
+            "Each member drops it as soon as it hears of this. The command waits up to 5 s for them to confirm, and names",
+            "those that have not; 'weft rules' does so later.",
+            "",
+            "Machines that it revoked after the cut stay out, and invites that it withdrew stay withdrawn, for good,",
+            "unless --restore names them. --dry-run lists them.",
             "",
             "Examples:",
             "  weft revoke node3",
@@ -113,12 +117,12 @@ public final class RevokeCommand extends WeftCommand {
             err().flush();
         }
         RevocationJson done = ask(agent -> agent.post("/v1/revocations", request, RevocationJson.class));
+        EnforcementReport report = EnforcementReport.await(this);
         if (json) {
-            printJson(done);
+            printJson(report.addTo(done));
             return;
         }
-        out().println("Revoked " + done.name() + " (" + done.id() + "): nobody talks to it any more, and a restart does"
-                + " not bring it back.");
+        out().println("Revoked " + done.name() + " (" + done.id() + "). " + report.text());
         out().println("What it signed up to its entry " + done.cut() + " counts, nothing after that.");
         out().println(
                         done.alsoOut().isEmpty()
@@ -128,6 +132,7 @@ public final class RevokeCommand extends WeftCommand {
                                                 .map(other -> other.name() + " (" + other.id() + ")")
                                                 .collect(Collectors.joining(", ")));
         ReadmissionText.after(done).forEach(out()::println);
+        out().print(EndingRules.notesAbout(this, done.id()));
         if (!done.openInvites().isEmpty()) {
             out().println(
                             "Invites that it issued before, or joined with, still let machines in. If they may be in the wrong hands:");

@@ -4,39 +4,54 @@ import dev.weft.agent.cli.text.Query;
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.program.command.CliException;
 import java.io.PrintWriter;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** An access query for a target such as {@code server:22} or {@code server}. */
+/** An access query for a target such as {@code server:22}, {@code server:22/tcp} or {@code server}. */
 public final class AccessQuestion {
-    private static final Pattern PLACE = Pattern.compile("([^:]+)(?::([0-9]{1,5}))?");
+    private static final Pattern PLACE = Pattern.compile("([^:]+)(?::(?:([a-zA-Z]+)/)?([0-9]{1,5})(?:/([a-zA-Z]+))?)?");
 
     private final String from;
     private final String to;
     private final String port;
+    private final @Nullable String protocol;
 
     public AccessQuestion(String from, String place) {
         Matcher matcher = PLACE.matcher(place);
-        if (!matcher.matches()) {
-            throw new CliException("'" + place + "' is not a member with a port: write server:22, or server alone");
+        if (!matcher.matches() || (matcher.group(2) != null && matcher.group(4) != null)) {
+            throw new CliException(
+                    "'" + place + "' is not a member with a port: write server:22, server:22/tcp, or server alone");
         }
         this.from = from;
         this.to = matcher.group(1);
-        this.port = matcher.group(2) == null ? "" : matcher.group(2);
+        this.port = matcher.group(3) == null ? "" : matcher.group(3);
+        this.protocol = matcher.group(2) == null ? matcher.group(4) : matcher.group(2);
     }
 
     /** The path to request from the agent. */
     public String path() {
         Query query = new Query("/v1/access").with("from", from).with("to", to);
-        return (port.isEmpty() ? query : query.with("port", port)).toString();
+        query = port.isEmpty() ? query : query.with("port", port);
+        return (protocol == null ? query : query.with("protocol", protocol)).toString();
     }
 
     /** Prints the result for the user. */
     public static void print(AccessJson access, PrintWriter out) {
-        String what = access.to() + (access.port() > 0 ? " on port " + access.port() : "");
-        out.println(access.from() + (access.allowed() ? " may reach " : " may not reach ") + what + ".");
+        String what = access.to()
+                + (access.port() > 0 ? " on port " + access.port() : "")
+                + (access.protocol().isEmpty() ? "" : " by " + access.protocol().toUpperCase(Locale.ROOT));
+        out.println(access.from()
+                + (access.allowed() ? " may reach " : " may not reach ")
+                + what
+                + (access.caveats().isEmpty() ? "." : ", by the rules known here."));
+        Notes.print(access.caveats(), "", out);
         if (access.reasons().isEmpty()) {
-            out.println("No access rules apply to " + access.to() + ", so everything is open.");
+            out.println(
+                    access.caveats().isEmpty()
+                            ? "No access rules apply to " + access.to() + ", so everything is open."
+                            : "No signed rules apply to " + access.to() + ".");
             return;
         }
         for (AccessJson.ReasonJson reason : access.reasons()) {

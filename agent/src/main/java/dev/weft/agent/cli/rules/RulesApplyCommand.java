@@ -2,6 +2,7 @@ package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.DurationConverter;
+import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import java.time.Duration;
@@ -16,8 +17,9 @@ import picocli.CommandLine.Option;
         description = "Sign these rules, in the place of those that this machine has signed before.",
         footer = {
             "",
-            "Every machine that they bind enforces them within seconds. On trial, they lapse by themselves on each",
-            "machine, even when nobody can be reached any more. An empty file lifts the rules of this machine.",
+            "Waits up to 5 s for the members to confirm, and names those that have not. On trial, the rules lapse by",
+            "themselves on each machine, even one that is cut off or whose agent is stopped. An empty file lifts the rules",
+            "of this machine.",
             "",
             "Examples:",
             "  weft rules apply --trial 5m office.rules",
@@ -41,15 +43,17 @@ final class RulesApplyCommand extends WeftCommand {
     @Override
     protected void run() {
         RulesRequestJson request = input.request(this, trial);
+        RulesCheckJson check = ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
         RulesJson rules = ask(agent -> agent.post("/v1/rules", request, RulesJson.class));
+        EnforcementReport report = EnforcementReport.await(this);
         if (json) {
-            printJson(rules);
+            printJson(report.addTo(rules));
             return;
         }
-        out().println(
-                        trial == null
-                                ? "Signed. 'weft rules' shows who enforces them."
-                                : "Signed for " + DurationConverter.text(trial)
-                                        + ". They lapse automatically unless you run: " + command() + " rules keep");
+        out().println("Signed" + (trial == null ? "" : " for " + DurationConverter.text(trial)) + ". " + report.text());
+        Notes.print(check, out());
+        if (trial != null) {
+            out().println("They lapse automatically unless you run: " + command() + " rules keep");
+        }
     }
 }

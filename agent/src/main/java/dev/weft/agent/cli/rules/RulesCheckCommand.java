@@ -59,10 +59,7 @@ final class RulesCheckCommand extends WeftCommand {
             }
             table.print(Screen.of(out(), noColour, weft().environment()));
         }
-        if (!check.open().isEmpty()) {
-            out().println("Open all the same, as the agent is older or nftables is missing there: "
-                    + String.join(", ", check.open()));
-        }
+        Notes.print(check, out());
         check.cut().forEach(connection -> out().println("An open connection would end: " + connection));
     }
 

@@ -1,8 +1,11 @@
 package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.rules.RulesJson;
 import java.io.PrintWriter;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -17,12 +20,14 @@ import picocli.CommandLine.Option;
             "whoever came in by it; something passes when all who speak about its receiver allow it. Lines are like these:",
             "",
             "  tag admins = laptop, anna",
-            "  allow tag:admins to server port 22,443",
-            "  allow all to service:chat",
+            "  allow tag:admins to server port 22/tcp,443",
+            "  allow all to service:chat port 51824",
             "  deny printer to all",
             "",
             "Examples:",
             "  weft rules                             those in force",
+            "  weft rules > office.rules              this machine's, to edit; those of others are comments",
+            "  weft rules --author anna               anna's as lines, to sign them elsewhere",
             "  weft rules check office.rules          what they would change",
             "  weft rules apply --trial 5m office.rules",
             "  weft rules keep                        else they lapse after 5 minutes",
@@ -32,21 +37,45 @@ public final class RulesCommand extends WeftCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    @Option(
+            names = "--author",
+            paramLabel = "NODE",
+            description = "Print this member's rules as lines, instead of this machine's.")
+    private @Nullable String author;
+
     @Override
     protected void run() {
         RulesJson rules = ask(agent -> agent.get("/v1/rules", RulesJson.class));
         if (json) {
             printJson(rules);
-        } else {
-            print(rules, out());
+            return;
+        }
+        String node = author;
+        String wanted = node == null
+                ? null
+                : ask(agent -> agent.get("/v1/members/" + piece(node, "member"), MemberJson.class))
+                        .id();
+        print(rules, wanted, out());
+        EnforcementReport report = EnforcementReport.now(this);
+        if (!report.isComplete()) {
+            out().println("# " + report.text());
         }
     }
 
-    /** Prints in the format of a rules file, with the explanations as comments. */
-    static void print(RulesJson rules, PrintWriter out) {
+    /**
+     * Prints a rules file that holds one author's rules. Everything else is a comment, because lines of several authors
+     * in one file would open what any of them allows.
+     *
+     * @param author an id; null for this machine
+     */
+    static void print(RulesJson rules, @Nullable String author, PrintWriter out) {
         if (rules.rules().isEmpty()) {
             out.println("# No access rules: every member reaches every port of every other.");
         }
+        Optional<RulesJson.SignedJson> asLines = rules.rules().stream()
+                .filter(signed -> !signed.entry().isEmpty()
+                        && (author == null ? signed.self() : signed.id().equals(author)))
+                .reduce((older, newer) -> newer);
         for (RulesJson.SignedJson signed : rules.rules()) {
             out.println(
                     signed.entry().isEmpty()
@@ -57,14 +86,15 @@ public final class RulesCommand extends WeftCommand {
                 out.println("# On trial: they lapse in " + signed.trialSecondsLeft() + " s unless " + signed.author()
                         + " says 'weft rules keep'.");
             }
-            out.print(signed.text());
+            Notes.print(signed.notes(), "# ", out);
+            String prefix = asLines.filter(signed::equals).isPresent() ? "" : "#   ";
+            signed.text().lines().forEach(line -> out.println(prefix + line));
         }
         if (!rules.trouble().isEmpty()) {
-            out.println("# This machine is open: " + rules.trouble() + ".");
+            out.println("# Warning: " + rules.trouble() + ".");
         }
         if (!rules.open().isEmpty()) {
-            out.println("# Not enforced, or not yet, by " + String.join(", ", rules.open())
-                    + ": an older agent ignores rules, and without nftables a machine stays open.");
+            out.println("# Not enforced, or not yet, by " + String.join(", ", rules.open()) + ".");
         }
         out.flush();
     }

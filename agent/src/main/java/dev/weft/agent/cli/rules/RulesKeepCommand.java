@@ -17,10 +17,11 @@ final class RulesKeepCommand extends WeftCommand {
     @Override
     protected void run() {
         RulesJson rules = ask(agent -> agent.post("/v1/rules/keep", java.util.Map.of(), RulesJson.class));
+        EnforcementReport report = EnforcementReport.await(this);
         if (json) {
-            printJson(rules);
+            printJson(report.addTo(rules));
         } else {
-            out().println("Kept: these rules stay until this machine signs others.");
+            out().println("Kept: these rules stay until this machine signs others. " + report.text());
         }
     }
 }

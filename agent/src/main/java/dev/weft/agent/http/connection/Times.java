@@ -11,8 +11,11 @@ public final class Times {
     /** Parses an RFC 3339 time; anything else is reported as an error in {@code field}. */
     public static Instant parse(String field, String text) {
         try {
-            return Instant.parse(text);
-        } catch (DateTimeException e) {
+            Instant time = Instant.parse(text);
+            // Java reads years of ten digits, which overflow when counted in milliseconds.
+            long unused = time.toEpochMilli();
+            return time;
+        } catch (DateTimeException | ArithmeticException e) {
             throw Problem.ofField(field, "'" + text + "' is not a time like 2026-01-02T03:04:05Z");
         }
     }

@@ -78,8 +78,14 @@ public record StatusJson(
      * @param id the member that it is about, 26 characters; null when it is about several
      * @param name that member's display name
      * @param text explains the problem and its likely cause to the user
+     * @param urgent whether a revocation or an access rule cannot be applied on this machine
      */
-    public record WarningJson(@Nullable String id, @Nullable String name, String text) {}
+    public record WarningJson(@Nullable String id, @Nullable String name, String text, boolean urgent) {
+        /** Creates a warning that is not urgent. */
+        public WarningJson(@Nullable String id, @Nullable String name, String text) {
+            this(id, name, text, false);
+        }
+    }
 
     /**
      * A fork: two runs of one member have signed with its keys.

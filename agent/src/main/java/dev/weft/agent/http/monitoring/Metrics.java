@@ -2,6 +2,7 @@ package dev.weft.agent.http.monitoring;
 
 import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.event.EventHub;
+import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Health;
 import dev.weft.agent.metrics.Labels;
@@ -10,6 +11,7 @@ import dev.weft.agent.metrics.ProcessMetrics;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.Snapshot;
+import java.util.List;
 import java.util.Map;
 
 /** Everything that {@code /metrics} shows. */
@@ -58,7 +60,12 @@ public final class Metrics {
                 .and("control_plane", status.kind());
         text.gauges("weft_info", "This agent.", Map.of(labels, 1));
         text.gauge("weft_healthy", "As /healthz says.", Health.failures(agent).isEmpty() ? 1 : 0);
-        text.gauge("weft_warnings", "Warnings in /v1/status.", agent.warnings().size());
+        List<StatusJson.WarningJson> warnings = agent.warnings();
+        text.gauge("weft_warnings", "Warnings in /v1/status.", warnings.size());
+        text.gauge(
+                "weft_enforcement_failed",
+                "Whether this machine cannot apply a revocation or the access rules.",
+                warnings.stream().anyMatch(StatusJson.WarningJson::urgent) ? 1 : 0);
         text.gauge(
                 "weft_plane_stale",
                 "Whether the control plane shows what may be old, as GET /v1/plane says.",

@@ -81,9 +81,11 @@ public final class FilterTable {
      */
     public String read() {
         String known = text;
-        if (known == null) {
-            known = isPossible() && !show().isEmpty() ? UNKNOWN : "";
-        } else if (!known.isEmpty() && !known.equals(UNKNOWN)) {
+        if (known == null || known.isEmpty()) {
+            // A saved copy of an earlier table may be loaded at any time.
+            boolean changed = mayHaveChanged() && generation.isPresent();
+            known = (known == null || changed) && isPossible() && !show().isEmpty() ? UNKNOWN : "";
+        } else if (!known.equals(UNKNOWN)) {
             boolean changed = mayHaveChanged();
             if (changed || shown == null) {
                 known = compared(known, changed);
@@ -91,6 +93,12 @@ public final class FilterTable {
         }
         text = known;
         return known;
+    }
+
+    /** The table as nft lists it, without counters; empty if there is none. */
+    public String listing() {
+        String known = read();
+        return known.isEmpty() ? "" : known.equals(UNKNOWN) || shown == null ? show() : shown;
     }
 
     private String compared(String known, boolean changed) {

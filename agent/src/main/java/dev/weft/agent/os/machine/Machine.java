@@ -28,6 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -155,9 +156,21 @@ public final class Machine {
         return new FilterTable(runner, network, name);
     }
 
-    /** TCP connections with machines in these networks, as far as they are known. */
+    /** TCP connections with machines in these networks. */
     public List<Connection> connections(Collection<IpPrefix> networks) {
-        return OpenConnections.with(runner, networks);
+        return OpenConnections.tcp(runner, networks);
+    }
+
+    /** The UDP ports on which machines in these networks may have begun a flow. */
+    public Set<Integer> udpServers(Collection<IpPrefix> networks) {
+        return OpenConnections.udpServers(runner, networks);
+    }
+
+    /** Sets an interface down without starting a program; does nothing if it is down or missing. */
+    public void switchOff(String name) {
+        network.link(name)
+                .filter(state -> state.link().up())
+                .ifPresent(state -> network.switchOff(state.link().index()));
     }
 
     /** Looks up which program holds a port. */

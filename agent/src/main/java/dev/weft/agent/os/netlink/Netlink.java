@@ -140,6 +140,11 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
+    public synchronized void switchOff(int index) {
+        list(() -> NetlinkRequest.linkDown(index));
+    }
+
+    @Override
     public synchronized boolean createWireGuard(String name) {
         try {
             list(() -> NetlinkRequest.newWireGuard(name));

@@ -137,6 +137,14 @@ final class NetlinkRequest {
         return request;
     }
 
+    /** struct ifinfomsg with no flags, and IFF_UP as the one to change. */
+    static NetlinkRequest linkDown(int index) {
+        NetlinkRequest request = new NetlinkRequest(SET_LINK, ACKNOWLEDGE);
+        request.skip(Integer.BYTES);
+        request.buffer.putInt(index).putInt(0).putInt(1);
+        return request;
+    }
+
     private void nest(int length, int type) {
         buffer.putShort((short) length).putShort((short) (type | NESTED));
     }

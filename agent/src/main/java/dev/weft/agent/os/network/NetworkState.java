@@ -52,6 +52,9 @@ public interface NetworkState {
     /** Sets whether the kernel forwards IPv4 packets that arrive on the interface. */
     void setForwarding(String name, boolean on);
 
+    /** Sets the interface with this index down. */
+    void switchOff(int index);
+
     /** A number that changes with every change to nftables; empty if the kernel does not report it. */
     default OptionalInt filterGeneration() {
         return OptionalInt.empty();

@@ -1,19 +1,18 @@
 package dev.weft.agent.reconcile.plan;
 
-import dev.weft.agent.os.machine.Connection;
 import dev.weft.agent.os.machine.FilterTable;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.PortSet;
-import java.net.InetAddress;
-import java.util.ArrayList;
-import java.util.HashMap;
+import dev.weft.controlplane.rules.RulesInForce;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This machine's access rules as an nftables table. It filters packets that arrive on the mesh interface for the
@@ -21,15 +20,28 @@ import java.util.TreeSet;
  *
  * @param text input for {@code nft}; empty if no rules bind this machine, in which case there is no table
  * @param sources the entries that contain the rules, as shown to users
- * @param named the ports open to addresses that have their own rules
- * @param others the ports open to all other addresses
+ * @param restricted the members that may not reach every port, now or after a trial
+ * @param trial the trial whose end changes what the table accepts; null if there is none
  */
-public record AccessTable(String text, List<String> sources, Map<InetAddress, PortSet> named, PortSet others) {
-    public static final AccessTable NONE = new AccessTable("", List.of(), Map.of(), PortSet.ALL);
+public record AccessTable(
+        String text,
+        List<String> sources,
+        Set<NodeId> restricted,
+        @Nullable SignedRules trial) {
+    public static final AccessTable NONE = new AccessTable("", List.of(), Set.of(), null);
+
+    /**
+     * The agent's own UDP ports; 0 for none.
+     *
+     * @param control where other agents probe this one inside the tunnel, whatever the rules say
+     * @param untracked the port whose encrypted packets are exempt from connection tracking, which the kernel applies
+     *     to all packets once any table uses it; 0 if other firewalls may need them tracked
+     */
+    public record OwnPorts(int control, int untracked) {}
 
     public AccessTable {
         sources = List.copyOf(sources);
-        named = Map.copyOf(named);
+        restricted = Set.copyOf(restricted);
     }
 
     /** The name of an interface's table, which nothing else uses. */
@@ -37,68 +49,60 @@ public record AccessTable(String text, List<String> sources, Map<InetAddress, Po
         return FilterTable.OWN_PREFIX + interfaceName.replaceAll("[^A-Za-z0-9]", "_");
     }
 
-    /** Whether a connection from that address to that port is allowed. */
-    public boolean admits(InetAddress sender, int port) {
-        return named.getOrDefault(sender, others).contains(port);
-    }
-
-    /** Commands that keep or end the connections that were open before the table existed. */
-    public String connections(List<Connection> open, String interfaceName) {
-        return TableText.connections(
-                nameOf(interfaceName),
-                open,
-                connection -> !connection.isIncoming() || admits(connection.remote(), connection.localPort()));
+    /** The command that must accompany a table with a {@link #trial}. */
+    public static String startTrial(String interfaceName, long millisLeft) {
+        return millisLeft > 0 ? TableText.startTrial(interfaceName, millisLeft) : "";
     }
 
     /**
      * Builds the table for this node's incoming traffic.
      *
-     * @param untrackedPort the port whose encrypted packets are exempt from connection tracking, which the kernel
-     *     applies to all packets once any table uses it; 0 if other firewalls may need them tracked
+     * @param trialEnds earliest first. From the first that makes a difference, the table accepts only what is allowed
+     *     after that one and after each later one
      */
-    public static AccessTable of(Incoming incoming, View view, String interfaceName, int untrackedPort) {
-        if (incoming.isFree()) {
+    public static AccessTable of(
+            Incoming now, List<RulesInForce.TrialEnd> trialEnds, View view, String interfaceName, OwnPorts ports) {
+        SignedRules trial = null;
+        Incoming afterwards = now;
+        for (RulesInForce.TrialEnd end : trialEnds) {
+            Incoming then = end.afterwards().into(now.receiver());
+            if (trial != null) {
+                afterwards = afterwards.and(then);
+            } else if (!then.acceptsSameAs(now)) {
+                trial = end.trial();
+                afterwards = then;
+            }
+        }
+        Incoming always = trial == null ? now : now.and(afterwards);
+        if (always.isFree()) {
             return NONE;
         }
-        PortSet others = incoming.fromOthers();
-        List<Member> exceptions = new ArrayList<>();
-        Map<InetAddress, PortSet> named = new HashMap<>();
-        for (NodeId sender : incoming.named()) {
-            PortSet ports = incoming.from(sender);
-            view.member(sender).filter(member -> !ports.equals(others)).ifPresent(member -> {
-                exceptions.add(member);
-                named.put(member.meshIp6(), ports);
-                if (member.meshIp4() != null) {
-                    named.put(member.meshIp4(), ports);
-                }
-            });
+        TableText text = new TableText(interfaceName);
+        if (trial == null) {
+            text.filter(now, view);
+        } else {
+            text.filter(now, trial.since().plusMillis(trial.trialMillis()).getEpochSecond(), afterwards, view);
         }
-        AuthorRules refusing = incoming.refuses(null);
-        TableText text =
-                new TableText(nameOf(interfaceName), interfaceName, controlPort(incoming, view), untrackedPort);
-        text.others(others, refusing == null ? "" : source(refusing));
-        for (Member member : exceptions) {
-            AuthorRules word = incoming.refuses(member.id());
-            text.sender(member, named.getOrDefault(member.meshIp6(), others), word == null ? "" : source(word));
-        }
+        Set<NodeId> named = always.named();
+        PortSet others = always.fromOthers();
         return new AccessTable(
-                text.write(),
-                List.copyOf(new TreeSet<>(
-                        incoming.words().stream().map(AccessTable::source).toList())),
-                named,
-                others);
+                text.write(ports),
+                always.ruleSets().stream()
+                        .map(AccessTable::source)
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                view.members().stream()
+                        .map(Member::id)
+                        .filter(id -> !id.equals(now.receiver()))
+                        .filter(id -> !(named.contains(id) ? always.from(id) : others).isAll())
+                        .collect(Collectors.toSet()),
+                trial);
     }
 
-    private static String source(AuthorRules word) {
-        return word.signed() == null ? "in weft.toml" : word.signed().entry().shortText();
-    }
-
-    /** The port on which other agents probe this one inside the tunnel, or 0; see {@code TunnelPaths}. */
-    private static int controlPort(Incoming incoming, View view) {
-        return view.member(incoming.receiver())
-                .map(Member::controlEndpoints)
-                .filter(endpoints -> !endpoints.isEmpty())
-                .map(endpoints -> endpoints.get(endpoints.size() - 1).port())
-                .orElse(0);
+    static String source(AuthorRules ruleSet) {
+        return ruleSet.signed() == null
+                ? "in weft.toml"
+                : ruleSet.signed().entry().shortText();
     }
 }

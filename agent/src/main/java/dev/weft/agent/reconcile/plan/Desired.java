@@ -76,7 +76,7 @@ public record Desired(
         return new DesiredBuilder(view, self, config, silent, paths).build();
     }
 
-    /** Whether no desired state can be derived yet: without the genesis, the mesh range is unknown. */
+    /** Whether no desired state can be derived yet: a newcomer may lack revocations and access rules. */
     public static boolean isUnknown(Snapshot snapshot) {
         return snapshot.standing() == Snapshot.Standing.JOINING;
     }

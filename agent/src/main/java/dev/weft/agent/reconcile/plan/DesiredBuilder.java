@@ -68,6 +68,7 @@ public final class DesiredBuilder {
             view.members().stream()
                     .filter(member -> !member.id().equals(self))
                     .filter(member -> member.status().isPresent() || isDead(member))
+                    .filter(DesiredBuilder::hasAnnounced)
                     .sorted(Comparator.comparing(
                                     (Member member) -> !member.status().isPresent())
                             .thenComparing(Member::id))
@@ -117,6 +118,11 @@ public final class DesiredBuilder {
      */
     private static boolean isDead(Member member) {
         return member.status() == MemberStatus.DEAD;
+    }
+
+    /** Until then its name is unknown, and with it the rules that apply to it. */
+    private static boolean hasAnnounced(Member member) {
+        return member.incarnation() > 1 || !member.name().equals(member.id().shortText());
     }
 
     private void add(Member member) {

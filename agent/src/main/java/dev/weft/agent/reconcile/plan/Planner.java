@@ -53,7 +53,8 @@ public final class Planner {
         InterfaceConfig config = desired.config();
         if (!desired.access().text().equals(actual.access())) {
             // First, before any packet can arrive.
-            steps.add(new Step.SetAccess(config.name(), desired.access()));
+            steps.add(new Step.SetAccess(
+                    config.name(), desired.access(), !actual.peers().isEmpty()));
         }
         if (!actual.exists()) {
             steps.add(new Step.CreateInterface(config.name()));

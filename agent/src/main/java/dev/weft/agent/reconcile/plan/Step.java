@@ -60,7 +60,7 @@ public sealed interface Step {
     }
 
     /** Installs the access rules as an nftables table, or removes the table if there are no rules. */
-    record SetAccess(String name, AccessTable table) implements Step {
+    record SetAccess(String name, AccessTable table, boolean hasPeers) implements Step {
         @Override
         public StepKind kind() {
             return StepKind.SET_ACCESS;

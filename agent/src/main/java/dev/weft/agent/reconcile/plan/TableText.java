@@ -1,168 +1,217 @@
 package dev.weft.agent.reconcile.plan;
 
-import dev.weft.agent.os.machine.Connection;
 import dev.weft.agent.os.machine.FilterTable;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.PortSet;
-import java.net.Inet4Address;
-import java.util.LinkedHashMap;
+import dev.weft.controlplane.rules.Protocol;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Generates the nftables table. Members with the same open ports share a chain, so a packet costs two lookups however
  * many rules there are; rare cases are checked last. Every packet is filtered, not just a connection's first, so a new
- * rule ends forbidden connections immediately. Replies on connections that this machine opened are always accepted.
+ * rule ends forbidden connections immediately. Replies on connections that this machine opened are accepted.
+ *
+ * <p>What {@code nft list ruleset} prints of the table must load again, since admins save their firewall that way.
+ * nftables 1.0.6 cannot list an anonymous set after {@code ct original proto-dst}, so ports stand in named sets.
  */
 final class TableText {
-    /** Verdicts about connections that were open when the table was written; see {@link #connections}. */
-    private static final String KNOWN = "known";
-
-    /** The chain for connections that the rules have ended. */
-    private static final String ENDED = "ended";
+    /** Holds the interface's name until a trial is over. */
+    private static final String TRIAL = "trial";
 
     private static final String INCOMING = "incoming";
+    private static final String RULES = "rules";
 
     /** The port for packets that wake a tunnel; nothing listens on it. */
     private static final int DISCARD_PORT = 9;
 
-    private final String table;
     private final String interfaceName;
-    private final int controlPort;
-    private final int untrackedPort;
-    private final Map<String, String> chains = new LinkedHashMap<>();
-    private final SortedMap<String, String> ipv4 = new TreeMap<>();
-    private final SortedMap<String, String> ipv6 = new TreeMap<>();
-    private String others = "";
+    private final StringBuilder objects = new StringBuilder();
+    /** The names of the chains and sets that senders share, by their content. */
+    private final Map<String, String> shared = new HashMap<>();
 
-    /** @param untrackedPort see {@link AccessTable#of} */
-    TableText(String table, String interfaceName, int controlPort, int untrackedPort) {
-        this.table = table;
+    TableText(String interfaceName) {
         this.interfaceName = interfaceName;
-        this.controlPort = controlPort;
-        this.untrackedPort = untrackedPort;
-    }
-
-    /** @param source the origin of the rules that close the remaining ports */
-    void others(PortSet ports, String source) {
-        others = chain(ports, source);
-    }
-
-    void sender(Member member, PortSet ports, String source) {
-        String chain = chain(ports, source);
-        if (member.meshIp4() != null) {
-            ipv4.put(member.meshIp4().getHostAddress(), chain);
-        }
-        ipv6.put(member.meshIp6().getHostAddress(), chain);
-    }
-
-    private String chain(PortSet ports, String source) {
-        return name("ports", body(ports, source));
-    }
-
-    private String name(String kind, String body) {
-        return chains.computeIfAbsent(body, same -> kind + (chains.size() + 1));
-    }
-
-    private String body(PortSet ports, String source) {
-        if (ports.isAll()) {
-            return "    accept\n";
-        }
-        String rest = name(
-                "closed",
-                (ports.isEmpty() ? "" : "    icmp type echo-request accept\n    icmpv6 type echo-request accept\n")
-                        + "    jump spared\n    limit rate 10/minute burst 5 packets log prefix \"weft: refused on "
-                        + interfaceName + " by rules " + source + ": \"\n    goto " + FilterTable.REFUSING_CHAIN
-                        + "\n");
-        String open = ports.isEmpty()
-                ? ""
-                : "    meta l4proto { tcp, udp } ct original proto-dst { "
-                        + ports.toString().replace(",", ", ") + " } accept\n";
-        return open + "    goto " + rest + "\n";
-    }
-
-    String write() {
-        StringBuilder text = new StringBuilder("table inet " + table + " {\n");
-        text.append(chain(
+        UntrackedSockets.SETS.forEach(name -> set(name, "type inet_service", List.of()));
+        chain(
                 "spared",
+                "ct state related accept",
                 // Lets a refused sender report that it has closed the connection.
-                "    ct state related accept\n    tcp flags & rst == rst accept\n    udp dport " + DISCARD_PORT
-                        + " drop\n"));
-        text.append(
-                chain(
-                        FilterTable.REFUSING_CHAIN,
-                        "    counter\n    meta l4proto tcp reject with tcp reset\n    reject with icmpx type admin-prohibited\n"));
-        text.append(chain(ENDED, "    jump spared\n    goto " + FilterTable.REFUSING_CHAIN + "\n"));
-        chains.forEach((body, name) -> text.append(chain(name, body)));
-        text.append(senders("senders4", "ipv4_addr", ipv4)).append(senders("senders6", "ipv6_addr", ipv6));
-        text.append(chain(
-                INCOMING,
-                "    ct direction reply accept\n    ip saddr vmap @senders4\n    ip6 saddr vmap @senders6\n    goto "
-                        + others + "\n"));
-        String ownPort = controlPort == 0 ? "" : "    udp dport " + controlPort + " accept\n";
-        text.append(chain(
-                "input",
-                "    type filter hook input priority filter - 10; policy accept;\n    iifname != \"" + interfaceName
-                        + "\" accept\n" + ownPort + "    goto " + INCOMING + "\n"));
-        text.append(chain(
-                "forward",
-                "    type filter hook forward priority filter - 10; policy accept;\n    iifname \"" + interfaceName
-                        + "\" oifname != \"" + interfaceName + "\" goto " + INCOMING + "\n"));
-        if (untrackedPort != 0) {
-            text.append(chain("untracked_in", untracked("prerouting", "dport")));
-            text.append(chain("untracked_out", untracked("output", "sport")));
-        }
-        return text.append("}\n").toString();
+                "tcp flags & rst == rst accept",
+                "tcp flags & syn == 0 tcp dport @" + UntrackedSockets.TCP_CLIENTS + " accept",
+                // A late segment of an allowed connection, which a reset would end.
+                "ct state invalid drop",
+                "udp dport " + DISCARD_PORT + " drop");
+        chain(
+                FilterTable.REFUSING_CHAIN,
+                "counter",
+                "meta l4proto tcp reject with tcp reset",
+                "reject with icmpx type admin-prohibited");
     }
 
-    private String untracked(String hook, String portOfThisMachine) {
-        return "    type filter hook " + hook + " priority raw; policy accept;\n    udp " + portOfThisMachine + " "
-                + untrackedPort + " notrack\n";
+    /** Filters by these rules. */
+    void filter(Incoming incoming, View view) {
+        senders(RULES, incoming, view);
     }
 
     /**
-     * Commands for connections that were open before the table existed. The kernel may not have tracked them, and would
-     * treat the next sender as the initiator. If there are none, packets incur no extra lookup.
-     *
-     * @param allowed selects the connections that may continue; the others are ended
+     * Filters by the rules of a trial, and by the others once it is over. The kernel decides when, so no agent need be
+     * running: by the wall clock, which also counts for a saved copy of the table and while the machine sleeps, and by
+     * the timeout from {@link #startTrial}, which setting the clock does not prolong.
      */
-    static String connections(String table, List<Connection> open, Predicate<Connection> allowed) {
-        StringBuilder commands = new StringBuilder();
-        for (boolean ipv4 : new boolean[] {true, false}) {
-            String map = KNOWN + (ipv4 ? "4" : "6");
-            String family = ipv4 ? "ip" : "ip6";
-            String elements = open.stream()
-                    .filter(connection -> connection.remote() instanceof Inet4Address == ipv4)
-                    .map(connection -> connection.remote().getHostAddress() + " . " + connection.remotePort() + " . "
-                            + connection.localPort() + " : "
-                            + (allowed.test(connection) ? "accept" : "goto " + ENDED))
-                    .distinct()
-                    .collect(Collectors.joining(",\n  "));
-            if (!elements.isEmpty()) {
-                commands.append("add map inet %s %s { type %s . inet_service . inet_service : verdict; }\n"
-                        .formatted(table, map, ipv4 ? "ipv4_addr" : "ipv6_addr"));
-                commands.append("add element inet %s %s { %s }\n".formatted(table, map, elements));
-                commands.append("insert rule inet %s %s %s saddr . tcp sport . tcp dport vmap @%s\n"
-                        .formatted(table, INCOMING, family, map));
+    void filter(Incoming during, long untilEpochSeconds, Incoming afterwards, View view) {
+        set(TRIAL, "type ifname\n    flags timeout", List.of());
+        senders("during_trial", during, view);
+        senders("after_trial", afterwards, view);
+        chain(
+                RULES,
+                "iifname @" + TRIAL + " meta time < " + untilEpochSeconds + " goto during_trial",
+                "goto after_trial");
+    }
+
+    static String startTrial(String interfaceName, long millisLeft) {
+        // nft limits the size of each number.
+        return "add element inet %s %s { \"%s\" timeout %ss%sms }\n"
+                .formatted(
+                        AccessTable.nameOf(interfaceName),
+                        TRIAL,
+                        interfaceName,
+                        millisLeft / 1_000,
+                        millisLeft % 1_000);
+    }
+
+    private void senders(String name, Incoming incoming, View view) {
+        PortSet others = incoming.fromOthers();
+        String othersChain = ports(others, incoming.refuses(null));
+        List<String> ipv4 = new ArrayList<>();
+        List<String> ipv6 = new ArrayList<>();
+        Set<NodeId> named = incoming.named();
+        for (Member member : view.members()) {
+            PortSet ports = named.contains(member.id()) ? incoming.from(member.id()) : others;
+            if (!ports.equals(others)) {
+                String verdict = " : goto " + ports(ports, incoming.refuses(member.id()));
+                ipv6.add(member.meshIp6().getHostAddress() + verdict);
+                if (member.meshIp4() != null) {
+                    ipv4.add(member.meshIp4().getHostAddress() + verdict);
+                }
             }
         }
-        return commands.toString();
+        object("map", name + "4", "type ipv4_addr : verdict", ipv4);
+        object("map", name + "6", "type ipv6_addr : verdict", ipv6);
+        chain(name, "ip saddr vmap @" + name + "4", "ip6 saddr vmap @" + name + "6", "goto " + othersChain);
     }
 
-    private static String chain(String name, String body) {
-        return "  chain " + name + " {\n" + body + "  }\n";
+    /** @param closing the rules that close the remaining ports */
+    private String ports(PortSet ports, @Nullable AuthorRules closing) {
+        if (closing == null) {
+            return sharedChain("ports", List.of("accept"));
+        }
+        List<String> rest = new ArrayList<>();
+        if (!ports.isEmpty()) {
+            rest.addAll(List.of("icmp type echo-request accept", "icmpv6 type echo-request accept"));
+        }
+        rest.add("jump spared");
+        rest.add("limit rate 10/minute burst 5 packets log prefix \"weft: refused on " + interfaceName + " by rules "
+                + AccessTable.source(closing) + ": \"");
+        rest.add("goto " + FilterTable.REFUSING_CHAIN);
+        String closed = "goto " + sharedChain("closed", rest);
+        // A redirected port is judged as the sender asked for it. Without a tracked request, nothing is redirected.
+        List<String> tracked = new ArrayList<>();
+        List<String> untracked = new ArrayList<>();
+        for (Protocol protocol : Protocol.values()) {
+            if (!ports.ranges(protocol).isEmpty()) {
+                String open = " @" + sharedSet(ports.ranges(protocol)) + " accept";
+                tracked.add(
+                        "meta l4proto " + protocol.keyword() + " ct direction original ct original proto-dst" + open);
+                untracked.add(protocol.keyword() + " dport" + open);
+            }
+        }
+        return sharedChain(
+                "ports",
+                Stream.of(
+                                tracked,
+                                List.of("ct direction original " + closed, "ct state invalid " + closed),
+                                untracked,
+                                List.of(closed))
+                        .flatMap(List::stream)
+                        .toList());
     }
 
-    private static String senders(String name, String address, SortedMap<String, @Nullable String> chainOf) {
-        String elements = chainOf.entrySet().stream()
-                .map(entry -> entry.getKey() + " : goto " + entry.getValue())
-                .collect(Collectors.joining(",\n      "));
-        return "  map " + name + " {\n    type " + address + " : verdict\n"
-                + (elements.isEmpty() ? "" : "    elements = {\n      " + elements + " }\n") + "  }\n";
+    private String sharedChain(String kind, List<String> rules) {
+        return shared(kind, rules, name -> chain(name, rules.toArray(String[]::new)));
+    }
+
+    private String sharedSet(List<PortSet.Range> ranges) {
+        List<String> elements = ranges.stream().map(PortSet.Range::toString).toList();
+        return shared("open", elements, name -> set(name, "type inet_service\n    flags interval", elements));
+    }
+
+    private String shared(String kind, List<String> content, Consumer<String> declare) {
+        String next = kind + (shared.size() + 1);
+        String earlier = shared.putIfAbsent(String.join("\n", content), next);
+        if (earlier != null) {
+            return earlier;
+        }
+        declare.accept(next);
+        return next;
+    }
+
+    /** Adds the hooks and returns the table. */
+    String write(AccessTable.OwnPorts own) {
+        chain(
+                INCOMING,
+                "ct direction reply tcp dport @" + UntrackedSockets.TCP_SERVERS + " goto " + RULES,
+                "ct direction reply udp dport @" + UntrackedSockets.UDP_SERVERS + " goto " + RULES,
+                "ct direction reply accept",
+                "goto " + RULES);
+        String mesh = "\"" + interfaceName + "\"";
+        chain(
+                "input",
+                hook("input", "filter - 10"),
+                "iifname != " + mesh + " accept",
+                own.control() == 0 ? "" : "udp dport " + own.control() + " accept",
+                "goto " + INCOMING);
+        chain(
+                "forward",
+                hook("forward", "filter - 10"),
+                "iifname != " + mesh + " accept",
+                "oifname != " + mesh + " goto " + INCOMING,
+                // Addressed to this machine, so not relayed, even though it goes back into the mesh.
+                "ct status dnat goto " + INCOMING);
+        if (own.untracked() != 0) {
+            chain("untracked_in", hook("prerouting", "raw"), "udp dport " + own.untracked() + " notrack");
+            chain("untracked_out", hook("output", "raw"), "udp sport " + own.untracked() + " notrack");
+        }
+        return "table inet " + AccessTable.nameOf(interfaceName) + " {\n" + objects + "}\n";
+    }
+
+    private static String hook(String name, String priority) {
+        return "type filter hook " + name + " priority " + priority + "; policy accept;";
+    }
+
+    private void chain(String name, String... rules) {
+        objects.append("  chain " + name + " {\n    " + String.join("\n    ", rules) + "\n  }\n");
+    }
+
+    private void set(String name, String type, List<String> elements) {
+        object("set", name, type, elements);
+    }
+
+    private void object(String kind, String name, String type, List<String> elements) {
+        objects.append("  " + kind + " " + name + " {\n    " + type + "\n");
+        if (!elements.isEmpty()) {
+            objects.append("    elements = {\n      " + String.join(",\n      ", elements) + " }\n");
+        }
+        objects.append("  }\n");
     }
 }

@@ -35,7 +35,8 @@ class ManualTest {
         assertThat(folder.resolve("man/weft-chat-send.1"))
                 .content()
                 .contains(
-                        "\nweft\\-chat\\-send \\- Write a message to everybody, or to a room\n", "\n~/.local/state\n");
+                        "\nweft\\-chat\\-send \\- Send a message to Everyone or to a room, or edit or delete one\n",
+                        "\n~/.local/state\n");
     }
 
     private static CommandLine weft() {
@@ -101,7 +102,7 @@ class ManualTest {
         assertThat(folder.resolve("completion/weft-chat.fish"))
                 .content()
                 .contains(
-                        "-a 'send' -d 'Write a message",
+                        "-a 'send' -d 'Send a message",
                         "-n '__fish_weft_chat_at weft-chat completion' -a 'bash zsh fish' -d ",
                         "-n '__fish_weft_chat_at weft-chat log' -l with -x -d ");
     }

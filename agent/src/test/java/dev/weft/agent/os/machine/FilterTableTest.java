@@ -91,6 +91,9 @@ class FilterTableTest {
         public void setForwarding(String name, boolean on) {}
 
         @Override
+        public void switchOff(int index) {}
+
+        @Override
         public AutoCloseable watch(Consumer<NetworkChange> listener) {
             return () -> {};
         }

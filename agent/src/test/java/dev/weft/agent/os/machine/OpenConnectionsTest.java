@@ -15,7 +15,7 @@ class OpenConnectionsTest {
     private final List<List<String>> commands = new ArrayList<>();
 
     private List<Connection> found(String established) {
-        return OpenConnections.with(
+        return OpenConnections.tcp(
                 new CommandRunner() {
                     @Override
                     public String run(List<String> command, String input) {
@@ -35,16 +35,18 @@ class OpenConnectionsTest {
     }
 
     @Test
-    void whoBeganIsToldByThePortsThatListen() {
+    void thePortsTellWhoOpenedAConnection() {
         assertThat(found("""
-                        0      0              10.86.1.17:22          10.86.1.18:50000
-                        0      0      [::ffff:10.86.1.17]:8080 [::ffff:10.86.1.19]:50001
-                        0      0          [fd11::1%wg0]:50002         [fd11::2]:443
+                        ESTAB 0 0              10.86.1.17:22          10.86.1.18:50000
+                        ESTAB 0 0      [::ffff:10.86.1.17]:8080 [::ffff:10.86.1.19]:50001
+                        ESTAB 0 0          [fd11::1%wg0]:50002         [fd11::2]:443
+                        CLOSE-WAIT 0 0    10.86.1.17:9000        10.86.1.18:50003
                         """))
                 .containsExactly(
                         new Connection(Endpoint.parseAddress("10.86.1.18"), 50_000, 22, true),
                         new Connection(Endpoint.parseAddress("10.86.1.19"), 50_001, 8_080, true),
-                        new Connection(Endpoint.parseAddress("fd11::2"), 443, 50_002, false));
+                        new Connection(Endpoint.parseAddress("fd11::2"), 443, 50_002, false),
+                        new Connection(Endpoint.parseAddress("10.86.1.18"), 50_003, 9_000, true));
     }
 
     @Test

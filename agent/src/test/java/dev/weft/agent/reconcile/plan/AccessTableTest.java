@@ -11,13 +11,15 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
+import java.net.InetAddress;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What rules come to as a table. Whether nft takes it, and packets obey, tests in namespaces show. */
+/** The table that rules produce. The tests in namespaces show that nft accepts it and that packets obey it. */
 class AccessTableTest {
     private static final int MEMBERS = 500;
     private static final int RULES = 1_000;
@@ -26,8 +28,13 @@ class AccessTableTest {
         View view = Worlds.view(IntStream.rangeClosed(1, members)
                 .mapToObj(number -> Worlds.member(number, MemberStatus.ALIVE))
                 .toArray(Member[]::new));
-        AuthorRules word = new AuthorRules(Worlds.node(1), RuleFile.parseSigned(text), null);
-        return AccessTable.of(new Rulebook(view, List.of(word)).into(Worlds.node(1)), view, "wg0", 0);
+        AuthorRules rules = new AuthorRules(Worlds.node(1), RuleFile.parseSigned(text), null);
+        return AccessTable.of(
+                new Rulebook(view, List.of(rules)).into(Worlds.node(1)),
+                List.of(),
+                view,
+                "wg0",
+                new AccessTable.OwnPorts(0, 0));
     }
 
     @Test
@@ -47,31 +54,31 @@ class AccessTableTest {
 
         assertThat(table.text().lines().filter(line -> line.contains("chain ports")))
                 .hasSize(2);
-        assertThat(table.text().lines().filter(line -> line.contains(" : goto ports4")))
+        assertThat(table.text().lines().filter(line -> line.contains(" : goto ports5")))
                 .hasSize(12);
     }
 
     @Test
-    void connectionsThatAreOpenAreKeptOrCut() {
-        AccessTable table = table(3, "allow " + Worlds.node(2) + " to " + Worlds.node(1) + " port 22");
-        String second = Objects.requireNonNull(
-                        Worlds.member(2, MemberStatus.ALIVE).meshIp4())
-                .getHostAddress();
-
-        String commands = table.connections(
-                List.of(
-                        new Connection(Endpoint.parseAddress(second), 50_000, 22, true),
-                        new Connection(Endpoint.parseAddress(second), 50_001, 80, true),
-                        new Connection(Endpoint.parseAddress(second), 443, 50_002, false)),
-                "wg0");
-
-        assertThat(commands)
+    void socketsFromBeforeTheFirstTableAreHandedOnWhileTheyStayOpen() {
+        InetAddress peer = Endpoint.parseAddress("10.86.1.2");
+        Supplier<List<Connection>> tcp =
+                () -> List.of(new Connection(peer, 50_000, 22, true), new Connection(peer, 443, 50_002, false));
+        assertThat(UntrackedSockets.of("", tcp, () -> Set.of(53)).commands("wg0"))
                 .contains(
-                        second + " . 50000 . 22 : accept",
-                        second + " . 50001 . 80 : goto ended",
-                        second + " . 443 . 50002 : accept")
-                .doesNotContain("known6");
-        assertThat(table.connections(List.of(), "wg0")).isEmpty();
+                        "untracked_tcp_servers { 22 }",
+                        "untracked_tcp_clients { 50002 }",
+                        "untracked_udp_servers { 53 }");
+
+        String listing = """
+                set untracked_tcp_servers { type inet_service }
+                set untracked_tcp_clients { type inet_service
+                  elements = { 50001 } }
+                set untracked_udp_servers { type inet_service
+                  elements = { 53,
+                    5000 } }
+                """;
+        assertThat(UntrackedSockets.of(listing, tcp, () -> Set.of(53, 123)).commands("wg0"))
+                .isEqualTo("add element inet weft_wg0 untracked_udp_servers { 53 }\n");
     }
 
     @Test
@@ -89,7 +96,8 @@ class AccessTableTest {
         System.out.println("measured: " + RULES + " rules and " + MEMBERS + " members: a table of "
                 + table.text().length() + " characters after " + millis + " ms");
         assertThat(table).isEqualTo(first);
-        assertThat(table.named()).hasSizeGreaterThan(MEMBERS);
+        assertThat(table.text().lines().filter(line -> line.contains(" : goto ")))
+                .hasSizeGreaterThan(MEMBERS);
         assertThat(millis).isLessThan(1_000);
     }
 }

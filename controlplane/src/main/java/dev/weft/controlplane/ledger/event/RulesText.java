@@ -7,8 +7,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
@@ -26,7 +28,37 @@ public final class RulesText {
 
     private static final int BUFFER_BYTES = 8 * 1024;
 
+    /** The most texts that one text names as replaced. */
+    public static final int MAX_REPLACED = 32;
+
+    /**
+     * Begins the last line of a text that replaces texts on other branches of a forked feed; a comment to version 0.2.
+     */
+    private static final String REPLACES = "#weft: replaces";
+
     private RulesText() {}
+
+    /** Adds a line that names the texts that this one replaces, by their digests, unless there are none. */
+    public static String replacing(String text, List<Long> digests) {
+        return digests.isEmpty()
+                ? text
+                : digests.stream()
+                        .limit(MAX_REPLACED)
+                        .map(digest -> " " + HexFormat.of().toHexDigits(digest))
+                        .collect(Collectors.joining("", text + "\n" + REPLACES, "\n"));
+    }
+
+    /** The digests that {@link #replacing} added to the text. */
+    public static List<Long> replaced(String text) {
+        int start = text.lastIndexOf("\n" + REPLACES);
+        return start < 0
+                ? List.of()
+                : Arrays.stream(text.substring(start).split("\\s"))
+                        .filter(word -> word.matches("[0-9a-f]{16}"))
+                        .limit(MAX_REPLACED)
+                        .map(HexFormat::fromHexDigitsToLong)
+                        .toList();
+    }
 
     /**
      * The entries to write, in their order.

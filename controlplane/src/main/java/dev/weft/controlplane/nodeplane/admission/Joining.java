@@ -197,8 +197,11 @@ public final class Joining {
 
     /** Explains to the user why the join is pending; empty once this node has joined. */
     public String note() {
-        if (members.hasJoined()) {
+        if (members.isSynced()) {
             return "";
+        }
+        if (members.hasJoined()) {
+            return "joining: fetching the members, revocations and access rules; there are no tunnels until all have arrived";
         }
         return note.endsWith(NO_ANSWER) ? note + tried() : note;
     }

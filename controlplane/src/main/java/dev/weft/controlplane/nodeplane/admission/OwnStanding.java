@@ -32,12 +32,12 @@ public final class OwnStanding {
                 .isPresent()) {
             return Standing.LEFT;
         }
-        return members.hasJoined() ? Standing.MEMBER : Standing.JOINING;
+        return members.isSynced() ? Standing.MEMBER : Standing.JOINING;
     }
 
     /** Throws unless this node is a running member. */
     public void require(boolean running, String otherwise) {
-        if (!running || !members.hasJoined()) {
+        if (!running || !members.isSynced()) {
             throw new ControlPlaneException(
                     now() == Standing.REVOKED ? expulsion.text() : "this node has not joined yet, so " + otherwise);
         }

@@ -23,7 +23,7 @@ public final class RulesWriter {
     }
 
     /**
-     * Replaces the rules that this node signed before.
+     * Replaces the rules that this node signed before, on every branch of its feed that it knows.
      *
      * @param text the rules, with ids instead of names
      * @param trialMillis after how long they lapse; 0 when they do not
@@ -34,7 +34,7 @@ public final class RulesWriter {
                     "a trial can last at most " + AccessRules.MAX_TRIAL_MILLIS / 86_400_000 + " days");
         }
         RuleFile unused = RuleFile.parseSigned(text);
-        List<AccessRules> parts = RulesText.split(text, trialMillis);
+        List<AccessRules> parts = RulesText.split(RulesText.replacing(text, ledger.rulesSinceFork(self)), trialMillis);
         boolean isAdmin = ledger.record(self).filter(NodeRecord::isAdmin).isPresent();
         if (!isAdmin && parts.size() > RulesText.MAX_OWN_PARTS) {
             throw new ControlPlaneException("the rules take " + parts.size()

@@ -70,6 +70,9 @@ final class Inbox {
         /** A peer holds exactly the same entries. */
         void isEqual();
 
+        /** A peer has shown the digest of this node's ledger, in any message. */
+        void holdsAllOf(NodeId sender);
+
         void introduced(NodeId sender, InetSocketAddress from, Introduced introduced);
 
         void refused(NodeId sender, Refused refused);
@@ -226,6 +229,9 @@ final class Inbox {
             transmitter.peerIsSated();
             answers.isEqual();
         }
+        if (isSated(message) || endsSync(message)) {
+            answers.holdsAllOf(sender);
+        }
         switch (message.kind()) {
             case GOSSIP -> dialogue.compare(sender, from, ((Gossip) message).digest());
             case PING -> {
@@ -277,6 +283,11 @@ final class Inbox {
         return (message instanceof Gossip gossip && gossip.digest() == own)
                 || (message instanceof Ping ping && ping.digest() == own)
                 || (message instanceof Ack ack && ack.digest() == own);
+    }
+
+    private boolean endsSync(Message message) {
+        return (message instanceof SyncEntries entries && entries.digest() == ledger.digest())
+                || (message instanceof Introduced introduced && introduced.digest() == ledger.digest());
     }
 
     private void relay(NodeId requester, PingRequest request) {

@@ -168,6 +168,18 @@ public final class NodeCore {
         return phase == Phase.IDLE || phase == Phase.GONE ? Map.of() : intake.takeFound(entries);
     }
 
+    /** See {@code LedgerMembership#awaitFirstSync}; call it before the start. */
+    public void awaitFirstSync() {
+        parts.members.awaitFirstSync();
+    }
+
+    /** See {@code LedgerMembership#holdsAllOf}. */
+    public void holdsAllOf(@Nullable NodeId source) {
+        if (parts.members.holdsAllOf(source)) {
+            outbox.viewChanged();
+        }
+    }
+
     /** Announces changed facts. */
     public void announce(LocalFacts localFacts, Moment at) {
         clock.set(at);
@@ -383,6 +395,11 @@ public final class NodeCore {
         @Override
         public void isEqual() {
             gossip.peerIsEqual();
+        }
+
+        @Override
+        public void holdsAllOf(NodeId sender) {
+            NodeCore.this.holdsAllOf(sender);
         }
 
         @Override

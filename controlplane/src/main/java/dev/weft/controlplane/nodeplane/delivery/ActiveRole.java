@@ -34,7 +34,7 @@ public final class ActiveRole {
 
     /** A node that has not joined is always active, since it would not learn about the network otherwise. */
     public boolean isTaken() {
-        return !passive || !members.hasJoined();
+        return !passive || !members.isSynced();
     }
 
     /** Whether a sync may begin now; if so, it counts as begun. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the detector's membership queries from the ledger. The lists are rebuilt only after a change. */
 public final class LedgerMembership implements Membership {
@@ -23,10 +24,12 @@ public final class LedgerMembership implements Membership {
     private List<NodeId> present = List.of();
     private List<NodeId> dead = List.of();
     private boolean stale = true;
+    private boolean awaitsFirstSync;
 
     public LedgerMembership(Ledger ledger, NodeId self) {
         this.ledger = ledger;
         this.self = self;
+        this.awaitsFirstSync = !ledger.isFounded();
     }
 
     public void changed() {
@@ -72,12 +75,13 @@ public final class LedgerMembership implements Membership {
 
     @Override
     public long standstillMillis(NodeId node) {
-        return ledger.record(node).flatMap(NodeRecord::announced).stream()
-                .flatMap(announced -> announced.services().stream())
-                .filter(service -> service.name().equals(Service.MESH))
-                .mapToLong(service -> Service.number(service.attributes().get(Service.MESH_STANDSTILL)))
-                .findFirst()
-                .orElse(0);
+        return Service.number(meshAttribute(node, Service.MESH_STANDSTILL).orElse(null));
+    }
+
+    private Optional<String> meshAttribute(NodeId node, String name) {
+        return ledger.record(node)
+                .flatMap(NodeRecord::announced)
+                .flatMap(announced -> Service.meshAttribute(announced.services(), name));
     }
 
     /**
@@ -90,6 +94,36 @@ public final class LedgerMembership implements Membership {
                         || ledger.records().stream()
                                 .anyMatch(record -> !record.id().equals(self)
                                         && record.announced().isPresent()));
+    }
+
+    /**
+     * Whether this node has joined and has once held everything that a member held. Until then it may lack revocations
+     * and access rules, so nothing must act on its view.
+     */
+    public boolean isSynced() {
+        return !awaitsFirstSync && hasJoined();
+    }
+
+    /** Resumes a first sync that an earlier run did not complete. */
+    public void awaitFirstSync() {
+        awaitsFirstSync = true;
+    }
+
+    /**
+     * Ends the first sync, because this node holds all that a member, a coordinator or a members file holds.
+     *
+     * @param source the member; null for the others. Another newcomer proves nothing, as it may lack the same entries
+     * @return whether that is news
+     */
+    public boolean holdsAllOf(@Nullable NodeId source) {
+        boolean ends = awaitsFirstSync && hasJoined() && (source == null || !isNewcomer(source));
+        awaitsFirstSync &= !ends;
+        return ends;
+    }
+
+    private boolean isNewcomer(NodeId node) {
+        return !hasAnnounced(node)
+                || meshAttribute(node, Service.MESH_APPLIED).orElse("").startsWith(Service.APPLIED_JOINING);
     }
 
     public boolean isPresent(NodeId node) {

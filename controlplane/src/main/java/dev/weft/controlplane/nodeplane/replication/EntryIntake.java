@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds local and remote entries to the ledger, and reports which nodes they affect. */
 public final class EntryIntake {
+    /** The kinds of entries that may forbid traffic. */
+    private static final Set<Integer> CLOSING_KINDS =
+            Set.of(EventCodec.REVOKED, EventCodec.INVITE_WITHDRAWN, EventCodec.ACCESS_RULES);
+
     private final CoreClock clock;
     private final Ledger ledger;
     private final OwnFeed ownFeed;
@@ -230,7 +234,8 @@ public final class EntryIntake {
 
     private void keep(Entry entry) {
         ownFeed.witness(entry, clock.wallMillis());
-        outbox.store(entry, false);
+        // After a power cut, the interface is set up from the disk before any member is heard.
+        outbox.store(entry, CLOSING_KINDS.contains(entry.kind()));
         FeedSet feeds = ledger.feeds();
         boolean standsAlone = entry.sequence() > 1 && feeds.before(entry).isEmpty();
         if (standsAlone || outbox.prunes(entry.author())) {

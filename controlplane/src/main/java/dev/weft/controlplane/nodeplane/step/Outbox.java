@@ -44,9 +44,10 @@ public final class Outbox {
         return prunings.containsKey(author);
     }
 
-    public void store(Entry entry, boolean own) {
+    /** Stores an entry; a durable one is on the disk before the step goes on. */
+    public void store(Entry entry, boolean durable) {
         store.add(entry);
-        sync |= own;
+        sync |= durable;
     }
 
     /**

@@ -1,0 +1,129 @@
+package dev.weft.agent.rules;
+
+import dev.weft.agent.rules.AccessJson.ReasonJson;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.SignedRules;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.Applied;
+import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.Incoming;
+import dev.weft.controlplane.rules.MemberFinder;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.PortSet;
+import dev.weft.controlplane.rules.Protocol;
+import dev.weft.controlplane.rules.Rule;
+import dev.weft.controlplane.rules.Rulebook;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Explains whether one member may reach another, and what this machine cannot know about it. */
+final class AccessExplanation {
+    private final Snapshot snapshot;
+    private final MemberNames names;
+    private final Rulebook rulebook;
+    private final NodeId sender;
+    private final NodeId receiver;
+    private final Incoming incoming;
+
+    AccessExplanation(Snapshot snapshot, Rulebook rulebook, String from, String to) {
+        MemberFinder finder = MemberFinder.in(snapshot.view());
+        this.snapshot = snapshot;
+        this.rulebook = rulebook;
+        this.names = new MemberNames(snapshot.view());
+        this.sender = finder.find(from.toLowerCase(Locale.ROOT));
+        this.receiver = finder.find(to.toLowerCase(Locale.ROOT));
+        this.incoming = rulebook.into(receiver);
+    }
+
+    /**
+     * The answer.
+     *
+     * @param port 0 for any port
+     * @param protocol null for either
+     */
+    AccessJson of(int port, @Nullable Protocol protocol) {
+        PortSet ports = port == 0 ? PortSet.ALL : PortSet.of(port, port);
+        PortSet asked = protocol == null ? ports : ports.only(protocol);
+        PortSet granted = incoming.from(sender).intersect(asked);
+        boolean allowed = !granted.isEmpty();
+        // The first port that decides the answer provides the explanation.
+        PortSet deciding = allowed ? granted : asked;
+        Protocol first = deciding.tcp().isEmpty() ? Protocol.UDP : Protocol.TCP;
+        List<Incoming.Reason> reasons =
+                incoming.why(sender, first, deciding.ranges(first).get(0).first());
+        return new AccessJson(
+                names.of(sender),
+                names.of(receiver),
+                port,
+                deciding.tcp().isEmpty() || deciding.udp().isEmpty() ? first.keyword() : "",
+                allowed,
+                AccessMatrix.text(incoming.from(sender)),
+                reasons.stream().map(this::json).distinct().toList(),
+                wayOut(reasons, port == 0 ? "" : " port " + asked),
+                caveats(asked));
+    }
+
+    private ReasonJson json(Incoming.Reason reason) {
+        SignedRules signed = reason.ruleSet().signed();
+        Rule rule = reason.rule();
+        return new ReasonJson(
+                names.of(reason.ruleSet().author()),
+                SignedRulesControl.entry(signed),
+                SignedRulesControl.since(signed),
+                reason.allows(),
+                rule == null ? 0 : rule.line(),
+                rule != null ? rule.text(names::of) : reason.allows() ? "no line denies it" : "no line allows it");
+    }
+
+    private String wayOut(List<Incoming.Reason> reasons, String onPort) {
+        Incoming.Reason refusal =
+                reasons.stream().filter(reason -> !reason.allows()).findFirst().orElse(null);
+        if (refusal == null) {
+            return "sign: deny " + names.of(sender) + " to " + names.of(receiver);
+        }
+        String author = names.of(refusal.ruleSet().author());
+        Rule rule = refusal.rule();
+        if (refusal.ruleSet().isSettings()) {
+            return "change [rules] in weft.toml of " + author;
+        }
+        return rule != null
+                ? "take line " + rule.line() + " out of the rules of " + author
+                : "add to the rules of " + author + ": allow " + names.of(sender) + " to " + names.of(receiver)
+                        + onPort;
+    }
+
+    private List<String> caveats(PortSet asked) {
+        Member member = snapshot.view().member(receiver).orElseThrow();
+        String name = names.label(receiver);
+        List<String> caveats = new ArrayList<>();
+        Optional<Applied> applied = Applied.by(member);
+        if (!receiver.equals(snapshot.self())
+                && applied.map(Applied::hasOwnRules).orElse(true)) {
+            caveats.add(name + (applied.isPresent() ? " has" : " may have") + " rules of its own in its settings, which"
+                    + " can close more and which only it knows; ask there to be sure");
+        }
+        if (!snapshot.view().rules().isEmpty()
+                || applied.filter(Applied::isFailing).isPresent()) {
+            EnforcementJson.reason(member, Applied.digest(snapshot.view()))
+                    .ifPresent(reason -> caveats.add("packets may meet other rules than these at "
+                            + new EnforcementJson.WaitingJson("", name, reason).text()));
+        }
+        for (AuthorRules ruleSet : incoming.ruleSets()) {
+            rulebook.namesakes(ruleSet).forEach((namesake, others) -> {
+                if (namesake.equals(sender) || namesake.equals(receiver)) {
+                    caveats.add(names.label(namesake) + " has the name of " + names.label(others.first())
+                            + ", so it has that machine's restrictions and none of its rights");
+                }
+            });
+        }
+        PortSet refused = asked.minus(incoming.from(sender));
+        if (member.controlEndpoints().stream().anyMatch(endpoint -> refused.contains(Protocol.UDP, endpoint.port()))) {
+            caveats.add("the UDP port on which its agent listens stays open to all members");
+        }
+        return caveats.stream().distinct().toList();
+    }
+}

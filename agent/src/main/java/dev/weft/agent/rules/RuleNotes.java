@@ -1,0 +1,136 @@
+package dev.weft.agent.rules;
+
+import dev.weft.agent.reconcile.AccessControl;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.Applied;
+import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.Party;
+import dev.weft.controlplane.rules.Rule;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.SignedText;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Says where rules do less, or more, than a reader of their lines would expect. */
+final class RuleNotes {
+    private static final int MAX_NAMES = 8;
+
+    private final View view;
+    private final Rulebook rulebook;
+    private final MemberNames names;
+    private final AccessControl access;
+
+    RuleNotes(View view, Rulebook rulebook, AccessControl access) {
+        this.view = view;
+        this.rulebook = rulebook;
+        this.names = new MemberNames(view);
+        this.access = access;
+    }
+
+    /** The warnings about the rules that concern a member: those that bind it, and those about its name. */
+    List<String> warningsFor(NodeId member) {
+        List<NodeId> above = rulebook.above(member);
+        return rulebook.ruleSets().stream()
+                .filter(ruleSet -> above.contains(ruleSet.author())
+                        || rulebook.namesakes(ruleSet).containsKey(member))
+                .flatMap(ruleSet -> warnings(ruleSet).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** What has happened to rules since they were signed, and needs their signer's attention. */
+    List<String> warnings(AuthorRules ruleSet) {
+        String rules = ruleSet.isSettings() ? "[rules] in weft.toml" : "the rules of " + names.label(ruleSet.author());
+        String signAgain = "on " + names.label(ruleSet.author()) + ", 'weft rules apply FILE'";
+        List<String> warnings = new ArrayList<>();
+        Optional.ofNullable(ruleSet.signed())
+                .flatMap(access::unreadable)
+                .ifPresent(reason -> warnings.add("this agent cannot read " + rules + ", so it takes them to deny"
+                        + " everything; upgrade Weft (" + reason + ")"));
+        if (!ruleSet.isSettings() && rulebook.of(ruleSet.author()).size() > 1) {
+            warnings.add("several versions of " + rules + " apply at once, so only what all of them allow gets in: that"
+                    + " machine was restored or cloned, or a clock is wrong. To replace them all: " + signAgain);
+        }
+        rulebook.unassignedTags(ruleSet)
+                .forEach(tag -> warnings.add(rules + " use the tag '" + tag + "', which nobody"
+                        + " has: it grants nothing, and whatever it restricts is restricted for all members"));
+        rulebook.namesakes(ruleSet)
+                .forEach((namesake, others) -> warnings.add(names.label(namesake)
+                        + " has the name of another machine that " + rules + " mention, " + list(others)
+                        + (rulebook.unbound(ruleSet).contains(namesake)
+                                ? ", but it did not join through the signer, so they do NOT protect it"
+                                : ". It has that machine's restrictions and none of its rights until the rules are"
+                                        + " signed for it: " + signAgain)));
+        return warnings;
+    }
+
+    /** The members that the rules seem to cover as receivers, and do not bind. */
+    Optional<String> unbound(AuthorRules ruleSet) {
+        List<NodeId> unbound = rulebook.unbound(ruleSet);
+        return unbound.isEmpty()
+                ? Optional.empty()
+                : Optional.of("these rules do not bind " + list(unbound) + ", which did not join through "
+                        + names.label(ruleSet.author()) + "; only the founder's rules bind everybody");
+    }
+
+    /** What the signer should know before signing. */
+    List<String> ofDraft(AuthorRules draft) {
+        List<String> notes = new ArrayList<>(warnings(draft));
+        unbound(draft).ifPresent(notes::add);
+        for (Rule rule : draft.file().rules()) {
+            if (rule.allows() && rule.to() instanceof Party.Offering service && !rule.isPinned()) {
+                notes.add("line " + rule.line() + " opens whichever port a member announces for the service '"
+                        + service.service() + "', even 22; to pin it, add 'port " + portsOf(service) + "'");
+            }
+        }
+        List<Member> bound = view.members().stream()
+                .filter(member -> MemberNames.isCurrent(member)
+                        && rulebook.into(member.id()).ruleSets().contains(draft))
+                .toList();
+        if (draft.file().rules().stream().anyMatch(SignedText::needsNewAgent)) {
+            which(bound, member -> Applied.by(member).isEmpty())
+                    .ifPresent(
+                            older -> notes.add(
+                                    "the agent of " + older + " may be too old for lines with a protocol or"
+                                            + " a pinned service; it then takes them to grant nothing, and to deny both protocols"));
+        }
+        which(bound, member -> Applied.by(member).isPresent() && !Service.couldEnforceRules(member.services()))
+                .ifPresent(unable -> notes.add(unable + " cannot filter packets (apt-get install nftables), and would"
+                        + " cut off every member that the rules restrict"));
+        return notes;
+    }
+
+    private String portsOf(Party.Offering wanted) {
+        String ports = view.members().stream()
+                .filter(MemberNames::isCurrent)
+                .flatMap(member -> member.services().stream())
+                .filter(service -> service.name().equals(wanted.service()))
+                .map(Service::port)
+                .distinct()
+                .sorted()
+                .limit(MAX_NAMES)
+                .map(String::valueOf)
+                .collect(Collectors.joining(","));
+        return ports.isEmpty() ? "NUMBER" : ports;
+    }
+
+    /** The matching members, as a list for a message; empty if there are none. */
+    Optional<String> which(List<Member> members, Predicate<Member> matches) {
+        List<NodeId> found = members.stream().filter(matches).map(Member::id).toList();
+        return found.isEmpty() ? Optional.empty() : Optional.of(list(found));
+    }
+
+    private String list(Collection<NodeId> members) {
+        int more = members.size() - MAX_NAMES;
+        return members.stream().map(names::label).sorted().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+}
