@@ -169,4 +169,28 @@ class ChatPageLabTest {
         }
         assertThat(firstChat.run("log")).doesNotContain("forged");
     }
+
+    @Test
+    @Order(6)
+    void aPersonsConversationKeepsEarlierDirectMessagesAndSurvivesAReload() throws IOException {
+        secondChat.run("person link", "node3", "--name", "ann");
+        first.awaitText("#subtitle", "2 of 2 others online");
+        thirdChat.run("person link", "node2", "--name", "ann");
+        first.awaitText("[data-whose='@ann']", "node2 and node3");
+        first.click("[data-whose='@ann']");
+        first.awaitText("#items", "between us");
+        first.type(Browser.UP + "r" + "will do" + Browser.ENTER + "thnks" + Browser.ENTER);
+        first.awaitText("#items", "thnks");
+        first.type(Browser.UP + "e" + " a lot" + Browser.ENTER);
+        first.awaitText("#items", "thnks a lot");
+        first.reload();
+        first.awaitText("#items", "thnks a lot");
+        first.picture("chat-person");
+        assertThat(first.text("#title")).isEqualTo("ann");
+        assertThat(first.run(TEXTS).asText()).isEqualTo("between us|will do|thnks a lot");
+        Await.until("node3 has the message", () -> thirdChat.run("log").contains("thnks a lot"));
+        assertThat(thirdChat.run("log"))
+                .as("a reply goes where the message went")
+                .doesNotContain("between us", "will do");
+    }
 }

@@ -86,9 +86,12 @@ final class LabChat implements AutoCloseable {
         boolean unused = process.destroyForcibly().waitFor(END_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Runs one command of the chat in this node. */
+    /** Runs one command of the chat, such as {@code log} or {@code person link}, in this node. */
     String run(String verb, String... arguments) {
         List<String> command = new ArrayList<>(command(verb, state));
+        int place = command.indexOf(verb);
+        command.remove(place);
+        command.addAll(place, List.of(verb.split(" ")));
         command.addAll(List.of(arguments));
         LabTool.Outcome outcome = lab.attempt(node, command);
         if (outcome.exitCode() != 0) {

@@ -4,7 +4,7 @@ import { Alerts } from './alerts.js';
 import * as api from './api.js';
 import { banners } from './banners.js';
 import { Composer } from './composer.js';
-import { GROUP, SIGN } from './conversation.js';
+import { GROUP, SIGN, otherEnd } from './conversation.js';
 import { byId, paced, say } from './dom.js';
 import { explain } from './explain.js';
 import { summary } from './files.js';
@@ -28,7 +28,7 @@ let alarm = null;
 
 const timeline = new Timeline(byId('items'), {
   open: (item) => void explain(byId('explain'), item, addressOf(conversationOf(item), item.id)),
-  answer: (item) => composer.reply(item.id, `${whoOf(item.author)}: ${summary(item).split('\n')[0]}`),
+  answer: reply,
   edit: (item) => void edit(item).catch(couldNot('edit the message')),
   remove: (item) => confirm('Delete this message for everyone?') && void api.remove(item.id).catch(couldNot('delete the message')),
   react: (item, emoji) => void api.react(item.id, emoji).catch(couldNot('react')),
@@ -55,7 +55,7 @@ const composer = new Composer(
   },
   async ({ whose, text, files, reply, editOf }) => {
     const item = editOf ? await api.edit(editOf.id, text)
-      : await api.send(whose, [text, ...files.map((file) => file.link)].filter(Boolean).join('\n'), reply?.id);
+      : await api.send(reply?.to ?? whose, [text, ...files.map((file) => file.link)].filter(Boolean).join('\n'), reply?.id);
     // The user may have moved on meanwhile.
     if (!editOf && whose === reader.whose) void reader.sent(item);
   },
@@ -91,6 +91,13 @@ function couldNot(what) {
     failed(error);
     composer.refuse(`Could not ${what}: ${api.reasonOf(error)}`);
   };
+}
+
+/** A reply goes to whoever got the message. In a person's conversation, that may be just one of their machines. */
+function reply(item) {
+  const machine = item.kind === 'direct' && reader.whose.startsWith(SIGN) ? otherEnd(item) : null;
+  const only = machine ? ` (goes only to ${nameOf(machine)})` : '';
+  composer.reply({ id: item.id, to: machine?.chatId, label: `Reply to ${whoOf(item.author)}${only}: ${summary(item).split('\n')[0]}` });
 }
 
 /** The first part of a long text has the words of all parts. */
@@ -157,7 +164,7 @@ function usual(whose) {
 function conversationOf(item) {
   if (item.room) return usual(item.room.id);
   if (item.kind !== 'direct') return GROUP;
-  const other = item.author?.self ? item.to : item.author;
+  const other = otherEnd(item);
   return other.person && !other.yours ? SIGN + other.person : other.chatId;
 }
 

@@ -9,7 +9,7 @@ import { MAX_PARTS, MAX_TEXT_BYTES, bytes } from './words.js';
 /** A text of that size always fits into as many messages as may go at once. */
 const MOST_BYTES = MAX_PARTS * MAX_TEXT_BYTES / 2;
 const COMMAND = /^\s*(\/[a-z]+)(\s|$)/i;
-/** `reply` is { id, label }, and `edit` is { id, label, text }. */
+/** `reply` is { id, label, to }, and `edit` is { id, label, text }. */
 const EMPTY = { text: '', reply: null, edit: null };
 
 export class Composer {
@@ -79,8 +79,8 @@ export class Composer {
   }
 
   /** The next message in this conversation is a reply. */
-  reply(id, label) {
-    this.#update({ reply: { id, label: `Reply to ${label}` }, edit: null });
+  reply(reply) {
+    this.#update({ reply, edit: null });
     this.focus();
   }
 

@@ -7,12 +7,12 @@ export const GROUP = 'group';
 /** Before a person's name, it stands for the conversation with all of that person's machines. */
 export const SIGN = '@';
 
+/** The machine at the other end of a direct message. */
+export const otherEnd = (item) => (item.author?.self ? item.to : item.author);
+
 /** Whether an item belongs to a conversation: "group", a person, the chat id of one machine, or the id of a room. */
 export function belongs(item, whose) {
-  if (whose.startsWith(SIGN)) {
-    const other = item.author?.self ? item.to : item.author;
-    return whose.slice(SIGN.length) === (item.kind === 'direct' ? other?.person : item.room?.with);
-  }
+  if (whose.startsWith(SIGN)) return whose.slice(SIGN.length) === (item.kind === 'direct' ? otherEnd(item)?.person : item.room?.with);
   if (item.room) return item.room.id === whose;
   if (item.kind !== 'direct') return whose === GROUP;
   return item.author?.chatId === whose || item.to?.chatId === whose;
