@@ -276,6 +276,15 @@ class SqliteChatStoreTest {
     }
 
     @Test
+    void anEmptiedFileIsNotTakenForANewStore() throws IOException {
+        open().close();
+        Files.write(file, new byte[0]);
+
+        assertThatThrownBy(this::open).hasMessageContaining(file + " is damaged");
+        assertThat(file).isEmptyFile();
+    }
+
+    @Test
     void aDamagedFileIsRefusedOrReadRight() throws IOException {
         try (SqliteChatStore store = open()) {
             for (int i = 0; i < 200; i++) {

@@ -20,6 +20,7 @@ public final class DaemonFile {
     private static final String TOKEN_FILE = "token";
     private static final int MAX_BYTES = 4_096;
     private static final int TOKEN_BYTES = 24;
+    private static final int MIN_TOKEN_LENGTH = 16;
     private static final int RUN_BYTES = 6;
 
     private final Path folder;
@@ -32,7 +33,12 @@ public final class DaemonFile {
     public String token() {
         Path file = folder.resolve(TOKEN_FILE);
         if (Files.exists(file)) {
-            return new String(SecretFiles.read(file, MAX_BYTES), StandardCharsets.US_ASCII).strip();
+            String token = new String(SecretFiles.read(file, MAX_BYTES), StandardCharsets.US_ASCII).strip();
+            if (!token.matches("[!-~]{" + MIN_TOKEN_LENGTH + ",}")) {
+                throw new CliException(file + " is damaged: not one line with a token of at least " + MIN_TOKEN_LENGTH
+                        + " characters. Delete it: the daemon then makes a new one.");
+            }
+            return token;
         }
         String token = random(TOKEN_BYTES);
         SecretFiles.write(file, (token + "\n").getBytes(StandardCharsets.US_ASCII));
@@ -78,6 +84,9 @@ public final class DaemonFile {
         }
         try {
             JsonNode json = Json.tree(SecretFiles.read(file, MAX_BYTES));
+            if (!json.path("url").isTextual() || !json.path("token").isTextual()) {
+                throw new IllegalArgumentException("the address or the token is missing");
+            }
             return new DaemonAddress(
                     URI.create(json.path("url").asText()), json.path("token").asText());
         } catch (KeyFileException e) {

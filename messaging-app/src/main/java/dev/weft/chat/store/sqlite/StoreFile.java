@@ -4,29 +4,48 @@ import dev.weft.controlplane.feed.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
 import java.util.Set;
+import org.sqlite.SQLiteConfig;
 
-/** Ensures that only its owner can read the store's file. */
+/** Creates the store's file, and checks it before SQLite opens it. */
 final class StoreFile {
     private static final Set<PosixFilePermission> MODE = PosixFilePermissions.fromString("rw-------");
 
+    private static final int HEADER_BYTES = 100;
+
     private StoreFile() {}
 
-    /** Creates the file if it is missing, and rejects one that others may have read. */
+    /** Creates the file if it is missing, and rejects one that was emptied or that others may have read. */
     static void prepare(Path file) {
         try {
             if (Files.notExists(file)) {
-                Path unused = Files.createFile(file, PosixFilePermissions.asFileAttribute(MODE));
+                create(file);
+            } else if (Files.size(file) < HEADER_BYTES) {
+                // SQLite would take it for a new database.
+                throw StoreErrors.damaged(file, "it ends before its header does", null);
             }
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
             if (!MODE.containsAll(mode)) {
                 throw new StoreException(file + " has mode " + PosixFilePermissions.toString(mode)
                         + ", so others may read it. If nobody has, run: chmod 600 " + file);
             }
-        } catch (IOException e) {
+        } catch (IOException | SQLException e) {
             throw new StoreException("cannot make " + file + ": " + e, e);
         }
+    }
+
+    /** The file appears with its header or not at all, so that a killed first start does not look like damage. */
+    private static void create(Path file) throws IOException, SQLException {
+        Path unfinished = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(unfinished);
+        Files.createFile(unfinished, PosixFilePermissions.asFileAttribute(MODE));
+        SQLiteConfig config = new SQLiteConfig();
+        config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+        config.createConnection("jdbc:sqlite:" + unfinished).close();
+        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }
