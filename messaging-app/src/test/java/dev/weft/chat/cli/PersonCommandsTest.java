@@ -101,4 +101,20 @@ class PersonCommandsTest extends CommandRunning {
                     .isEqualTo("direct");
         }
     }
+
+    @Test
+    void theStateFolderMayStandBeforeTheSubcommand() {
+        Outcome outcome = Outcome.of(
+                folder.resolve("elsewhere"),
+                "",
+                "person",
+                "--state",
+                state().toString(),
+                "link",
+                "beta",
+                "--name",
+                "ann");
+
+        assertThat(outcome.output()).contains("beta has not confirmed the link yet");
+    }
 }

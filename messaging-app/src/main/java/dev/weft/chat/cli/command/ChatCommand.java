@@ -55,11 +55,18 @@ public abstract class ChatCommand implements Callable<Integer> {
     }
 
     protected final Path stateFolder() {
-        return parent().stateFolder(place.state, place.instance);
+        return parent().stateFolder(place().state, place().instance);
     }
 
     protected final String instance() {
-        return parent().instance(place.instance);
+        return parent().instance(place().instance);
+    }
+
+    /** The options may also stand between a command and its subcommand. */
+    private PlaceOptions place() {
+        return place.state == null && place.instance == null && spec.parent().userObject() instanceof ChatCommand outer
+                ? outer.place()
+                : place;
     }
 
     protected final CommandSpec spec() {
