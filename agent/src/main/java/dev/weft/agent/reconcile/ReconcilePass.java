@@ -257,10 +257,7 @@ public final class ReconcilePass {
             }
             return !isClosed;
         } catch (RuntimeException e) {
-            Desired last = applied;
-            return last != null
-                    && (!enforcement.isUpToDate(snapshot.view())
-                            || !last.access().equals(access.wanted(snapshot)));
+            return applied != null && !enforcement.isUpToDate(snapshot.view());
         }
     }
 
