@@ -212,14 +212,15 @@ class OnlineCommandsTest {
 
     @Test
     void theControlPlaneIsShownComparedAndChanged() throws IOException {
-        assertThat(succeeds("plane").out()).startsWith("plane      gossip, since 2026-01-02T03:04:05Z\n");
+        assertThat(succeeds("plane").out())
+                .startsWith(TimeText.local("plane      gossip, since 2026-01-02T03:04:05Z\n"));
 
         CommandRun check = CommandRun.in(folder, "plane", "check", "static");
         assertThat(check.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(check.out()).contains("node3 has another WireGuard key", "it lacks node4", "weft export");
 
         assertThat(succeeds("plane", "use", "static", "--file", "members").out())
-                .contains("plane      static", "as of      2026-01-01T00:00:00Z");
+                .contains("plane      static", TimeText.local("as of      2026-01-01T00:00:00Z"));
         assertThat(CommandRun.in(folder, "plane", "use", "coordinator").err())
                 .contains("the coordinator does not answer");
         assertThat(new ObjectMapper()

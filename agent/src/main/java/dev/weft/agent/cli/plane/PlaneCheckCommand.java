@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.plane;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.plane.PlaneCheckJson;
 import dev.weft.program.command.ExitCode;
 import picocli.CommandLine.Command;
@@ -43,7 +44,7 @@ final class PlaneCheckCommand extends WeftCommand {
     private void print(PlaneCheckJson check) {
         out().println(check.plane() + (check.source() == null ? "" : " (" + check.source() + ")") + " knows "
                 + check.members() + (check.members() == 1 ? " member" : " members")
-                + (check.asOf() == null ? "" : ", as of " + check.asOf()));
+                + (check.asOf() == null ? "" : ", as of " + TimeText.local(check.asOf())));
         check.changes().forEach(change -> out().println("  " + change.name() + " " + change.text()));
         if (!check.lacks().isEmpty()) {
             out().println("It cannot be used: it lacks " + String.join(", ", check.lacks())

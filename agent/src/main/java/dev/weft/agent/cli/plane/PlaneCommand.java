@@ -5,6 +5,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
+import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.plane.PlaneJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,10 +43,10 @@ final class PlaneCommand extends WeftCommand {
 
     static void print(PlaneJson plane, Screen screen) {
         FieldPrinter facts = new FieldPrinter(screen);
-        facts.print("plane", plane.plane() + ",", "since " + plane.since());
+        facts.print("plane", plane.plane() + ",", "since " + TimeText.local(plane.since()));
         if (plane.source() != null) {
             facts.print("source", plane.source());
-            facts.print("as of", plane.asOf() == null ? "never heard yet" : plane.asOf());
+            facts.print("as of", plane.asOf() == null ? "never heard yet" : TimeText.local(plane.asOf()));
         }
         if (!plane.trouble().isEmpty()) {
             facts.print("trouble", Style.YELLOW, plane.trouble());

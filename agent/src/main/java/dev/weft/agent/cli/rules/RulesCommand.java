@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.rules.RulesJson;
 import java.io.PrintWriter;
@@ -80,7 +81,8 @@ public final class RulesCommand extends WeftCommand {
             out.println(
                     signed.entry().isEmpty()
                             ? "# From this machine's weft.toml; they bind only this machine."
-                            : "# Signed by " + signed.author() + " at " + signed.since() + "; they bind "
+                            : "# Signed by " + signed.author() + " at " + TimeText.local(signed.since())
+                                    + "; they bind "
                                     + (signed.binds().isEmpty() ? "nobody" : String.join(", ", signed.binds())) + ".");
             if (signed.trialSecondsLeft() > 0) {
                 out.println("# On trial: they lapse in " + signed.trialSecondsLeft() + " s unless " + signed.author()

@@ -2,10 +2,10 @@ package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.controlplane.encoding.SavedText;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +31,7 @@ final class RulesInput {
                 throw new CliException(file + " has more than " + MAX_BYTES + " bytes; use tags to shorten it");
             }
             return new RulesRequestJson(
-                    new String(bytes, StandardCharsets.UTF_8),
+                    SavedText.decode(bytes),
                     file.equals(STANDARD_INPUT) ? "standard input" : file,
                     trial == null ? null : trial.toSeconds());
         } catch (IOException e) {
