@@ -80,7 +80,9 @@ class AlertsLabTest {
         repairs.add(aMachineWithAClockADiskAVersionAndAPlaneOfItsOwn());
         lab.end(List.of(3), true);
         repairs.add(() -> lab.start(List.of(3)));
-        repairs.add(aBlockedTunnel());
+        Runnable unblock = aBlockedTunnel();
+        repairs.add(rulesThatCannotBeEnforced());
+        repairs.add(unblock);
 
         prometheus.awaitTrue(
                 "all alerts fire",
@@ -88,6 +90,7 @@ class AlertsLabTest {
                         .containsAll(List.of(
                                 "WeftClockApart node2",
                                 "WeftDiskNearlyFull node2",
+                                "WeftEnforcementFailed node4",
                                 "WeftInviteExpires",
                                 "WeftMemberDead node1",
                                 "WeftMemberDown node3",
@@ -131,6 +134,15 @@ class AlertsLabTest {
         run(1, "/run/ip", "link", "set", "wg0", "mtu", "1300");
         // The agent may be running it at that moment.
         return () -> run(1, "umount", "--lazy", program);
+    }
+
+    private static Runnable rulesThatCannotBeEnforced() {
+        String program = run(
+                        4, "readlink", "--canonicalize", run(4, "which", "nft").strip())
+                .strip();
+        run(4, "mount", "--bind", "/bin/false", program);
+        run(4, "sh", "-c", "echo 'deny node3 to node4 port 22' | weft rules apply -");
+        return () -> run(4, "umount", "--lazy", program);
     }
 
     private static Runnable aBlockedTunnel() {

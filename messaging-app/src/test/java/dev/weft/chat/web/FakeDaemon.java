@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Serves the daemon's HTTP API to the user interfaces, without a mesh. A test injects events and inspects the requests.
@@ -63,7 +64,8 @@ public final class FakeDaemon implements AutoCloseable {
         config.startup.showOldJavalinVersionWarning = false;
         Page.register(config.routes);
         config.routes.before("/v1/*", FakeDaemon::check);
-        config.routes.before("/v1/*", context -> TimeUnit.MILLISECONDS.sleep(delayMillis));
+        // The latency of a slow daemon is itself under test, so there is no condition to wait for.
+        config.routes.before("/v1/*", context -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(delayMillis)));
         config.routes.get("/v1/status", context -> answer(context, status));
         config.routes.get("/v1/members", context -> answer(context, members));
         config.routes.get("/v1/rooms", context -> answer(context, rooms));
