@@ -30,7 +30,7 @@ final class TableText {
     private static final String TRIAL = "trial";
 
     private static final String INCOMING = "incoming";
-    private static final String RULES = "rules";
+    private static final String REPLIES = "ct direction reply jump replies";
 
     /** The port for packets that wake a tunnel; nothing listens on it. */
     private static final int DISCARD_PORT = 9;
@@ -53,6 +53,11 @@ final class TableText {
                 "ct state invalid drop",
                 "udp dport " + DISCARD_PORT + " drop");
         chain(
+                "replies",
+                "tcp dport @" + UntrackedSockets.TCP_SERVERS + " return",
+                "udp dport @" + UntrackedSockets.UDP_SERVERS + " return",
+                "accept");
+        chain(
                 FilterTable.REFUSING_CHAIN,
                 "counter",
                 "meta l4proto tcp reject with tcp reset",
@@ -61,7 +66,7 @@ final class TableText {
 
     /** Filters by these rules. */
     void filter(Incoming incoming, View view) {
-        senders(RULES, incoming, view);
+        chain(INCOMING, REPLIES, senders("senders", incoming, view));
     }
 
     /**
@@ -71,12 +76,12 @@ final class TableText {
      */
     void filter(Incoming during, long untilEpochSeconds, Incoming afterwards, View view) {
         set(TRIAL, "type ifname\n    flags timeout", List.of());
-        senders("during_trial", during, view);
-        senders("after_trial", afterwards, view);
+        chain("during_trial", senders("during", during, view));
         chain(
-                RULES,
+                INCOMING,
+                REPLIES,
                 "iifname @" + TRIAL + " meta time < " + untilEpochSeconds + " goto during_trial",
-                "goto after_trial");
+                senders("after", afterwards, view));
     }
 
     static String startTrial(String interfaceName, long millisLeft) {
@@ -90,7 +95,8 @@ final class TableText {
                         millisLeft % 1_000);
     }
 
-    private void senders(String name, Incoming incoming, View view) {
+    /** Declares the maps of senders, and returns the rules that look a packet up in them. */
+    private String senders(String name, Incoming incoming, View view) {
         PortSet others = incoming.fromOthers();
         String othersChain = ports(others, incoming.refuses(null));
         List<String> ipv4 = new ArrayList<>();
@@ -108,7 +114,7 @@ final class TableText {
         }
         object("map", name + "4", "type ipv4_addr : verdict", ipv4);
         object("map", name + "6", "type ipv6_addr : verdict", ipv6);
-        chain(name, "ip saddr vmap @" + name + "4", "ip6 saddr vmap @" + name + "6", "goto " + othersChain);
+        return "ip saddr vmap @" + name + "4\n    ip6 saddr vmap @" + name + "6\n    goto " + othersChain;
     }
 
     /** @param closing the rules that close the remaining ports */
@@ -168,12 +174,6 @@ final class TableText {
 
     /** Adds the hooks and returns the table. */
     String write(AccessTable.OwnPorts own) {
-        chain(
-                INCOMING,
-                "ct direction reply tcp dport @" + UntrackedSockets.TCP_SERVERS + " goto " + RULES,
-                "ct direction reply udp dport @" + UntrackedSockets.UDP_SERVERS + " goto " + RULES,
-                "ct direction reply accept",
-                "goto " + RULES);
         String mesh = "\"" + interfaceName + "\"";
         chain(
                 "input",
