@@ -237,13 +237,13 @@ class AccessWalkLabTest {
     private void restore(int node) {
         reconnect(node);
         stop(node);
-        network.backup(node).make();
+        StateCopy backup = network.backUp(node);
         start(node);
         sign(0);
         check(true);
         tell("node" + node + " is restored from a backup from before these rules");
         network.powerOff(node);
-        network.backup(node).restore();
+        backup.restore();
         network.start(node);
     }
 
@@ -255,13 +255,13 @@ class AccessWalkLabTest {
         }
         isolate(0);
         stop(FOUNDER);
-        network.backup(FOUNDER).make();
+        StateCopy backup = network.backUp(FOUNDER);
         start(FOUNDER);
         sign(0);
         check(true);
         Set<Door> ofLostBranch = announced;
         stop(FOUNDER);
-        network.backup(FOUNDER).restore();
+        backup.restore();
         isolate(FOUNDER);
         tell("the founder is restored from a backup from before these rules");
         network.start(FOUNDER);

@@ -176,14 +176,14 @@ class FailClosedLabTest {
     @Test
     void strictRulesSignedAfterARestoreAreNotBeatenByOlderOpenOnes() {
         network.stop(2);
-        network.backup(2).make();
+        StateCopy backup = network.backUp(2);
         network.start(2);
         for (int version = 0; version < 10; version++) {
             sign(2, "allow all to node2 # version " + version);
         }
         network.settle(ALL);
         network.stop(2);
-        network.backup(2).restore();
+        backup.restore();
         network.isolate(2);
         network.start(2);
         sign(2, "allow node1 to node2 port 7001");

@@ -37,6 +37,7 @@ final class LivingNetwork implements AutoCloseable {
 
     Lab lab;
     private final Path scratch;
+    private int backups;
     private final Map<Integer, Process> servers = new HashMap<>();
     private final Map<Integer, StatusJson.NodeJson> identities = new HashMap<>();
 
@@ -116,7 +117,7 @@ final class LivingNetwork implements AutoCloseable {
     void enrol(int node, int inviter, boolean admin, String... settings) {
         powerOff(node);
         if (identities.containsKey(node)) {
-            backup(node).clear();
+            state(node).clear();
         }
         write(folder(node).config().resolve("weft.toml"), settings);
         InviteJson invite = agent(inviter).post("/v1/invites", new InviteRequestJson(600L, 1, admin), InviteJson.class);
@@ -128,8 +129,15 @@ final class LivingNetwork implements AutoCloseable {
         servers.remove(node);
     }
 
-    StateCopy backup(int node) {
-        return new StateCopy(folder(node).state(), scratch.resolve("backup" + node));
+    /** Copies the state of a stopped agent, and returns the copy. */
+    StateCopy backUp(int node) {
+        StateCopy backup = state(node);
+        backup.make();
+        return backup;
+    }
+
+    private StateCopy state(int node) {
+        return new StateCopy(folder(node).state(), scratch.resolve("backup" + ++backups));
     }
 
     /** Restarts the agent with other settings. */
