@@ -13,6 +13,8 @@ require_base() {
     done
     ((${#missing[@]} == 0)) || install_programs "${missing[@]}"
     [[ ! -f $base.done || $(<"$base.done") != "$base_packages" ]] || return 0
+    [[ $root != *[[:space:]]* ]] ||
+        fail "debootstrap, which makes the containers, fails in a path with a blank" "move this clone to a path without one"
     as_root rm -rf "$base"
     mkdir -p target/container
     step "Making a small Debian for the containers (some minutes, once)" debootstrap "is this machine online?" \
