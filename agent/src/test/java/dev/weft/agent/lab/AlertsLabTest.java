@@ -76,13 +76,12 @@ class AlertsLabTest {
 
         List<Runnable> repairs = new ArrayList<>();
         repairs.add(anInviteThatSoonExpires());
+        repairs.add(rulesThatCannotBeEnforced());
         repairs.add(anInterfaceThatCannotBeRepaired());
         repairs.add(aMachineWithAClockADiskAVersionAndAPlaneOfItsOwn());
         lab.end(List.of(3), true);
         repairs.add(() -> lab.start(List.of(3)));
-        Runnable unblock = aBlockedTunnel();
-        repairs.add(rulesThatCannotBeEnforced());
-        repairs.add(unblock);
+        repairs.add(aBlockedTunnel());
 
         prometheus.awaitTrue(
                 "all alerts fire",
@@ -90,7 +89,7 @@ class AlertsLabTest {
                         .containsAll(List.of(
                                 "WeftClockApart node2",
                                 "WeftDiskNearlyFull node2",
-                                "WeftEnforcementFailed node4",
+                                "WeftEnforcementFailed node1",
                                 "WeftInviteExpires",
                                 "WeftMemberDead node1",
                                 "WeftMemberDown node3",
@@ -138,11 +137,11 @@ class AlertsLabTest {
 
     private static Runnable rulesThatCannotBeEnforced() {
         String program = run(
-                        4, "readlink", "--canonicalize", run(4, "which", "nft").strip())
+                        1, "readlink", "--canonicalize", run(1, "which", "nft").strip())
                 .strip();
-        run(4, "mount", "--bind", "/bin/false", program);
-        run(4, "sh", "-c", "echo 'deny node3 to node4 port 22' | weft rules apply -");
-        return () -> run(4, "umount", "--lazy", program);
+        run(1, "mount", "--bind", "/bin/false", program);
+        run(1, "sh", "-c", "echo 'deny node3 to node1 port 22' | weft rules apply -");
+        return () -> run(1, "umount", "--lazy", program);
     }
 
     private static Runnable aBlockedTunnel() {
