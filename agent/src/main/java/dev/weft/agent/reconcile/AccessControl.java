@@ -113,7 +113,7 @@ public final class AccessControl {
     }
 
     private long wallMillis() {
-        return (clock.epochSeconds() + clock.setAheadSeconds()) * 1_000;
+        return clock.systemSeconds() * 1_000;
     }
 
     /** TCP connections with members. */

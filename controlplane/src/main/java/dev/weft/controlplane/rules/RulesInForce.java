@@ -101,9 +101,14 @@ public final class RulesInForce {
         return new Rulebook(view, ruleSets);
     }
 
+    /** In whole seconds, so that the packet filter and all agents end a trial at the same moment. */
+    public static long deadlineEpochSeconds(SignedRules trial) {
+        return trial.since().plusMillis(trial.trialMillis()).getEpochSecond();
+    }
+
     /** The time left in a trial. Once it reaches 0, it stays 0. */
     public synchronized long millisLeft(SignedRules trial, long wallMillis, long monotonicMillis) {
-        long byWall = trial.since().toEpochMilli() + trial.trialMillis() - wallMillis;
+        long byWall = deadlineEpochSeconds(trial) * 1_000 - wallMillis;
         long endsAt =
                 endsAtMillis.getOrDefault(trial, monotonicMillis + Math.max(0, Math.min(trial.trialMillis(), byWall)));
         long left = Math.max(0, Math.min(endsAt - monotonicMillis, byWall));

@@ -42,6 +42,14 @@ class RulesInForceTest {
     }
 
     @Test
+    void aTrialEndsAtTheWholeSecondAtWhichTheKernelEndsIt() {
+        SignedRules trial = signed(2, TRIAL + 900, CLOSED);
+
+        assertThat(isOpen(WALL + TRIAL - 1_000, 0, trial)).isFalse();
+        assertThat(isOpen(WALL + TRIAL, 1, trial)).isTrue();
+    }
+
+    @Test
     void aClockThatIsSetBackProlongsNothing() {
         SignedRules trial = signed(2, TRIAL, CLOSED);
         assertThat(isOpen(WALL, 0, trial)).isFalse();

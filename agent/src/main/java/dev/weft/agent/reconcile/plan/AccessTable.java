@@ -81,7 +81,7 @@ public record AccessTable(
         if (trial == null) {
             text.filter(now, view);
         } else {
-            text.filter(now, trial.since().plusMillis(trial.trialMillis()).getEpochSecond(), afterwards, view);
+            text.filter(now, RulesInForce.deadlineEpochSeconds(trial), afterwards, view);
         }
         Set<NodeId> named = always.named();
         PortSet others = always.fromOthers();

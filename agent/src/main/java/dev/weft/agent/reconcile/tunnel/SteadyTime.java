@@ -30,6 +30,11 @@ public final class SteadyTime implements Clock {
         return startSeconds + (machine.monotonicMillis() - startMillis) / 1_000;
     }
 
+    /** The system clock itself, by which the kernel ends trials of access rules. */
+    public long systemSeconds() {
+        return machine.epochSeconds();
+    }
+
     /** How far the system clock has been set ahead since the agent started, ignoring rounding errors. */
     public synchronized long setAheadSeconds() {
         long now = machine.epochSeconds();
