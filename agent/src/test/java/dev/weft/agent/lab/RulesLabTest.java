@@ -226,7 +226,7 @@ class RulesLabTest {
     @Test
     void aContainersPortIsJudgedAsThePortOfItsMachine() throws IOException {
         String setup = """
-                unshare --net sleep 100 & box=$!; sleep 0.2
+                unshare --net setpriv --pdeathsig KILL sleep 100 & box=$!; sleep 0.2
                 ip link add box0 type veth peer name eth0 netns $box
                 ip address add 172.31.0.1/24 dev box0; ip address add fd31::1/64 dev box0 nodad; ip link set box0 up
                 nsenter -t $box -n ip address add 172.31.0.2/24 dev eth0
