@@ -17,6 +17,7 @@ import dev.weft.agent.reconcile.SettingsRules;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -172,6 +173,7 @@ public final class AgentLauncher {
                 new FactsSource(config, plane.wireguardPublicKey(), new SlowStart(ProcessAge::millis)).with(() -> {
                     Map<String, String> attributes = new TreeMap<>(keeper.attributes());
                     attributes.put(Service.MESH_VERSION, version);
+                    attributes.put(FeatureLevel.ATTRIBUTE, Integer.toString(FeatureLevel.CURRENT));
                     attributes.putAll(dataplane.attributes());
                     return attributes;
                 }),

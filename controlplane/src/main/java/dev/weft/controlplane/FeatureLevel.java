@@ -1,0 +1,32 @@
+package dev.weft.controlplane;
+
+import java.util.List;
+
+/**
+ * What an agent understands, as a number that it announces. A command compares it to name the members that are too old
+ * for what it is about to do.
+ */
+public final class FeatureLevel {
+    /** Versions 0.1 and 0.2, which announce no level. */
+    public static final int UNANNOUNCED = 2;
+
+    /** The level of this version. */
+    public static final int CURRENT = 3;
+
+    /** The attribute of {@link Service#MESH} that holds the level. */
+    public static final String ATTRIBUTE = "level";
+
+    private FeatureLevel() {}
+
+    /** The level that the member last announced. */
+    public static int of(Member member) {
+        return of(member.services());
+    }
+
+    /** The level of a node that announces these services. */
+    public static int of(List<Service> services) {
+        return (int) Math.max(
+                UNANNOUNCED,
+                Service.number(Service.meshAttribute(services, ATTRIBUTE).orElse(null)));
+    }
+}
