@@ -69,6 +69,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
      * @param keys generates a new interface key and writes it to the key file
      * @param planes changes the control plane
      * @param names keeps the members' names in the hosts file
+     * @param hints knows endpoints that the members do not announce
      * @param metrics adds metrics from outside these components
      */
     record Parts(
@@ -79,6 +80,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             Supplier<NodePlane.KeyChange> keys,
             Planes planes,
             HostsKeeper names,
+            EndpointHints hints,
             Consumer<MetricsText> metrics) {}
 
     private final Parts parts;
@@ -93,6 +95,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         return thread;
     });
     private final Object announcing = new Object();
+    private final Object showing = new Object();
+    private @Nullable Snapshot shown;
     private final KeyRotation rotation;
     private ControlPlane.@Nullable Subscription subscription;
     private @Nullable AgentServer server;
@@ -150,6 +154,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             }
         });
         subscription = controlPlane().subscribe((snapshot, events) -> changed(snapshot));
+        parts.hints().start(() -> show(null));
         server = AgentServer.start(this, listen);
         every(LOOK_AROUND_SECONDS, this::lookAround);
         every(ADDRESSES_SECONDS, addresses::mayHaveChanged);
@@ -172,7 +177,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     /** Runs on the control plane's thread. */
     private void changed(Snapshot snapshot) {
-        parts.dataplane().view(snapshot);
+        show(snapshot);
         parts.planes().look(snapshot);
         namesSoon.ask();
         Reach before = reach;
@@ -180,6 +185,18 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         if (!before.observed().equals(reach.observed())
                 || !before.observedControl().equals(reach.observedControl())) {
             announceNow.ask();
+        }
+    }
+
+    /** Hands the data plane a new snapshot, or the last one with new hints. */
+    private void show(@Nullable Snapshot snapshot) {
+        synchronized (showing) {
+            if (snapshot != null) {
+                shown = snapshot;
+            }
+            if (shown != null) {
+                parts.dataplane().view(parts.hints().addTo(shown));
+            }
         }
     }
 
@@ -383,6 +400,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             quietly(subscription::close);
         }
         worker.shutdownNow();
+        quietly(parts.hints()::close);
         quietly(parts.planes()::close);
         quietly(parts.dataplane()::close);
         quietly(parts.controlPlane()::close);

@@ -23,6 +23,7 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.KeyFileException;
+import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.planes.PlaneSwitch;
@@ -180,6 +181,7 @@ public final class AgentLauncher {
                 plane::changeWireguardKey,
                 new PlaneParts(keeper),
                 names(paths, config),
+                new EndpointHints(() -> Enrolment.contacts(paths.stateFolder()), plane::setContacts),
                 text -> {
                     hook.writeMetrics(text);
                     DiskMetrics.write(text, paths.stateFolder());

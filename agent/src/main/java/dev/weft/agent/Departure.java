@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param networkName for display
  * @param networkId 26 characters
- * @param at by this machine's clock
+ * @param at by this machine's clock; the epoch if it never became a member
  */
 public record Departure(String networkName, String networkId, String at) {
     private static final String FILE = "left.json";
@@ -73,7 +73,11 @@ public record Departure(String networkName, String networkId, String at) {
      * @param command {@code weft}, with the options that select this network
      */
     public String text(String command) {
-        return "this machine left network " + networkName + " (" + networkId + ") for good at " + at
-                + ". To join again, use a new invite: " + command + " join";
+        // A machine that no member has answered knows neither the network's name nor itself as a member.
+        String what = networkName.isEmpty()
+                ? "gave up joining network " + networkId
+                : "left network " + networkName + " (" + networkId + ") for good"
+                        + (at.equals(Instant.EPOCH.toString()) ? "" : " at " + at);
+        return "this machine " + what + ". To join again, use a new invite: " + command + " join";
     }
 }

@@ -1,6 +1,7 @@
 package dev.weft.agent;
 
 import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -145,9 +147,12 @@ final class FactsSource {
                 config.name(),
                 wireguardKey,
                 endpoints(
-                        config.endpoints(), outside(reach.observed(), localAddresses), announced, config.listenPort()),
+                        configured(config.endpoints(), outer -> outer.wireguard(config.listenPort())),
+                        outside(reach.observed(), localAddresses),
+                        announced,
+                        config.listenPort()),
                 endpoints(
-                        config.controlEndpoints(),
+                        configured(config.controlEndpoints(), outer -> outer.control(config.controlPort())),
                         outside(reach.observedControl(), localAddresses),
                         announced,
                         config.controlPort()),
@@ -155,6 +160,11 @@ final class FactsSource {
                         .sorted(Comparator.comparing(Service::name))
                         .limit(LocalFacts.MAX_SERVICES)
                         .toList());
+    }
+
+    private List<Endpoint> configured(List<Endpoint> listed, Function<PublicEndpoint, Endpoint> ofPublic) {
+        return Stream.concat(Stream.ofNullable(config.publicEndpoint()).map(ofPublic), listed.stream())
+                .toList();
     }
 
     private static List<Endpoint> outside(List<Endpoint> observed, List<InetAddress> localAddresses) {

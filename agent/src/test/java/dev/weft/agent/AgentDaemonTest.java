@@ -29,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,6 +60,7 @@ class AgentDaemonTest {
                         this::drawKey,
                         new FakePlaneParts(),
                         new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
+                        new EndpointHints(List::of, CompletableFuture::completedFuture),
                         text -> {}),
                 "1.2.3",
                 new CommandText(),

@@ -36,4 +36,11 @@ class DepartureTest {
                 .isThrownBy(() -> Departure.read(state))
                 .withMessageContainingAll(file + " is damaged", "Delete it");
     }
+
+    @Test
+    void aJoinThatWasGivenUpHasNoDate() {
+        assertThat(new Departure("", "a".repeat(26), "1970-01-01T00:00:00Z").text("weft"))
+                .contains("gave up joining network " + "a".repeat(26))
+                .doesNotContain("1970");
+    }
 }

@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,7 @@ class SecretsTest {
                         plane::changeWireguardKey,
                         new FakePlaneParts(),
                         new HostsKeeper(null, state, Clock.system()),
+                        new EndpointHints(List::of, CompletableFuture::completedFuture),
                         text -> {}),
                 "1.2.3",
                 new CommandText(),

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param controlPort UDP port of the control plane
  * @param mtu 0: let the agent choose
  * @param keepaliveSeconds 0: never; {@link #KEEPALIVE_WHERE_NEEDED}
+ * @param publicEndpoint where both ports are reached from outside a NAT; null if not set
  * @param endpoints WireGuard endpoints in addition to the machine's own addresses
  * @param controlEndpoints control plane endpoints in addition to the machine's own addresses
  * @param announceLocalAddresses whether the machine's own addresses are announced
@@ -37,6 +38,7 @@ public record AgentConfig(
         int controlPort,
         int mtu,
         int keepaliveSeconds,
+        @Nullable PublicEndpoint publicEndpoint,
         List<Endpoint> endpoints,
         List<Endpoint> controlEndpoints,
         boolean announceLocalAddresses,

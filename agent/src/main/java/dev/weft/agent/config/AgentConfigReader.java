@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads {@code weft.toml}. If the file is missing, every key has its default. */
 public final class AgentConfigReader {
@@ -91,6 +92,7 @@ public final class AgentConfigReader {
                 toml.numberOrZero(ConfigKey.MTU, 0, MIN_MTU, MAX_MTU),
                 toml.numberOrZero(
                         ConfigKey.KEEPALIVE_SECONDS, AgentConfig.KEEPALIVE_WHERE_NEEDED, 1, MAX_KEEPALIVE_SECONDS),
+                publicEndpoint(toml),
                 toml.endpoints(ConfigKey.ENDPOINTS, LocalFacts.MAX_ENDPOINTS),
                 toml.endpoints(ConfigKey.CONTROL_ENDPOINTS, LocalFacts.MAX_ENDPOINTS),
                 toml.flag(ConfigKey.ANNOUNCE_LOCAL_ADDRESSES, true),
@@ -103,6 +105,16 @@ public final class AgentConfigReader {
                 toml.rules(ConfigKey.RULES),
                 toml.choice(ConfigKey.LOG_FORMAT, LogFormat.LOGFMT),
                 toml.choice(ConfigKey.LOG_LEVEL, LogLevel.INFO));
+    }
+
+    private static @Nullable PublicEndpoint publicEndpoint(TomlTable toml) {
+        String text = toml.text(ConfigKey.PUBLIC_ENDPOINT, "off");
+        try {
+            return text.equals("off") ? null : PublicEndpoint.parse(text);
+        } catch (IllegalArgumentException e) {
+            var unused = toml.wrong(ConfigKey.PUBLIC_ENDPOINT, String.valueOf(e.getMessage()), text);
+            return null;
+        }
     }
 
     private static HookSettings hook(TomlTable toml) {

@@ -13,6 +13,10 @@ public enum ConfigKey {
     KEEPALIVE_SECONDS(
             "keepaliveSeconds",
             "how often an idle tunnel sends, for a firewall's sake: 1 to 600, or 0 for never (default: 25 behind a NAT)"),
+    PUBLIC_ENDPOINT(
+            "publicEndpoint",
+            "HOST or HOST:PORT at which this machine is reached from outside its NAT, or \"off\"; PORT leads to WireGuard,"
+                    + " the next one to the agent"),
     ENDPOINTS(
             "endpoints",
             "further ADDRESS:PORT at which this machine's WireGuard can be reached, best first: at most 8"),

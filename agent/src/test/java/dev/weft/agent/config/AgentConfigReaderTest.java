@@ -30,6 +30,7 @@ class AgentConfigReaderTest {
             51821,
             0,
             AgentConfig.KEEPALIVE_WHERE_NEEDED,
+            null,
             List.of(),
             List.of(),
             true,
@@ -104,6 +105,14 @@ class AgentConfigReaderTest {
                         new HookSettings(Path.of("/usr/local/bin/page-me"), "ann")));
     }
 
+    @Test
+    void onePublicEndpointCoversBothPorts() throws IOException {
+        assertThat(read("publicEndpoint = \"[2001:db8::7]:4000\"").publicEndpoint())
+                .isEqualTo(new PublicEndpoint("2001:db8::7", 4000));
+        assertThat(read("publicEndpoint = \"2001:db8::7\"").publicEndpoint())
+                .isEqualTo(new PublicEndpoint("2001:db8::7", 0));
+    }
+
     private static AgentConfig everySetting(PlaneSettings plane, HookSettings hook) {
         return new AgentConfig(
                 "gate",
@@ -112,6 +121,7 @@ class AgentConfigReaderTest {
                 65535,
                 1280,
                 600,
+                null,
                 List.of(Endpoint.parse("192.0.2.1:51820"), Endpoint.parse("[2001:db8::1]:7")),
                 List.of(Endpoint.parse("192.0.2.1:51821")),
                 false,

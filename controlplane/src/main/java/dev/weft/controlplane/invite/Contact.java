@@ -6,10 +6,12 @@ import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A member that a joining node can contact first.
@@ -26,6 +28,30 @@ public record Contact(NodeId node, PublicKey32 controlKey, List<Endpoint> endpoi
         if (endpoints.size() > MAX_ENDPOINTS) {
             throw new IllegalArgumentException("more than " + MAX_ENDPOINTS + " endpoints");
         }
+    }
+
+    /** Returns a copy that tries these endpoints first. */
+    public Contact preferring(List<Endpoint> first) {
+        return new Contact(
+                node,
+                controlKey,
+                Stream.concat(first.stream(), endpoints.stream())
+                        .distinct()
+                        .limit(MAX_ENDPOINTS)
+                        .toList());
+    }
+
+    /** Whether the internet does not route to this endpoint: RFC 1918, 4193 and 6598, link-local and loopback. */
+    public static boolean isPrivate(Endpoint endpoint) {
+        InetAddress address = endpoint.address();
+        byte[] bytes = address.getAddress();
+        boolean isSharedOrUniqueLocal = address instanceof Inet4Address
+                ? bytes[0] == 100 && (bytes[1] & 0xc0) == 64
+                : (bytes[0] & 0xfe) == 0xfc;
+        return isSharedOrUniqueLocal
+                || address.isSiteLocalAddress()
+                || address.isLinkLocalAddress()
+                || address.isLoopbackAddress();
     }
 
     /** Writes the fields as one array. */

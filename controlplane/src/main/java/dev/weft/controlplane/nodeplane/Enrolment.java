@@ -12,6 +12,7 @@ import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.InviteToken;
@@ -23,12 +24,17 @@ import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.time.SystemTime;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Makes a machine a member: writes its keys and the first entry of its feed. Needs no network and no agent. */
 public final class Enrolment {
+    private static final int MAX_CONTACTS = 2 * InviteToken.MAX_CONTACTS;
+
     private Enrolment() {}
 
     /** Whether the folder holds a membership. */
@@ -72,12 +78,30 @@ public final class Enrolment {
      */
     public static NetworkId join(Path stateFolder, String tokenText) {
         Crypto crypto = new BouncyCastleCrypto();
-        InviteToken token;
+        InviteToken token = read(tokenText);
+        requireUnexpired(token);
+        long wallMillis = SystemTime.now().wallMillis();
+        NetworkId network = token.invite().network();
+        try (StateFolder folder = lockFresh(stateFolder)) {
+            IdentityKeys keys = IdentityKeys.random(Entropy.secure());
+            Entry admission = FirstEntry.admission(crypto, keys, token, wallMillis);
+            finish(folder, crypto, keys, admission, network, token.contacts());
+            folder.noteInvite(token.invite().inviteKey());
+            return network;
+        }
+    }
+
+    /** @throws ControlPlaneException when the token is damaged or altered */
+    public static InviteToken read(String tokenText) {
         try {
-            token = InviteToken.parse(tokenText, crypto);
+            return InviteToken.parse(tokenText, new BouncyCastleCrypto());
         } catch (MalformedException e) {
             throw new ControlPlaneException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** @throws ControlPlaneException when the invite has expired by this machine's clock */
+    public static void requireUnexpired(InviteToken token) {
         long wallMillis = SystemTime.now().wallMillis();
         if (wallMillis > token.invite().expiresAtMillis()) {
             throw new ControlPlaneException("the invite expired at "
@@ -85,13 +109,47 @@ public final class Enrolment {
                     + ": ask for a new one (or set this machine's clock, it says " + Instant.ofEpochMilli(wallMillis)
                     + ")");
         }
-        NetworkId network = token.invite().network();
-        try (StateFolder folder = lockFresh(stateFolder)) {
-            IdentityKeys keys = IdentityKeys.random(Entropy.secure());
-            Entry admission = FirstEntry.admission(crypto, keys, token, wallMillis);
-            finish(folder, crypto, keys, admission, network, token.contacts());
-            return network;
+    }
+
+    /** Whether the folder holds an unfinished join with this invite. Does not wait for the folder's lock. */
+    public static boolean isJoiningWith(Path stateFolder, Invite invite) {
+        return StateFolder.isJoiningWith(stateFolder, invite.inviteKey());
+    }
+
+    /** Whether a process holds the folder's lock. */
+    public static boolean isInUse(Path stateFolder) {
+        try {
+            StateFolder.lock(stateFolder).close();
+            return false;
+        } catch (ControlPlaneException e) {
+            return true;
         }
+    }
+
+    /** The members that this machine knows from tokens. Does not wait for the folder's lock. */
+    public static List<Contact> contacts(Path stateFolder) {
+        return StateFolder.readMembership(stateFolder).contacts();
+    }
+
+    /**
+     * Stores the contacts of a later token in front of the earlier ones. Does not wait for the folder's lock: an agent
+     * only reads them.
+     *
+     * @throws ControlPlaneException when the token is of another network
+     */
+    public static void learnContacts(Path stateFolder, InviteToken token) {
+        StateFolder.Membership known = StateFolder.readMembership(stateFolder);
+        if (!known.network().equals(token.invite().network())) {
+            throw new ControlPlaneException("the token is not of this machine's network, " + known.network());
+        }
+        Map<NodeId, Contact> contacts = new LinkedHashMap<>();
+        Stream.concat(token.contacts().stream(), known.contacts().stream())
+                .forEach(contact -> contacts.putIfAbsent(contact.node(), contact));
+        StateFolder.writeMembership(
+                stateFolder,
+                new StateFolder.Membership(
+                        known.network(),
+                        contacts.values().stream().limit(MAX_CONTACTS).toList()));
     }
 
     private static StateFolder lockFresh(Path stateFolder) {

@@ -22,6 +22,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.SodiumCrypto;
+import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.Announced;
@@ -295,6 +296,14 @@ public final class NodePlane implements ControlPlane {
     /** Runs the reader on the core's thread; it must not modify or retain any part of the ledger. */
     public <T> CompletableFuture<T> read(Function<Ledger, T> reader) {
         return submit(now -> reader.apply(core.ledger()));
+    }
+
+    /** Replaces the members that are looked for at other endpoints than those in the ledger. */
+    public CompletableFuture<List<Contact>> setContacts(List<Contact> contacts) {
+        return submit(now -> {
+            core.setContacts(contacts, now);
+            return contacts;
+        });
     }
 
     /** The keys of this node, from its state folder. */

@@ -19,6 +19,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,7 +28,7 @@ final class StateFolder implements AutoCloseable {
     private static final String NETWORK_FILE = "network.json";
     private static final String LEDGER_FILE = "ledger.db";
     private static final String LOCK_FILE = "lock";
-    /** Exists from the admission until the first sync is complete; its content does not matter. */
+    /** Exists from the admission until the first sync is complete. May hold the public key of the invite. */
     private static final String JOINING_FILE = "joining";
 
     private static final int FORMAT_VERSION = 1;
@@ -121,6 +122,16 @@ final class StateFolder implements AutoCloseable {
         return Files.exists(folder.resolve(JOINING_FILE));
     }
 
+    /** Notes which invite the unfinished join uses. */
+    void noteInvite(PublicKey32 inviteKey) {
+        SecretFiles.write(folder.resolve(JOINING_FILE), inviteKey.toBytes());
+    }
+
+    static boolean isJoiningWith(Path folder, PublicKey32 inviteKey) {
+        Path file = folder.resolve(JOINING_FILE);
+        return Files.exists(file) && Arrays.equals(SecretFiles.read(file, PublicKey32.BYTES), inviteKey.toBytes());
+    }
+
     void setJoining(boolean joining) {
         Path file = folder.resolve(JOINING_FILE);
         try {
@@ -136,6 +147,10 @@ final class StateFolder implements AutoCloseable {
 
     /** Writes the file that makes the enrolment complete. */
     void writeMembership(Membership membership) {
+        writeMembership(folder, membership);
+    }
+
+    static void writeMembership(Path folder, Membership membership) {
         NetworkFile file = new NetworkFile(
                 FORMAT_VERSION,
                 membership.network().toString(),

@@ -1,20 +1,30 @@
 package dev.weft.agent.cli.command;
 
+import dev.weft.agent.AgentLauncher;
 import dev.weft.agent.AgentPaths;
 import dev.weft.agent.Departure;
+import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.PutAside;
 import dev.weft.agent.instance.Service;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.machine.Machine;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Moves aside the state of a network that this machine has left or was revoked from, to make room for another. */
 public final class FormerMembership {
@@ -31,18 +41,26 @@ public final class FormerMembership {
         }
         Optional<StatusJson> running = ask(paths);
         if (running.isPresent() && !running.get().node().standing().equals("revoked")) {
-            throw new CliException("this machine is already in network "
-                    + running.get().network().name() + " ("
-                    + running.get().network().id() + "). To leave it for good: weft leave");
+            StatusJson.NetworkJson network = running.get().network();
+            throw new CliException("this machine is already "
+                    + (network.name().isEmpty()
+                            ? "joining network " + network.id()
+                            : "in network " + network.name() + " (" + network.id() + ")")
+                    + ". To leave it for good: weft leave");
         }
         if (running.isPresent() && service.isPresent()) {
             service.get().stop(); // a revoked agent would keep running, only to report why it is idle
         }
-        if (Departure.read(state).isEmpty() && !isOver(state)) {
-            return Optional.empty();
+        // An agent that still runs holds the folder, and opening it says so.
+        if (running.isPresent()) {
+            var unused = lastKnown(paths);
         }
+        return stage(paths) == Stage.OVER ? Optional.of(move(state)) : Optional.empty();
+    }
+
+    private static Path move(Path state) {
         try {
-            return Optional.of(PutAside.move(state.toAbsolutePath().normalize()));
+            return PutAside.move(state.toAbsolutePath().normalize());
         } catch (IOException e) {
             throw new CliException(
                     "this machine is out of the network in " + state + ", but that folder cannot be put aside (" + e
@@ -51,7 +69,81 @@ public final class FormerMembership {
         }
     }
 
-    private static Optional<StatusJson> ask(AgentPaths paths) {
+    /**
+     * Whether the membership in the state folder continues with this token: it is of the same network, and either a
+     * member has admitted this machine or the token is for the invite that it has been presenting.
+     */
+    public static boolean goesOnWith(AgentPaths paths, String token) {
+        Path state = paths.stateFolder();
+        Invite invite = Enrolment.read(token).invite();
+        if (!Enrolment.network(state).equals(Optional.of(invite.network()))) {
+            return false;
+        }
+        return switch (stage(paths)) {
+            case ADMITTED -> true;
+            case UNANSWERED -> Enrolment.isJoiningWith(state, invite);
+            case OVER -> false;
+        };
+    }
+
+    /** Like {@link #putAside}, but also gives up a join that no member has answered, if the token is valid. */
+    public static Optional<Path> putAsideToJoin(
+            AgentPaths paths, Optional<Service> service, String token, Supplier<AgentConfig> config) {
+        if (stage(paths) != Stage.UNANSWERED) {
+            return putAside(paths, service);
+        }
+        Enrolment.requireUnexpired(Enrolment.read(token));
+        // The interface has the key that is given up, so the next agent would not accept it as its own.
+        if (ask(paths).isPresent()) {
+            var unused = new AgentClient(paths.whereToAsk()).post("/v1/down", Map.of(), StatusJson.class);
+            service.ifPresent(Service::stop);
+            Startup.awaitEnd(() -> Enrolment.isInUse(paths.stateFolder()), Clock.system());
+        } else {
+            service.ifPresent(Service::stop);
+            takeDownIfPossible(paths, config.get());
+        }
+        return Optional.of(move(paths.stateFolder()));
+    }
+
+    private static void takeDownIfPossible(AgentPaths paths, AgentConfig config) {
+        try {
+            if (Machine.local().link(config.interfaceName()).isPresent()) {
+                boolean unused = AgentLauncher.takeDown(paths, config);
+            }
+        } catch (MachineException e) {
+            // The interface is not this network's, or this user cannot have made one.
+        }
+    }
+
+    private enum Stage {
+        UNANSWERED,
+        ADMITTED,
+        OVER
+    }
+
+    private static Stage stage(AgentPaths paths) {
+        Optional<StatusJson> running = ask(paths);
+        if (running.isPresent()) {
+            return stage(
+                    running.get().node().standing(), running.get().network().name());
+        }
+        if (Departure.read(paths.stateFolder()).isPresent()) {
+            return Stage.OVER;
+        }
+        Snapshot last = lastKnown(paths);
+        return stage(last.standing().word(), last.view().networkName());
+    }
+
+    /** The network's name is in the first entry that a member sends. */
+    private static Stage stage(String standing, String networkName) {
+        if (standing.equals(Snapshot.Standing.LEFT.word()) || standing.equals(Snapshot.Standing.REVOKED.word())) {
+            return Stage.OVER;
+        }
+        return networkName.isEmpty() ? Stage.UNANSWERED : Stage.ADMITTED;
+    }
+
+    /** The status of the agent; empty if none is running. */
+    public static Optional<StatusJson> ask(AgentPaths paths) {
         try {
             return Optional.of(new AgentClient(paths.whereToAsk()).get("/v1/status", StatusJson.class));
         } catch (SocketException e) {
@@ -59,11 +151,12 @@ public final class FormerMembership {
         }
     }
 
-    private static boolean isOver(Path state) {
+    private static Snapshot lastKnown(AgentPaths paths) {
         NodePlaneConfig config = NodePlaneConfig.of(new InetSocketAddress(NodePlaneConfig.DEFAULT_PORT));
-        try (NodePlane plane = NodePlane.open(state, config)) {
-            Snapshot.Standing standing = plane.snapshot().standing();
-            return standing == Snapshot.Standing.LEFT || standing == Snapshot.Standing.REVOKED;
+        try (NodePlane plane = NodePlane.open(paths.stateFolder(), config)) {
+            return plane.snapshot();
+        } finally {
+            paths.keepOwner(FolderOwner.find());
         }
     }
 }

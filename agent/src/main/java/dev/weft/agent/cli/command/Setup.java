@@ -12,6 +12,9 @@ import dev.weft.agent.plane.InvitedPlane;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.identity.Ipv6Range;
+import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
@@ -36,6 +39,24 @@ public final class Setup {
     public static Enrolled join(AgentPaths paths, String token) {
         var unused = InvitedPlane.join(paths.stateFolder(), token);
         return describe(paths);
+    }
+
+    /** Takes the members' addresses from a token of this machine's own network, also while its agent runs. */
+    public static Enrolled learnContacts(AgentPaths paths, String token) {
+        Enrolment.learnContacts(paths.stateFolder(), Enrolment.read(token));
+        paths.keepOwner(FolderOwner.find());
+        return FormerMembership.ask(paths)
+                .map(status -> new Enrolled(
+                        status.network().id(),
+                        status.network().name().isEmpty()
+                                ? null
+                                : status.network().name(),
+                        status.node().id(),
+                        status.node().meshIp4(),
+                        new Ipv6Range(NetworkId.parse(status.network().id()))
+                                .addressOf(NodeId.parse(status.node().id()))
+                                .getHostAddress()))
+                .orElseGet(() -> describe(paths));
     }
 
     /** The snapshot from the agent's last run. Needs exclusive access to the state folder. */

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ final class Startup {
 
     private static final Duration MEMBERS_LIMIT = Duration.ofSeconds(10);
     private static final Duration NAMES_LIMIT = Duration.ofSeconds(10);
+    private static final Duration END_LIMIT = Duration.ofSeconds(20);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final Service service;
@@ -175,6 +177,17 @@ final class Startup {
     private String seconds(long startMillis) {
         long tenths = (clock.monotonicMillis() - startMillis) / 100;
         return tenths / 10 + "." + tenths % 10 + " s";
+    }
+
+    /** Gives an agent that was told to stop the time to do so. */
+    static void awaitEnd(BooleanSupplier isRunning, Clock clock) {
+        long start = clock.monotonicMillis();
+        while (isRunning.getAsBoolean()) {
+            if (clock.monotonicMillis() - start > END_LIMIT.toMillis()) {
+                throw new CliException("the agent was told to stop, but is still running: stop it, and try again");
+            }
+            pause();
+        }
     }
 
     private static void pause() {

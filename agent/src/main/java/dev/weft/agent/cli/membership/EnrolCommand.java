@@ -6,12 +6,20 @@ import dev.weft.agent.cli.command.EnrolledText;
 import dev.weft.agent.cli.command.FormerMembership;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.config.ConfigKey;
+import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.agent.config.SettingsWriter;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.Service;
 import dev.weft.program.command.CliException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
@@ -22,6 +30,14 @@ abstract class EnrolCommand extends WeftCommand {
             names = "--no-start",
             description = "Do not start the service: for machine images, or to start it later with 'weft up'.")
     private boolean noStart;
+
+    @Option(
+            names = "--endpoint",
+            paramLabel = "HOST[:PORT]",
+            converter = EndpointConverter.class,
+            description = "Where this machine is reached from outside its NAT; saved in the settings. PORT leads to"
+                    + " WireGuard, the next one to the agent (default: as inside).")
+    private @Nullable PublicEndpoint endpoint;
 
     @Option(names = "--json", description = "Print JSON, before the service starts.")
     private boolean json;
@@ -35,6 +51,11 @@ abstract class EnrolCommand extends WeftCommand {
     /** What to do once the agent runs; may be empty. */
     abstract String afterwards();
 
+    /** Deals with a membership that this machine already has; returns its new location if it was put aside. */
+    Optional<Path> makeRoom(AgentPaths paths, Optional<Service> service) {
+        return FormerMembership.putAside(paths, service);
+    }
+
     final void enrolAndStart() {
         AgentPaths paths = paths();
         Path state = paths.stateFolder();
@@ -45,13 +66,22 @@ abstract class EnrolCommand extends WeftCommand {
                     + " your own with --state");
         }
         Optional<Service> service = NextStep.ownService(paths);
-        Optional<Path> aside = FormerMembership.putAside(paths, service);
+        Optional<Path> aside = makeRoom(paths, service);
         Enrolled enrolled = enrol(paths);
+        boolean wasRunning = FormerMembership.ask(paths).isPresent();
+        Map<ConfigKey, Object> settings = new TreeMap<>();
+        if (endpoint != null) {
+            settings.put(ConfigKey.PUBLIC_ENDPOINT, endpoint);
+        }
+        save(settings, paths.configFile());
         if (json) {
             printJson(enrolled);
         } else {
             out().println(headline(enrolled));
             EnrolledText.print(out(), enrolled);
+            if (!settings.isEmpty()) {
+                out().println("  settings    " + paths.configFile() + ": " + lines(settings));
+            }
             aside.ifPresent(
                     folder -> out().println("  put aside   " + folder + ": the network that this machine was in"));
         }
@@ -64,12 +94,34 @@ abstract class EnrolCommand extends WeftCommand {
             });
         }
         if (!json) {
-            if (!starts) {
+            if (wasRunning && !settings.isEmpty()) {
+                out().println("Next: restart the agent, so that it uses these settings");
+            } else if (!starts && !wasRunning) {
                 out().println("Next: start the agent: " + NextStep.start(paths, command()));
             }
             if (!afterwards().isEmpty()) {
                 out().println((starts ? "Next: " : "Then ") + afterwards());
             }
         }
+    }
+
+    private static void save(Map<ConfigKey, Object> settings, Path file) {
+        if (settings.isEmpty()) {
+            return;
+        }
+        try {
+            SettingsWriter.set(file, settings);
+        } catch (IOException e) {
+            throw new CliException(
+                    "the keys are ready, but " + file + " cannot be changed (" + e + "). Add this to it, and then start"
+                            + " the agent: " + lines(settings),
+                    e);
+        }
+    }
+
+    private static String lines(Map<ConfigKey, Object> settings) {
+        return settings.entrySet().stream()
+                .map(setting -> SettingsWriter.line(setting.getKey(), setting.getValue()))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -22,6 +22,7 @@ import picocli.CommandLine.ParameterException;
             "",
             "Examples:",
             "  weft init --network office --range 10.86.0.0/16",
+            "  weft init --endpoint 203.0.113.7",
             "  weft --instance office init",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command

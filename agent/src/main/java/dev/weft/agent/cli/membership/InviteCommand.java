@@ -2,9 +2,11 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.DurationConverter;
+import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -22,6 +24,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  weft invite --uses 5 --valid 1d",
             "  weft invite | ssh root@node2 weft join -",
+            "  weft invite --endpoint 203.0.113.7",
             "  weft invite list",
             "  weft invite withdraw 0badcafe",
         })
@@ -51,6 +54,14 @@ public final class InviteCommand extends WeftCommand {
                     "Do not name the coordinator that leads this machine: for agents that do not know such tokens.")
     private boolean noCoordinator;
 
+    @Option(
+            names = "--endpoint",
+            paramLabel = "HOST[:PORT]",
+            converter = EndpointConverter.class,
+            description = "Where this machine is reached from outside its NAT, for this token. PORT leads to"
+                    + " WireGuard, the next one to the agent (default: as inside).")
+    private @Nullable PublicEndpoint endpoint;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -59,6 +70,9 @@ public final class InviteCommand extends WeftCommand {
         InviteRequestJson request =
                 new InviteRequestJson(valid.toSeconds(), uses, admin, noCoordinator ? Boolean.FALSE : null);
         InviteJson invite = ask(agent -> agent.post("/v1/invites", request, InviteJson.class));
+        if (endpoint != null) {
+            invite = invite.withToken(TokenReach.through(invite.token(), endpoint, config().controlPort()));
+        }
         if (json) {
             printJson(invite);
             return;
@@ -68,5 +82,6 @@ public final class InviteCommand extends WeftCommand {
         String machines = uses == 1 ? "one machine" : uses + " machines";
         err().println("Invite " + invite.name() + ": valid for " + DurationConverter.text(valid) + ", for " + machines
                 + ". There, run 'weft join' and paste it.");
+        TokenReach.warning(invite.token(), command()).ifPresent(err()::println);
     }
 }

@@ -2,10 +2,13 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.AgentPaths;
 import dev.weft.agent.cli.command.Enrolled;
+import dev.weft.agent.cli.command.FormerMembership;
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.text.HiddenInput;
+import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.ProcessRunner;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,6 +25,8 @@ import picocli.CommandLine.Parameters;
             "users of this machine can read it (ps), and the shell remembers it. Line breaks and quotation marks, as mail",
             "programs leave them, do no harm.",
             "Where systemd runs no service for it, 'weft agent' is the next step, and makes the first contact.",
+            "A join that no member has answered can be repeated, also with another token. On a member, a token of",
+            "its own network only tells it where the others are now.",
             "",
             "Examples:",
             "  weft join",
@@ -41,6 +46,9 @@ public final class JoinCommand extends EnrolCommand {
     private @Nullable Path tokenFile;
 
     private String found = "";
+
+    /** Whether this machine keeps its identity, and takes only the members' addresses from the token. */
+    private boolean staysMember;
 
     @Override
     protected void run() {
@@ -70,13 +78,25 @@ public final class JoinCommand extends EnrolCommand {
     }
 
     @Override
+    Optional<Path> makeRoom(AgentPaths paths, Optional<Service> service) {
+        if (!Setup.exists(paths.stateFolder())) {
+            return Optional.empty();
+        }
+        staysMember = FormerMembership.goesOnWith(paths, found);
+        return staysMember ? Optional.empty() : FormerMembership.putAsideToJoin(paths, service, found, this::config);
+    }
+
+    @Override
     Enrolled enrol(AgentPaths paths) {
-        return Setup.join(paths, found);
+        return staysMember ? Setup.learnContacts(paths, found) : Setup.join(paths, found);
     }
 
     @Override
     String headline(Enrolled enrolled) {
-        return "Ready to join network " + enrolled.networkId() + ".";
+        return staysMember
+                ? "This machine keeps its identity in network " + enrolled.networkId()
+                        + ", and will look for the members at the token's addresses."
+                : "Ready to join network " + enrolled.networkId() + ".";
     }
 
     @Override

@@ -10,6 +10,11 @@ package dev.weft.agent.http.json;
  * @param admin whether those machines may invite others
  */
 public record InviteJson(String token, String name, long validitySeconds, int uses, boolean admin) {
+    /** Returns a copy with another token for the same invite. */
+    public InviteJson withToken(String other) {
+        return new InviteJson(other, name, validitySeconds, uses, admin);
+    }
+
     /** Omits the token, so that it cannot be logged by accident. */
     @Override
     public String toString() {

@@ -2,6 +2,7 @@ package dev.weft.controlplane.nodeplane.admission;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
 import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
@@ -10,6 +11,7 @@ import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.ThrottledLog;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -208,15 +210,22 @@ public final class Joining {
 
     /** Lists the addresses and ports tried, which the user needs to open a firewall. */
     private String tried() {
-        String places = contacts.stream()
+        List<Endpoint> endpoints = contacts.stream()
                 .flatMap(contact -> transmitter.placesOf(contact, clock.millis()).stream())
-                .map(place -> Endpoint.of(place).toString())
+                .map(Endpoint::of)
+                .toList();
+        String places = endpoints.stream()
+                .map(Endpoint::toString)
                 .distinct()
                 .sorted()
                 .limit(MAX_NAMED)
                 .collect(Collectors.joining(", "));
+        String behindNat = endpoints.stream().allMatch(Contact::isPrivate)
+                ? ". These addresses are private: from another network, join again with a token of 'weft invite"
+                        + " --endpoint HOST', where HOST is the public address of that machine's NAT"
+                : "";
         return places.isEmpty()
                 ? ""
-                : " (tried UDP " + places + "): that machine may be off, or a firewall may block the port";
+                : " (tried UDP " + places + "): that machine may be off, or a firewall may block the port" + behindNat;
     }
 }

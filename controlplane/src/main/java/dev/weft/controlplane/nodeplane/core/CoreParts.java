@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.core;
 
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.detector.FailureDetector;
 import dev.weft.controlplane.identity.Crypto;
@@ -158,6 +159,28 @@ final class CoreParts {
                 answers,
                 outbox,
                 random);
+    }
+
+    /** Replaces the contacts, and introduces this node at once wherever one of them is new. */
+    void setContacts(List<Contact> now, boolean running) {
+        Map<NodeId, Contact> before = new TreeMap<>(contacts);
+        contacts.clear();
+        now.stream()
+                .filter(contact -> !contact.node().equals(self))
+                .forEach(contact -> contacts.putIfAbsent(contact.node(), contact));
+        if (!running || activeRole.isPassive()) {
+            return;
+        }
+        if (before.isEmpty()) {
+            joining.start();
+        }
+        contacts.values().stream()
+                .filter(contact -> !contact.equals(before.get(contact.node())))
+                .forEach(contact -> transmitter.introduceAt(
+                        contact.node(),
+                        contact.endpoints().stream()
+                                .map(Endpoint::toSocketAddress)
+                                .toList()));
     }
 
     void setFacts(LocalFacts facts) {

@@ -189,6 +189,12 @@ public final class NodeCore {
         }
     }
 
+    /** Replaces the contacts that this node was created with. */
+    public void setContacts(List<Contact> contacts, Moment at) {
+        clock.set(at);
+        parts.setContacts(contacts, phase == Phase.RUNNING);
+    }
+
     /** See {@link Reachability#see}. */
     public void see(DataPath path, Moment at) {
         clock.set(at);

@@ -1,0 +1,17 @@
+package dev.weft.agent.cli.membership;
+
+import dev.weft.agent.config.PublicEndpoint;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads the value of {@code --endpoint}. */
+final class EndpointConverter implements ITypeConverter<PublicEndpoint> {
+    @Override
+    public PublicEndpoint convert(String text) {
+        try {
+            return PublicEndpoint.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
+        }
+    }
+}

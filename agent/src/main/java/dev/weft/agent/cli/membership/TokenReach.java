@@ -1,0 +1,49 @@
+package dev.weft.agent.cli.membership;
+
+import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.program.command.CliException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Where the machine that gets a token will look for the network. */
+final class TokenReach {
+    private TokenReach() {}
+
+    /** Returns the token with a public endpoint for its first contact, which is the inviter. */
+    static String through(String text, PublicEndpoint outside, int controlPort) {
+        InviteToken token = parse(text);
+        List<Contact> contacts = new ArrayList<>(token.contacts());
+        contacts.set(0, contacts.get(0).preferring(List.of(outside.control(controlPort))));
+        return new InviteToken(token.invite(), token.key(), contacts, token.coordinator()).toText();
+    }
+
+    /** A warning if the token has nothing but private addresses. */
+    static Optional<String> warning(String text, String command) {
+        InviteToken token = parse(text);
+        List<Endpoint> endpoints = token.contacts().stream()
+                .flatMap(contact -> contact.endpoints().stream())
+                .toList();
+        if (token.coordinator() != null
+                || endpoints.isEmpty()
+                || !endpoints.stream().allMatch(Contact::isPrivate)) {
+            return Optional.empty();
+        }
+        return Optional.of("This token works only inside the local network: it holds only private addresses, such as "
+                + endpoints.get(0).address().getHostAddress() + ".\nIf a NAT or a port forward leads here, name its"
+                + " public address: " + command + " invite --endpoint HOST[:PORT], or publicEndpoint in the settings.");
+    }
+
+    private static InviteToken parse(String text) {
+        try {
+            return InviteToken.parse(text, new BouncyCastleCrypto());
+        } catch (MalformedException e) {
+            throw new CliException("this command cannot read the agent's token: do both have the same version?", e);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package dev.weft.agent.lab;
+
+import static dev.weft.agent.lab.ForwardedLab.FOUNDER;
+import static dev.weft.agent.lab.ForwardedLab.LAPTOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.lab.process.Deadline;
+import dev.weft.agent.lab.process.LabTool;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A founder with a private address behind a port forward, and a laptop behind a NAT of its own. */
+@Tag("lab")
+class PublicEndpointLabTest {
+    private static final String NEW_WAN = "198.18.0.102";
+
+    private @Nullable ForwardedLab made;
+
+    @AfterEach
+    void down() {
+        if (made != null) {
+            made.nat.down();
+        }
+    }
+
+    @Test
+    void oneOptionOfInitCoversBothPorts() {
+        ForwardedLab lab = up("endpoint", 4000);
+        assertThat(lab.weft(FOUNDER, "init", "--endpoint", NatLab.WAN_A + ":4000")
+                        .output())
+                .contains("publicEndpoint = \"" + NatLab.WAN_A + ":4000\"");
+        lab.nat.lab.start(List.of(FOUNDER));
+        LabTool.Outcome invite = lab.weft(FOUNDER, "invite");
+        assertThat(invite.errors()).doesNotContain("local network");
+
+        lab.weft(LAPTOP, "join", invite.output().strip());
+        lab.nat.lab.start(List.of(LAPTOP));
+
+        lab.awaitPing();
+    }
+
+    @Test
+    void aLocalTokenIsCorrectedAndALaterOneFindsTheFounderAgain() {
+        ForwardedLab lab = up("corrected", 51820);
+        lab.weft(FOUNDER, "init");
+        lab.nat.lab.start(List.of(FOUNDER));
+        LabTool.Outcome local = lab.weft(FOUNDER, "invite");
+        assertThat(local.errors()).contains("only inside the local network", "192.168.7.2", "--endpoint");
+        lab.weft(LAPTOP, "join", local.output().strip());
+        lab.nat.lab.start(List.of(LAPTOP));
+        lab.awaitStatus(LAPTOP, "These addresses are private");
+
+        assertThat(lab.weft(LAPTOP, "join", token(lab, NatLab.WAN_A)).output()).contains("Ready to join", "put aside");
+        assertThat(Deadline.of(Duration.ofSeconds(20))
+                        .until(() -> !lab.nat.lab.agents().runs(lab.nat.lab.node(LAPTOP))))
+                .isTrue();
+        lab.nat.lab.start(List.of(LAPTOP));
+        lab.awaitPing();
+        String address = lab.nat.address(LAPTOP);
+
+        lab.renumber(NatLab.WAN_A, NEW_WAN);
+        assertThat(lab.nat.pings(LAPTOP, FOUNDER)).isFalse();
+        assertThat(lab.weft(LAPTOP, "join", token(lab, NEW_WAN)).output())
+                .contains("keeps its identity", address)
+                .doesNotContain("Next");
+        lab.awaitPing();
+    }
+
+    private static String token(ForwardedLab lab, String endpoint) {
+        return lab.weft(FOUNDER, "invite", "--endpoint", endpoint).output().strip();
+    }
+
+    private ForwardedLab up(String name, int port) {
+        made = new ForwardedLab(name, port);
+        return made;
+    }
+}
