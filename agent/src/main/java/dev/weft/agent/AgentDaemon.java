@@ -70,6 +70,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
      * @param planes changes the control plane
      * @param names keeps the members' names in the hosts file
      * @param hints knows endpoints that the members do not announce
+     * @param routes finds routes that divert the mesh's traffic
      * @param metrics adds metrics from outside these components
      */
     record Parts(
@@ -81,6 +82,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             Planes planes,
             HostsKeeper names,
             EndpointHints hints,
+            RouteWatch routes,
             Consumer<MetricsText> metrics) {}
 
     private final Parts parts;
@@ -111,6 +113,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     /** One network change causes several notifications; a single check after the last one covers them all. */
     private final DelayedTask addressesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::announceIfChanged);
 
+    private final DelayedTask routesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::lookAtRoutes);
     private final DelayedTask announceNow = new DelayedTask(worker, 0, this::announceIfChanged);
     private final DelayedTask namesSoon = new DelayedTask(worker, NAMES_SETTLE_MILLIS, this::updateNames);
     private boolean closed;
@@ -144,7 +147,10 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.dataplane().start(lastKnown);
         parts.planes().onChange(this::announcePlane);
         parts.starter().accept(currentFacts());
-        parts.dataplane().onNetworkChange(this::lookAtAddressesSoon);
+        parts.dataplane().onNetworkChange(() -> {
+            lookAtAddressesSoon();
+            routesSoon.ask();
+        });
         parts.dataplane().onAttributesChange(announceNow::ask);
         parts.dataplane().onPaths(path -> {
             unreached = path.unreached();
@@ -158,6 +164,9 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         server = AgentServer.start(this, listen);
         every(LOOK_AROUND_SECONDS, this::lookAround);
         every(ADDRESSES_SECONDS, addresses::mayHaveChanged);
+        // The kernel's reports do not cover routing rules.
+        every(ADDRESSES_SECONDS, routesSoon::ask);
+        routesSoon.ask();
         every(GIVE_BACK_SECONDS, ReadOnlyMappings::giveBack);
     }
 
@@ -207,6 +216,10 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private void lookAtAddressesSoon() {
         addresses.mayHaveChanged();
         addressesSoon.ask();
+    }
+
+    private void lookAtRoutes() {
+        parts.routes().look(controlPlane().snapshot());
     }
 
     private void lookAround() {

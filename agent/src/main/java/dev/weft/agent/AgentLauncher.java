@@ -10,8 +10,10 @@ import dev.weft.agent.metrics.DiskMetrics;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.PortHolder;
 import dev.weft.agent.os.ProcessAge;
+import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.ServiceManager;
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.plane.PlaneKeeper;
 import dev.weft.agent.reconcile.SettingsRules;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
@@ -182,6 +184,7 @@ public final class AgentLauncher {
                 new PlaneParts(keeper),
                 names(paths, config),
                 new EndpointHints(() -> Enrolment.contacts(paths.stateFolder()), plane::setContacts),
+                new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
                 text -> {
                     hook.writeMetrics(text);
                     DiskMetrics.write(text, paths.stateFolder());

@@ -7,6 +7,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,8 +25,16 @@ final class AgentWarnings {
         if (!failure.isEmpty()) {
             warnings.add(new WarningJson(null, null, failure, true));
         }
+        RouteWatch.Result routes = parts.routes().last();
+        if (!routes.warning().isEmpty()) {
+            warnings.add(new WarningJson(null, null, routes.warning()));
+        }
+        Map<PublicKey32, TunnelJson> judged = new HashMap<>(tunnels);
+        snapshot.view().members().stream()
+                .filter(member -> routes.cutOff().contains(member.id()))
+                .forEach(member -> judged.remove(member.wireguardKey()));
         warnings.addAll(
-                TunnelWarnings.of(snapshot, tunnels, unreached, parts.facts().listenPort()));
+                TunnelWarnings.of(snapshot, judged, unreached, parts.facts().listenPort()));
         warnings.addAll(PortWarnings.of(snapshot, controlPlane.closedPorts()));
         warnings.addAll(MemberWarnings.of(
                 snapshot,

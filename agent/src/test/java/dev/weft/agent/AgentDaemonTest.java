@@ -13,6 +13,8 @@ import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.ControlPlaneException;
@@ -61,6 +63,7 @@ class AgentDaemonTest {
                         new FakePlaneParts(),
                         new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
                         new EndpointHints(List::of, CompletableFuture::completedFuture),
+                        new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         text -> {}),
                 "1.2.3",
                 new CommandText(),

@@ -13,6 +13,8 @@ import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
@@ -69,6 +71,7 @@ class SecretsTest {
                         new FakePlaneParts(),
                         new HostsKeeper(null, state, Clock.system()),
                         new EndpointHints(List::of, CompletableFuture::completedFuture),
+                        new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         text -> {}),
                 "1.2.3",
                 new CommandText(),

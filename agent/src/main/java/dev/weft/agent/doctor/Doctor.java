@@ -132,7 +132,7 @@ public final class Doctor {
         }
         try {
             RouteOverlap.check(ranges.stream().map(IpPrefix::parse).toList(), machine.routes(), config.interfaceName());
-            findings.add(Finding.fine("routes", "nothing else here uses " + String.join(" or ", ranges)));
+            findings.add(Finding.fine("routes", "no other route lies in " + String.join(" or ", ranges)));
         } catch (MachineException e) {
             findings.add(Finding.trouble("routes", String.valueOf(e.getMessage())));
         }

@@ -3,10 +3,11 @@ package dev.weft.agent.os.network;
 import dev.weft.agent.os.MachineException;
 import java.util.List;
 
-/** Rejects a mesh range that overlaps another route of this machine. */
+/**
+ * Rejects a mesh range that another route of this machine lies in. A wider route, such as the default route or a VPN's
+ * 10.0.0.0/8, loses against the mesh's own.
+ */
 public final class RouteOverlap {
-    /** Tunnels that take all traffic split the default route into 0.0.0.0/1 and 128.0.0.0/1. */
-    private static final int LONGEST_DEFAULT_PREFIX = 1;
 
     private RouteOverlap() {}
 
@@ -16,13 +17,13 @@ public final class RouteOverlap {
      * @param ranges the mesh ranges
      * @param routes all routes of this machine
      * @param ownInterface the mesh interface, whose routes do not count
-     * @throws MachineException when a range overlaps a route, naming both
+     * @throws MachineException when a route lies in a range, naming both
      */
     public static void check(List<IpPrefix> ranges, List<Route> routes, String ownInterface) {
         for (IpPrefix range : ranges) {
             for (Route route : routes) {
                 if (!route.device().equals(ownInterface)
-                        && route.destination().prefixLength() > LONGEST_DEFAULT_PREFIX
+                        && route.destination().prefixLength() >= range.prefixLength()
                         && route.destination().overlaps(range)) {
                     throw new MachineException("the mesh range " + range + " overlaps the route " + route
                             + " of this machine: remove that route, or found the network with another range"

@@ -21,8 +21,13 @@ class RouteOverlapTest {
     }
 
     @Test
-    void aRouteAroundTheRangeIsNamed() {
-        assertThatThrownBy(() -> check("10.0.0.0/8", "tun0")).hasMessageContaining("10.0.0.0/8 dev tun0");
+    void aRouteForTheWholeRangeIsNamed() {
+        assertThatThrownBy(() -> check("10.86.0.0/16", "tun0")).hasMessageContaining("10.86.0.0/16 dev tun0");
+    }
+
+    @Test
+    void aRouteAroundTheRangeDoesNoHarm() {
+        assertThatCode(() -> check("10.0.0.0/8", "tun0")).doesNotThrowAnyException();
     }
 
     @Test
