@@ -3,11 +3,6 @@ package dev.weft.agent.cli.command;
 import dev.weft.agent.AgentPaths;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.instance.FolderOwner;
-import dev.weft.agent.os.MachineException;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.network.IpPrefix;
-import dev.weft.agent.os.network.Route;
-import dev.weft.agent.os.network.RouteOverlap;
 import dev.weft.agent.plane.InvitedPlane;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -21,7 +16,6 @@ import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Founds or joins a network, using only the state folder. */
 public final class Setup {
@@ -67,18 +61,6 @@ public final class Setup {
         } finally {
             paths.keepOwner(FolderOwner.find());
         }
-    }
-
-    /** @throws MachineException when this machine already has another route into the range, such as its own LAN */
-    public static void requireFree(Ipv4Range range, String meshInterface) {
-        List<Route> routes;
-        try {
-            routes = Machine.local().routes();
-        } catch (MachineException e) {
-            // The routes cannot be read here; the agent checks them when it starts.
-            return;
-        }
-        RouteOverlap.check(List.of(IpPrefix.parse(range.toString())), routes, meshInterface);
     }
 
     /** Reads back what was written, so that what is printed is what the agent will see. */

@@ -5,6 +5,7 @@ import dev.weft.agent.cli.command.Enrolled;
 import dev.weft.agent.cli.command.EnrolledText;
 import dev.weft.agent.cli.command.FormerMembership;
 import dev.weft.agent.cli.command.NextStep;
+import dev.weft.agent.cli.command.OtherNetworks;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.ConfigKey;
 import dev.weft.agent.config.PublicEndpoint;
@@ -56,6 +57,11 @@ abstract class EnrolCommand extends WeftCommand {
         return FormerMembership.putAside(paths, service);
     }
 
+    /** Chooses what the new network cannot share with the others; returns the settings that have to change. */
+    Map<ConfigKey, Object> avoid(OtherNetworks others) {
+        return others.freeSettings(this::config);
+    }
+
     final void enrolAndStart() {
         AgentPaths paths = paths();
         Path state = paths.stateFolder();
@@ -67,9 +73,9 @@ abstract class EnrolCommand extends WeftCommand {
         }
         Optional<Service> service = NextStep.ownService(paths);
         Optional<Path> aside = makeRoom(paths, service);
+        Map<ConfigKey, Object> settings = new TreeMap<>(avoid(OtherNetworks.beside(paths)));
         Enrolled enrolled = enrol(paths);
         boolean wasRunning = FormerMembership.ask(paths).isPresent();
-        Map<ConfigKey, Object> settings = new TreeMap<>();
         if (endpoint != null) {
             settings.put(ConfigKey.PUBLIC_ENDPOINT, endpoint);
         }

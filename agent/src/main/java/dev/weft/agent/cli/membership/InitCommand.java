@@ -2,10 +2,13 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.AgentPaths;
 import dev.weft.agent.cli.command.Enrolled;
+import dev.weft.agent.cli.command.OtherNetworks;
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.text.RangeConverter;
+import dev.weft.agent.config.ConfigKey;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NodeName;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,10 +39,11 @@ public final class InitCommand extends EnrolCommand {
     @Option(
             names = "--range",
             paramLabel = "A.B.C.D/N",
-            defaultValue = "10.86.0.0/16",
             converter = RangeConverter.class,
-            description = "IPv4 addresses of the mesh (default: ${DEFAULT-VALUE}).")
-    private Ipv4Range range;
+            description = "IPv4 addresses of the mesh (default: 10.86.0.0/16, or the next that is free).")
+    private @Nullable Ipv4Range range;
+
+    private Ipv4Range freeRange = Ipv4Range.DEFAULT;
 
     @Override
     protected void run() {
@@ -50,7 +54,6 @@ public final class InitCommand extends EnrolCommand {
                     "'" + name + "' is not a valid name: 1 to 63 lower-case letters, digits and '-', not at the start"
                             + " or the end");
         }
-        Setup.requireFree(range, config().interfaceName());
         enrolAndStart();
     }
 
@@ -59,13 +62,26 @@ public final class InitCommand extends EnrolCommand {
     }
 
     @Override
+    Map<ConfigKey, Object> avoid(OtherNetworks others) {
+        Map<ConfigKey, Object> settings = super.avoid(others);
+        freeRange = others.range(
+                range,
+                settings.getOrDefault(ConfigKey.INTERFACE, config().interfaceName())
+                        .toString());
+        return settings;
+    }
+
+    @Override
     Enrolled enrol(AgentPaths paths) {
-        return Setup.found(paths, name(), range);
+        return Setup.found(paths, name(), freeRange);
     }
 
     @Override
     String headline(Enrolled enrolled) {
-        return "Founded network " + enrolled.networkName() + " (" + enrolled.networkId() + ").";
+        return "Founded network " + enrolled.networkName() + " (" + enrolled.networkId() + ")"
+                + (range == null && !freeRange.equals(Ipv4Range.DEFAULT)
+                        ? " in " + freeRange + ", since " + Ipv4Range.DEFAULT + " is in use on this machine."
+                        : ".");
     }
 
     @Override

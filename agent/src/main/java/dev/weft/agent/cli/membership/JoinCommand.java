@@ -3,11 +3,14 @@ package dev.weft.agent.cli.membership;
 import dev.weft.agent.AgentPaths;
 import dev.weft.agent.cli.command.Enrolled;
 import dev.weft.agent.cli.command.FormerMembership;
+import dev.weft.agent.cli.command.OtherNetworks;
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.text.HiddenInput;
+import dev.weft.agent.config.ConfigKey;
 import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.ProcessRunner;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -84,6 +87,11 @@ public final class JoinCommand extends EnrolCommand {
         }
         staysMember = FormerMembership.goesOnWith(paths, found);
         return staysMember ? Optional.empty() : FormerMembership.putAsideToJoin(paths, service, found, this::config);
+    }
+
+    @Override
+    Map<ConfigKey, Object> avoid(OtherNetworks others) {
+        return staysMember ? Map.of() : super.avoid(others);
     }
 
     @Override
