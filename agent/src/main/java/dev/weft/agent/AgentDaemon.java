@@ -160,7 +160,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             }
         });
         subscription = controlPlane().subscribe((snapshot, events) -> changed(snapshot));
-        parts.hints().start(() -> show(null));
+        parts.hints().start(controlPlane()::snapshot, () -> unreached, () -> show(null));
         server = AgentServer.start(this, listen);
         every(LOOK_AROUND_SECONDS, this::lookAround);
         every(ADDRESSES_SECONDS, addresses::mayHaveChanged);

@@ -30,6 +30,7 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.planes.PlaneSwitch;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Map;
@@ -183,7 +184,8 @@ public final class AgentLauncher {
                 plane::changeWireguardKey,
                 new PlaneParts(keeper),
                 names(paths, config),
-                new EndpointHints(() -> Enrolment.contacts(paths.stateFolder()), plane::setContacts),
+                new EndpointHints(
+                        () -> Enrolment.contacts(paths.stateFolder()), plane::setContacts, InetAddress::getAllByName),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
                 text -> {
                     hook.writeMetrics(text);

@@ -25,6 +25,7 @@ final class AgentWarnings {
         if (!failure.isEmpty()) {
             warnings.add(new WarningJson(null, null, failure, true));
         }
+        parts.hints().warnings().forEach(text -> warnings.add(new WarningJson(null, null, text)));
         RouteWatch.Result routes = parts.routes().last();
         if (!routes.warning().isEmpty()) {
             warnings.add(new WarningJson(null, null, routes.warning()));

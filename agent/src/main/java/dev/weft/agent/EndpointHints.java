@@ -2,64 +2,170 @@ package dev.weft.agent;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.invite.NamedEndpoint;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Knows endpoints that the members do not announce: those in the tokens that this machine was given. */
+/**
+ * Knows endpoints that are not in the ledger: those in the tokens that this machine was given, and what the members'
+ * DNS names stand for. A name is looked up when it first appears, and again while its member is silent.
+ */
 final class EndpointHints implements AutoCloseable {
-    /** How soon a running agent notices a token that {@code weft join} has stored. */
+    /** How soon a running agent notices a silent member, or a token that {@code weft join} has stored. */
     static final int REFRESH_SECONDS = 5;
 
+    private static final int MAX_WARNINGS = 20;
     private static final Logger LOG = LoggerFactory.getLogger(EndpointHints.class);
 
     private final Supplier<List<Contact>> stored;
-    private final Function<List<Contact>, CompletableFuture<?>> controlPlane;
+    private final Receiver controlPlane;
+    private final NameLookups lookups;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "endpoints");
         thread.setDaemon(true);
         return thread;
     });
-    private volatile List<Contact> contacts = List.of();
+    private volatile Known known = new Known(List.of(), Map.of(), Map.of());
+    private volatile List<String> warnings = List.of();
 
-    /**
-     * Starts nothing yet.
-     *
-     * @param stored reads the contacts from the state folder
-     * @param controlPlane is given the contacts whenever they change
-     */
-    EndpointHints(Supplier<List<Contact>> stored, Function<List<Contact>, CompletableFuture<?>> controlPlane) {
+    /** Is told where else to look for the members' agents. */
+    interface Receiver {
+        CompletableFuture<?> setContacts(List<Contact> stored, Map<NodeId, List<Endpoint>> resolved);
+    }
+
+    /** The contacts from tokens, and the resolved endpoints of agents and of WireGuard. */
+    private record Known(
+            List<Contact> contacts, Map<NodeId, List<Endpoint>> control, Map<NodeId, List<Endpoint>> wireguard) {}
+
+    /** @param stored reads the contacts from the state folder */
+    EndpointHints(Supplier<List<Contact>> stored, Receiver controlPlane, NameLookups.Resolver resolver) {
         this.stored = stored;
         this.controlPlane = controlPlane;
+        this.lookups = new NameLookups(resolver);
     }
 
-    /** @param listener is called when {@link #addTo} may have a new result */
-    void start(Runnable listener) {
-        var unused = worker.scheduleWithFixedDelay(() -> refresh(listener), 0, REFRESH_SECONDS, TimeUnit.SECONDS);
+    /**
+     * Starts to keep the hints up to date.
+     *
+     * @param unreached the members without a working tunnel
+     * @param listener is called when {@link #addTo} may have a new result
+     */
+    void start(Supplier<Snapshot> snapshot, Supplier<Set<NodeId>> unreached, Runnable listener) {
+        Runnable answered = () -> {
+            if (!worker.isShutdown()) {
+                worker.execute(() -> refresh(snapshot.get(), unreached.get(), listener, null));
+            }
+        };
+        var unused = worker.scheduleWithFixedDelay(
+                () -> refresh(snapshot.get(), unreached.get(), listener, answered),
+                0,
+                REFRESH_SECONDS,
+                TimeUnit.SECONDS);
     }
 
-    private void refresh(Runnable listener) {
+    /** The names of silent members that do not resolve. */
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /** @param answered is called after a lookup with a new answer; null to start no lookups */
+    private void refresh(Snapshot snapshot, Set<NodeId> unreached, Runnable listener, @Nullable Runnable answered) {
         try {
-            List<Contact> now = stored.get();
-            if (!now.equals(contacts)) {
-                var unused = controlPlane.apply(now).join();
-                contacts = now;
+            Known now = resolve(stored.get(), snapshot, unreached, answered);
+            if (!now.equals(known)) {
+                var unused =
+                        controlPlane.setContacts(now.contacts(), now.control()).join();
+                known = now;
                 listener.run();
             }
         } catch (RuntimeException e) {
             // For example, root has replaced the file and not yet given it to the service's user.
             LOG.debug("cannot refresh the contacts", e);
         }
+    }
+
+    private Known resolve(
+            List<Contact> contacts, Snapshot snapshot, Set<NodeId> unreached, @Nullable Runnable answered) {
+        View view = snapshot.view();
+        Map<NodeId, List<NamedEndpoint>> names = new TreeMap<>();
+        contacts.forEach(contact -> Optional.ofNullable(contact.name())
+                .ifPresent(name -> names.put(contact.node(), new ArrayList<>(List.of(name)))));
+        Map<NodeId, List<Endpoint>> wireguard = new TreeMap<>();
+        Set<NodeId> answering = new HashSet<>();
+        for (Member member : view.members()) {
+            NodeId id = member.id();
+            if (id.equals(snapshot.self()) || !(member.status().isPresent() || member.status() == MemberStatus.DEAD)) {
+                names.remove(id);
+                continue;
+            }
+            if (member.status() == MemberStatus.ALIVE && !unreached.contains(id)) {
+                answering.add(id);
+            }
+            NamedEndpoint.controlIn(member.services())
+                    .ifPresent(name ->
+                            names.computeIfAbsent(id, same -> new ArrayList<>()).add(name));
+            NamedEndpoint.wireguardIn(member.services()).ifPresent(name -> wireguard.put(id, endpoints(name, view)));
+        }
+        Map<NodeId, List<Endpoint>> control = new TreeMap<>();
+        Set<String> hosts = new HashSet<>();
+        Set<String> failures = new LinkedHashSet<>();
+        names.forEach((id, ofMember) -> {
+            control.put(
+                    id,
+                    ofMember.stream()
+                            .flatMap(name -> endpoints(name, view).stream())
+                            .distinct()
+                            .toList());
+            for (NamedEndpoint name : ofMember) {
+                hosts.add(name.host());
+                Optional<NameLookups.Answer> answer = lookups.answer(name.host());
+                boolean isSilent = !answering.contains(id);
+                if (answered != null && (isSilent || answer.isEmpty())) {
+                    lookups.ask(name.host(), answered);
+                }
+                answer.filter(last -> isSilent && !last.failure().isEmpty())
+                        .ifPresent(last ->
+                                failures.add(view.member(id).map(Member::name).orElse("a member in the token")
+                                        + " is to be found at " + name.host() + ", but that name " + last.failure()
+                                        + ": check its DNS record, and the DNS server of this machine"));
+            }
+        });
+        lookups.forgetAllBut(hosts);
+        warnings = failures.stream().limit(MAX_WARNINGS).toList();
+        return new Known(contacts, control, wireguard);
+    }
+
+    /** An address inside the mesh would send the tunnel through itself. */
+    private List<Endpoint> endpoints(NamedEndpoint name, View view) {
+        return lookups.answer(name.host()).stream()
+                .flatMap(answer -> answer.addresses().stream())
+                .filter(address -> address instanceof Inet4Address ipv4
+                        ? view.networkName().isEmpty() || !view.ipv4Range().contains(ipv4)
+                        : !view.ipv6Range().contains((Inet6Address) address))
+                .map(address -> new Endpoint(address, name.port()))
+                .toList();
     }
 
     /** The snapshot for the data plane, in which members also have the WireGuard endpoints that the hints imply. */
@@ -77,12 +183,16 @@ final class EndpointHints implements AutoCloseable {
     }
 
     private Member addTo(Member member) {
-        List<Endpoint> implied = contacts.stream()
-                .filter(contact -> contact.node().equals(member.id()))
-                .flatMap(contact -> contact.endpoints().stream())
+        Known now = known;
+        List<Endpoint> named = now.wireguard().getOrDefault(member.id(), List.of());
+        Stream<Endpoint> beside = Stream.concat(
+                        now.control().getOrDefault(member.id(), List.of()).stream(),
+                        now.contacts().stream()
+                                .filter(contact -> contact.node().equals(member.id()))
+                                .flatMap(contact -> contact.endpoints().stream()))
                 .filter(control -> isUnannounced(control, member))
-                .map(control -> wireguardBeside(control, member))
-                .toList();
+                .map(control -> wireguardBeside(control, member));
+        List<Endpoint> implied = Stream.concat(named.stream(), beside).toList();
         return implied.isEmpty()
                 ? member
                 : new Member(
@@ -133,6 +243,7 @@ final class EndpointHints implements AutoCloseable {
 
     @Override
     public void close() {
+        lookups.close();
         worker.shutdownNow();
     }
 }

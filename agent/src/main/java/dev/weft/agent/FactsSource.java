@@ -8,6 +8,7 @@ import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -101,6 +102,11 @@ final class FactsSource {
             String passes = passesIpv6 ? Service.IPV4_AND_IPV6 : Service.IPV4_ONLY;
             services.add(new Service(Service.RELAY, config.listenPort(), Map.of(Service.RELAY_PASSES, passes)));
         }
+        PublicEndpoint outer = config.publicEndpoint();
+        if (outer != null && outer.address().isEmpty()) {
+            services.add(NamedEndpoint.service(
+                    outer.host(), outer.wireguardPort(config.listenPort()), outer.controlPort(config.controlPort())));
+        }
         Map<String, String> mesh = ofMesh();
         OPTIONAL.subList(optional, OPTIONAL.size()).forEach(mesh::remove);
         for (int last = optional - 1; last >= 0 && mesh.size() > Service.MAX_ATTRIBUTES; last--) {
@@ -147,12 +153,12 @@ final class FactsSource {
                 config.name(),
                 wireguardKey,
                 endpoints(
-                        configured(config.endpoints(), outer -> outer.wireguard(config.listenPort())),
+                        configured(config.endpoints(), outer -> outer.wireguardPort(config.listenPort())),
                         outside(reach.observed(), localAddresses),
                         announced,
                         config.listenPort()),
                 endpoints(
-                        configured(config.controlEndpoints(), outer -> outer.control(config.controlPort())),
+                        configured(config.controlEndpoints(), outer -> outer.controlPort(config.controlPort())),
                         outside(reach.observedControl(), localAddresses),
                         announced,
                         config.controlPort()),
@@ -162,8 +168,15 @@ final class FactsSource {
                         .toList());
     }
 
-    private List<Endpoint> configured(List<Endpoint> listed, Function<PublicEndpoint, Endpoint> ofPublic) {
-        return Stream.concat(Stream.ofNullable(config.publicEndpoint()).map(ofPublic), listed.stream())
+    private List<Endpoint> configured(List<Endpoint> listed, Function<PublicEndpoint, Integer> port) {
+        return Stream.concat(
+                        Stream.ofNullable(config.publicEndpoint())
+                                .flatMap(outer ->
+                                        outer
+                                                .address()
+                                                .map(address -> new Endpoint(address, port.apply(outer)))
+                                                .stream()),
+                        listed.stream())
                 .toList();
     }
 

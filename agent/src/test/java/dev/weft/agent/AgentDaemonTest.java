@@ -62,7 +62,10 @@ class AgentDaemonTest {
                         this::drawKey,
                         new FakePlaneParts(),
                         new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
-                        new EndpointHints(List::of, CompletableFuture::completedFuture),
+                        new EndpointHints(
+                                List::of,
+                                (stored, resolved) -> CompletableFuture.completedFuture(stored),
+                                host -> new InetAddress[0]),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         text -> {}),
                 "1.2.3",

@@ -70,7 +70,10 @@ class SecretsTest {
                         plane::changeWireguardKey,
                         new FakePlaneParts(),
                         new HostsKeeper(null, state, Clock.system()),
-                        new EndpointHints(List::of, CompletableFuture::completedFuture),
+                        new EndpointHints(
+                                List::of,
+                                (stored, resolved) -> CompletableFuture.completedFuture(stored),
+                                host -> new InetAddress[0]),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         text -> {}),
                 "1.2.3",

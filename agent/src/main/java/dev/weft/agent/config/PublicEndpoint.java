@@ -1,14 +1,17 @@
 package dev.weft.agent.config;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.invite.NamedEndpoint;
 import java.net.InetAddress;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Where a machine behind a NAT or a port forward is reached from outside.
  *
- * @param host an address, without brackets
+ * @param host a DNS name, or an address without brackets
  * @param port the outside port of WireGuard, and the agent's is the next one; 0 if both are the same as inside
  */
 public record PublicEndpoint(String host, int port) {
@@ -38,21 +41,38 @@ public record PublicEndpoint(String host, int port) {
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
         }
-        InetAddress address = Endpoint.parseAddress(host);
+        host = host.toLowerCase(Locale.ROOT);
+        if (NamedEndpoint.isName(host) && !host.equals("localhost")) {
+            return new PublicEndpoint(host, port);
+        }
+        InetAddress address;
+        try {
+            address = Endpoint.parseAddress(host.equals("localhost") ? "127.0.0.1" : host);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "'" + host + "' is neither an IP address nor a host name of at most "
+                            + NamedEndpoint.MAX_HOST_LENGTH + " letters, digits, '-' and '.'",
+                    e);
+        }
         if (address.isAnyLocalAddress() || address.isLoopbackAddress() || address.isMulticastAddress()) {
             throw new IllegalArgumentException("no other machine can reach this one at " + host);
         }
         return new PublicEndpoint(host, port);
     }
 
-    /** Where WireGuard is reached, given the port that it listens on. */
-    public Endpoint wireguard(int listenPort) {
-        return new Endpoint(Endpoint.parseAddress(host), port == 0 ? listenPort : port);
+    /** The host's address; empty if it is a name. */
+    public Optional<InetAddress> address() {
+        return NamedEndpoint.isName(host) ? Optional.empty() : Optional.of(Endpoint.parseAddress(host));
     }
 
-    /** Where the agent is reached, given the port that it listens on. */
-    public Endpoint control(int controlPort) {
-        return new Endpoint(Endpoint.parseAddress(host), port == 0 ? controlPort : port + 1);
+    /** The outside port of WireGuard, given the one that it listens on. */
+    public int wireguardPort(int listenPort) {
+        return port == 0 ? listenPort : port;
+    }
+
+    /** The outside port of the agent, given the one that it listens on. */
+    public int controlPort(int controlPort) {
+        return port == 0 ? controlPort : port + 1;
     }
 
     /** The form that {@link #parse} reads. */

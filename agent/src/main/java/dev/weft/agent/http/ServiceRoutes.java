@@ -5,6 +5,7 @@ import dev.weft.agent.http.json.ServiceJson;
 import dev.weft.agent.http.json.ServiceRequestJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.controlplane.Service;
+import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
@@ -66,7 +67,11 @@ final class ServiceRoutes {
             throw new Problem(409, "'" + name + "' is announced by the agent itself: choose another name");
         }
         if (AgentNode.FOLLOWING_SETTINGS.contains(name)) {
-            String setting = name.equals(Service.RELAY) ? "relay" : "metricsPort";
+            String setting = switch (name) {
+                case Service.RELAY -> "relay";
+                case NamedEndpoint.SERVICE -> "publicEndpoint";
+                default -> "metricsPort";
+            };
             throw new Problem(409, "'" + name + "' follows the setting " + setting + " and nothing else");
         }
         return name;

@@ -70,6 +70,30 @@ class PublicEndpointLabTest {
         lab.awaitPing();
     }
 
+    @Test
+    void aNameIsLookedUpAgainWhenTheFounderGetsAnotherAddress() {
+        ForwardedLab lab = up("named", 4000);
+        lab.nat.run(LAPTOP, "sh", "-ec", "echo 'hosts: files' >/etc/nsswitch.conf");
+        lab.weft(FOUNDER, "init", "--endpoint", "Home.test:4000");
+        lab.nat.lab.start(List.of(FOUNDER));
+        LabTool.Outcome invite = lab.weft(FOUNDER, "invite");
+        assertThat(invite.output()).startsWith("weft3-");
+        assertThat(invite.errors()).doesNotContain("local network");
+        lab.weft(LAPTOP, "join", invite.output().strip());
+        lab.nat.lab.start(List.of(LAPTOP));
+        lab.awaitStatus(LAPTOP, "home.test, but that name does not resolve");
+
+        lab.nat.run(LAPTOP, "sh", "-ec", "echo '" + NatLab.WAN_A + " home.test' >>/etc/hosts");
+        lab.awaitPing();
+
+        // Only the announcement can supply the name from here on.
+        lab.nat.run(LAPTOP, "sed", "-i", "s/home.test:4001/192.168.7.2:4001/", "/var/lib/weft/weft/network.json");
+        lab.renumber(NatLab.WAN_A, NEW_WAN);
+        assertThat(lab.nat.pings(LAPTOP, FOUNDER)).isFalse();
+        lab.nat.run(LAPTOP, "sed", "-i", "s/.* home.test/" + NEW_WAN + " home.test/", "/etc/hosts");
+        lab.awaitPing();
+    }
+
     private static String token(ForwardedLab lab, String endpoint) {
         return lab.weft(FOUNDER, "invite", "--endpoint", endpoint).output().strip();
     }

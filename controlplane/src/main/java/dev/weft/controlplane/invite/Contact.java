@@ -12,6 +12,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member that a joining node can contact first.
@@ -19,8 +20,13 @@ import java.util.stream.Stream;
  * @param node the member
  * @param controlKey the X25519 key that datagrams to it are sealed for
  * @param endpoints where its control plane may be reached; at most {@link #MAX_ENDPOINTS}
+ * @param name the same by a DNS name; null if it has none
  */
-public record Contact(NodeId node, PublicKey32 controlKey, List<Endpoint> endpoints) {
+public record Contact(
+        NodeId node,
+        PublicKey32 controlKey,
+        List<Endpoint> endpoints,
+        @Nullable NamedEndpoint name) {
     public static final int MAX_ENDPOINTS = 8;
 
     public Contact {
@@ -28,6 +34,16 @@ public record Contact(NodeId node, PublicKey32 controlKey, List<Endpoint> endpoi
         if (endpoints.size() > MAX_ENDPOINTS) {
             throw new IllegalArgumentException("more than " + MAX_ENDPOINTS + " endpoints");
         }
+    }
+
+    /** Creates a contact without a DNS name. */
+    public Contact(NodeId node, PublicKey32 controlKey, List<Endpoint> endpoints) {
+        this(node, controlKey, endpoints, null);
+    }
+
+    /** Returns a copy with another DNS name, or with none if it is null. */
+    public Contact named(@Nullable NamedEndpoint other) {
+        return new Contact(node, controlKey, endpoints, other);
     }
 
     /** Returns a copy that tries these endpoints first. */
@@ -38,7 +54,8 @@ public record Contact(NodeId node, PublicKey32 controlKey, List<Endpoint> endpoi
                 Stream.concat(first.stream(), endpoints.stream())
                         .distinct()
                         .limit(MAX_ENDPOINTS)
-                        .toList());
+                        .toList(),
+                name);
     }
 
     /** Whether the internet does not route to this endpoint: RFC 1918, 4193 and 6598, link-local and loopback. */
@@ -56,19 +73,34 @@ public record Contact(NodeId node, PublicKey32 controlKey, List<Endpoint> endpoi
 
     /** Writes the fields as one array. */
     public void encode(CborWriter writer) {
-        writer.array(3).bytes(node.toBytes()).bytes(controlKey.toBytes());
+        writer.array(name == null ? 3 : 4).bytes(node.toBytes()).bytes(controlKey.toBytes());
         encodeEndpoints(writer, endpoints);
+        if (name != null) {
+            writer.array(2).text(name.host()).number(name.port()).end();
+        }
         writer.end();
     }
 
     /** Reads what {@link #encode} wrote. */
     public static Contact decode(CborReader reader) throws MalformedException {
-        reader.array(3);
+        boolean hasName = reader.array(3, 4) == 4;
         NodeId node = NodeId.fromBytes(reader.bytes(NodeId.BYTES));
         PublicKey32 controlKey = PublicKey32.fromBytes(reader.bytes(PublicKey32.BYTES));
         List<Endpoint> endpoints = decodeEndpoints(reader, MAX_ENDPOINTS);
+        NamedEndpoint name = hasName ? decodeName(reader) : null;
         reader.end();
-        return new Contact(node, controlKey, endpoints);
+        return new Contact(node, controlKey, endpoints, name);
+    }
+
+    private static NamedEndpoint decodeName(CborReader reader) throws MalformedException {
+        reader.array(2);
+        String host = reader.text(NamedEndpoint.MAX_HOST_LENGTH);
+        int port = (int) reader.number(1, 65535);
+        reader.end();
+        if (!NamedEndpoint.isName(host)) {
+            throw new MalformedException("the invite token has an invalid host name");
+        }
+        return new NamedEndpoint(host, port);
     }
 
     /** Writes endpoints as an array of {@code [address, port]}. */

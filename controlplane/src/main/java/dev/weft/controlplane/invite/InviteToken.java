@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The secret that a user gives to a joining machine: the invite, its private key, and the members to contact first. A
- * token that names a coordinator has a different prefix, so that older agents reject it rather than misread it.
+ * token that names a coordinator or a host has a different prefix, so that older agents reject it rather than misread
+ * it.
  *
  * @param invite the signed invite
  * @param key the invite's private key
@@ -32,6 +34,7 @@ public record InviteToken(
 
     private static final String PREFIX = "weft1-";
     private static final String PREFIX_WITH_COORDINATOR = "weft2-";
+    private static final String PREFIX_WITH_NAMES = "weft3-";
     private static final int CHECKSUM_BYTES = 4;
 
     public InviteToken {
@@ -52,14 +55,22 @@ public record InviteToken(
     }
 
     /**
-     * The one-line form: {@code weft1-}, or {@code weft2-} with a coordinator, and base64url of fields and checksum.
+     * The one-line form: {@code weft1-}, {@code weft2-} with a coordinator or {@code weft3-} with DNS names, and
+     * base64url of fields and checksum.
      */
     public String toText() {
         byte[] fields = encode(this);
         byte[] checksum = Hashes.sha256(fields);
         byte[] all = Arrays.copyOf(fields, fields.length + CHECKSUM_BYTES);
         System.arraycopy(checksum, 0, all, fields.length, CHECKSUM_BYTES);
-        return text(coordinator == null ? PREFIX : PREFIX_WITH_COORDINATOR, all);
+        return text(prefix(), all);
+    }
+
+    private String prefix() {
+        if (contacts.stream().anyMatch(contact -> contact.name() != null)) {
+            return PREFIX_WITH_NAMES;
+        }
+        return coordinator == null ? PREFIX : PREFIX_WITH_COORDINATOR;
     }
 
     private static String text(String prefix, byte[] all) {
@@ -73,12 +84,11 @@ public record InviteToken(
      */
     public static InviteToken parse(String text, Crypto crypto) throws MalformedException {
         String line = text.strip();
-        boolean hasCoordinator = line.startsWith(PREFIX_WITH_COORDINATOR);
-        String prefix = hasCoordinator ? PREFIX_WITH_COORDINATOR : PREFIX;
-        if (!line.startsWith(prefix)) {
-            throw new MalformedException(
-                    "this is not an invite token: a token starts with " + PREFIX + " or " + PREFIX_WITH_COORDINATOR);
-        }
+        String prefix = Stream.of(PREFIX, PREFIX_WITH_COORDINATOR, PREFIX_WITH_NAMES)
+                .filter(line::startsWith)
+                .findFirst()
+                .orElseThrow(() -> new MalformedException("this is not an invite token: a token starts with " + PREFIX
+                        + ", " + PREFIX_WITH_COORDINATOR + " or " + PREFIX_WITH_NAMES));
         if (line.length() > MAX_TEXT_LENGTH) {
             throw new MalformedException("this is not an invite token: it is too long");
         }
@@ -96,8 +106,9 @@ public record InviteToken(
             throw new MalformedException(
                     "the invite token is damaged or cut off: copy it again, whole and in one line");
         }
-        InviteToken token = CborReader.read(fields, reader -> decode(reader, hasCoordinator), InviteToken::encode);
-        if (!token.invite.hasValidSignature(crypto)
+        InviteToken token = CborReader.read(fields, InviteToken::decode, InviteToken::encode);
+        if (!token.prefix().equals(prefix)
+                || !token.invite.hasValidSignature(crypto)
                 || !crypto.signingPublicKey(token.key).equals(token.invite.inviteKey())) {
             throw new MalformedException("the invite token was altered: ask for a new one");
         }
@@ -119,8 +130,8 @@ public record InviteToken(
         });
     }
 
-    private static InviteToken decode(CborReader reader, boolean hasCoordinator) throws MalformedException {
-        reader.array(hasCoordinator ? 4 : 3);
+    private static InviteToken decode(CborReader reader) throws MalformedException {
+        boolean hasCoordinator = reader.array(3, 4) == 4;
         Invite invite = Invite.decode(reader);
         PrivateKey32 key = PrivateKey32.fromBytes(reader.bytes(PrivateKey32.BYTES));
         int size = reader.array(1, MAX_CONTACTS);

@@ -4,6 +4,7 @@ import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
@@ -298,9 +299,23 @@ public final class NodePlane implements ControlPlane {
         return submit(now -> reader.apply(core.ledger()));
     }
 
-    /** Replaces the members that are looked for at other endpoints than those in the ledger. */
-    public CompletableFuture<List<Contact>> setContacts(List<Contact> contacts) {
+    /**
+     * Replaces the members that are looked for at other endpoints than those in the ledger.
+     *
+     * @param stored from tokens
+     * @param resolved what the DNS names of these contacts, and of any other members, stand for
+     */
+    public CompletableFuture<List<Contact>> setContacts(List<Contact> stored, Map<NodeId, List<Endpoint>> resolved) {
         return submit(now -> {
+            Map<NodeId, Contact> all = new LinkedHashMap<>();
+            stored.forEach(contact -> all.put(contact.node(), contact));
+            resolved.forEach((node, endpoints) -> {
+                core.ledger()
+                        .record(node)
+                        .ifPresent(record -> all.putIfAbsent(node, new Contact(node, record.controlKey(), List.of())));
+                all.computeIfPresent(node, (same, contact) -> contact.preferring(endpoints));
+            });
+            List<Contact> contacts = List.copyOf(all.values());
             core.setContacts(contacts, now);
             return contacts;
         });

@@ -12,6 +12,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.invite.NamedEndpoint;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -158,8 +159,8 @@ final class StateFolder implements AutoCloseable {
                         .map(contact -> new NetworkFile.ContactFile(
                                 contact.node().toString(),
                                 contact.controlKey().toString(),
-                                contact.endpoints().stream()
-                                        .map(Endpoint::toString)
+                                Stream.concat(Stream.ofNullable(contact.name()), contact.endpoints().stream())
+                                        .map(Object::toString)
                                         .toList()))
                         .toList());
         try {
@@ -194,8 +195,14 @@ final class StateFolder implements AutoCloseable {
                                     NodeId.parse(contact.node()),
                                     PublicKey32.parse(contact.controlKey()),
                                     contact.endpoints().stream()
+                                            .filter(text ->
+                                                    NamedEndpoint.parse(text).isEmpty())
                                             .map(Endpoint::parse)
-                                            .toList()))
+                                            .toList(),
+                                    contact.endpoints().stream()
+                                            .flatMap(text -> NamedEndpoint.parse(text).stream())
+                                            .findFirst()
+                                            .orElse(null)))
                             .toList());
         } catch (IOException | IllegalArgumentException e) {
             throw new StoreException(

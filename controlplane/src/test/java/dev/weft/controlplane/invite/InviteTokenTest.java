@@ -60,6 +60,22 @@ class InviteTokenTest {
     }
 
     @Test
+    void namesAreReadBackUnderAPrefixOfTheirOwn() throws MalformedException {
+        NamedEndpoint name = new NamedEndpoint("h".repeat(63) + "." + "o".repeat(62) + ".", 51821);
+        InviteToken named = new InviteToken(
+                invite,
+                inviteKey,
+                contacts(4, Contact.MAX_ENDPOINTS).stream()
+                        .map(contact -> contact.named(name))
+                        .toList());
+        for (InviteToken token : List.of(named, named.with(new NamedCoordinator("h".repeat(253) + ":51825", "k")))) {
+            assertThat(token.toText()).startsWith("weft3-");
+            assertThat(InviteToken.parse(token.toText(), CRYPTO)).isEqualTo(token);
+            assertRefused(token.toText().replace("weft3-", "weft1-"), "called one without names");
+        }
+    }
+
+    @Test
     void everyAlteredCharacterIsNoticed() {
         everyAlteredCharacterIsNoticed(new InviteToken(invite, inviteKey, contacts(1, 1)).toText());
         everyAlteredCharacterIsNoticed(new InviteToken(invite, inviteKey, contacts(1, 0))

@@ -6,6 +6,7 @@ import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.program.command.CliException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,13 @@ final class TokenReach {
     static String through(String text, PublicEndpoint outside, int controlPort) {
         InviteToken token = parse(text);
         List<Contact> contacts = new ArrayList<>(token.contacts());
-        contacts.set(0, contacts.get(0).preferring(List.of(outside.control(controlPort))));
+        Contact inviter = contacts.get(0);
+        int port = outside.controlPort(controlPort);
+        contacts.set(
+                0,
+                outside.address()
+                        .map(address -> inviter.preferring(List.of(new Endpoint(address, port))))
+                        .orElseGet(() -> inviter.named(new NamedEndpoint(outside.host(), port))));
         return new InviteToken(token.invite(), token.key(), contacts, token.coordinator()).toText();
     }
 
@@ -30,6 +37,7 @@ final class TokenReach {
                 .flatMap(contact -> contact.endpoints().stream())
                 .toList();
         if (token.coordinator() != null
+                || token.contacts().stream().anyMatch(contact -> contact.name() != null)
                 || endpoints.isEmpty()
                 || !endpoints.stream().allMatch(Contact::isPrivate)) {
             return Optional.empty();

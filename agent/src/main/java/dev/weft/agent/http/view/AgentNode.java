@@ -14,6 +14,7 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.invite.NamedEndpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,7 @@ public interface AgentNode {
     String METRICS_SERVICE = "weft-metrics";
 
     /** Services that are derived from the settings and cannot be announced any other way. */
-    Set<String> FOLLOWING_SETTINGS = Set.of(METRICS_SERVICE, Service.RELAY, Service.MESH);
+    Set<String> FOLLOWING_SETTINGS = Set.of(METRICS_SERVICE, Service.RELAY, Service.MESH, NamedEndpoint.SERVICE);
 
     String version();
 

@@ -80,6 +80,7 @@ class OfflineCommandsTest {
         "init --endpoint 203.0.113.7:65535, the agent at the next one",
         "init --endpoint https://203.0.113.7/, leave out the part with '/'",
         "invite --endpoint 127.0.0.1, no other machine can reach",
+        "init --endpoint 203.0.113.777, neither an IP address nor a host name",
         "invite --uses many, --uses",
         "invite --valid 1y, not a duration",
         "join, give a token",

@@ -11,6 +11,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.InviteToken;
+import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Issues invites. */
 public final class Inviter {
@@ -84,14 +86,20 @@ public final class Inviter {
         List<NodeId> others = new ArrayList<>(members.present());
         Shuffle.inPlace(others, random);
         List<Contact> contacts = new ArrayList<>();
-        contacts.add(new Contact(self, own.controlKey(), ownEndpoints(own)));
+        contacts.add(new Contact(self, own.controlKey(), ownEndpoints(own), nameOf(own)));
         others.stream()
                 .flatMap(other -> ledger.record(other).stream())
                 .filter(record -> !record.controlEndpoints().isEmpty())
                 .limit(InviteToken.MAX_CONTACTS - 1L)
-                .forEach(record ->
-                        contacts.add(new Contact(record.id(), record.controlKey(), record.controlEndpoints())));
+                .forEach(record -> contacts.add(
+                        new Contact(record.id(), record.controlKey(), record.controlEndpoints(), nameOf(record))));
         return contacts;
+    }
+
+    private static @Nullable NamedEndpoint nameOf(NodeRecord record) {
+        return record.announced()
+                .flatMap(announced -> NamedEndpoint.controlIn(announced.services()))
+                .orElse(null);
     }
 
     /** The endpoints in this node's record may have been announced by a clone. */

@@ -13,6 +13,9 @@ import java.util.Optional;
 
 /** A peer's key and endpoints from the ledger or the token, available before any contact with it. */
 public record PeerDirectory(Ledger ledger, Map<NodeId, Contact> contacts) {
+    /** A name may have an IPv4 and an IPv6 address. */
+    private static final int MAX_EARLY = 2;
+
     /** The key that datagrams to and from the node are sealed with; empty for a stranger. */
     public Optional<PublicKey32> controlKeyOf(NodeId node) {
         Optional<PublicKey32> known = ledger.record(node).map(NodeRecord::controlKey);
@@ -27,7 +30,13 @@ public record PeerDirectory(Ledger ledger, Map<NodeId, Contact> contacts) {
                 ledger.record(node).map(NodeRecord::controlEndpoints).orElse(List.of()));
         Contact contact = contacts.get(node);
         if (contact != null) {
-            known.addAll(contact.endpoints());
+            List<Endpoint> further = contact.endpoints().stream()
+                    .filter(endpoint -> !known.contains(endpoint))
+                    .toList();
+            // Only the first few are tried every time, and the node may have moved from all that it announces.
+            int early = Math.min(MAX_EARLY, further.size());
+            known.addAll(Math.min(known.size(), AddressBook.MAX_ADDRESSES - 1 - MAX_EARLY), further.subList(0, early));
+            known.addAll(further.subList(early, further.size()));
         }
         return known;
     }
