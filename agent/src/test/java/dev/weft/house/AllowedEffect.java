@@ -48,6 +48,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.FILE, "controlplane.identity.SecretFiles", "key files, written atomically"),
             allow(Effect.FILE, "controlplane.nodeplane.StateFolder", "one node's folder and its lock"),
             allow(Effect.SOCKET, "controlplane.nodeplane.UdpSockets", "the one UDP port of the control plane"),
+            allow(Effect.SOCKET, "controlplane.udp.AddressSockets", "the same ports, for one local address each"),
             allow(Effect.SOCKET, "controlplane.nodeplane.ConnectedSockets", "the same port, for one peer each"),
             allow(Effect.THREAD, "controlplane.nodeplane.EventLoop", "the one thread that drives the core"),
             allow(Effect.CLOCK, "controlplane.time.SystemTime", "the time that the cores are given"),

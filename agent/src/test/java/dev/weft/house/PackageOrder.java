@@ -18,6 +18,7 @@ public final class PackageOrder {
     static final List<String> PACKAGES = List.of(
             "controlplane.encoding",
             "controlplane.time",
+            "controlplane.udp",
             "controlplane.identity",
             "controlplane.feed",
             "controlplane",
