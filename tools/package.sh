@@ -5,7 +5,7 @@ source "$root/tools/native.sh"
 
 packages=target/packages
 
-# One that grows with each commit: 0.1.0~git20261219181500.04f476e2. A clone asks git; an archive has the commit's time and
+# One that grows with each commit: 0.3.0~git20261219181500.04f476e2. A clone asks git; an archive has the commit's time and
 # hash written into packaging/version. What is changed since then adds its own time.
 package_version() { # prints: version, seconds since 1970
     local base seconds hash changed
