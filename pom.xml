@@ -165,6 +165,27 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.5.1</version>
+          <executions>
+            <execution>
+              <!-- The notices of the bundled libraries, whose own files of that kind would overwrite each other in one jar. -->
+              <id>notices</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>exec</goal>
+              </goals>
+              <configuration>
+                <executable>${java.home}/bin/java</executable>
+                <arguments>
+                  <argument>-XX:TieredStopAtLevel=1</argument>
+                  <argument>${project.basedir}/../packaging/notices/Notices.java</argument>
+                  <argument>${project.basedir}/..</argument>
+                  <argument>${settings.localRepository}</argument>
+                  <classpath/>
+                  <argument>${project.build.outputDirectory}/META-INF</argument>
+                </arguments>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-clean-plugin</artifactId>

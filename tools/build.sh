@@ -2,7 +2,7 @@
 # Builds the jars when their sources have changed.
 
 quick_starts=true # false for those who only want the jars
-sources=(pom.xml .mvn controlplane program agent messaging-app)
+sources=(pom.xml .mvn controlplane program agent messaging-app LICENSE packaging/notices)
 
 sources_hash() {
     find "${sources[@]}" \( -name target -o -path '*/src/test' \) -prune -o -type f -print0 |

@@ -31,7 +31,7 @@ package_version() { # prints: version, seconds since 1970
 
 require_packaging_tools() { # further ones, as command:package
     local missing=() pair
-    for pair in dh:debhelper zip:zip dpkg-buildpackage:dpkg-dev "$@"; do
+    for pair in dh:debhelper zip:zip unzip:unzip dpkg-buildpackage:dpkg-dev "$@"; do
         command -v "${pair%%:*}" >/dev/null || missing+=("${pair#*:}")
     done
     ((${#missing[@]} == 0)) || install_programs "${missing[@]}"
@@ -55,6 +55,19 @@ tell_version() { # version, seconds, the stage
     sed -i "1s/\"weft [^\"]*\"\$/\"weft ${1//-/\\\\-}\"/" "$3"/man/*/*.1
 }
 
+libraries_of() { # jar; prints group, artifact, version, licence, SHA-256 and authors, separated by tabs
+    unzip -p "$1" META-INF/libraries.tsv
+}
+
+describe_licences() { # package, the stage
+    local jar=$2/$1.jar
+    mkdir -p "$2/notices/$1"
+    unzip -p "$jar" META-INF/THIRD-PARTY-NOTICES.txt >"$2/notices/$1/THIRD-PARTY-NOTICES.txt" &&
+        echo "notices/$1/THIRD-PARTY-NOTICES.txt" >"$2/debian/$1.docs" &&
+        libraries_of "$jar" | awk -F '\t' '{ printf "  %s:%s:%s\n      %s, by %s\n", $1, $2, $3, $4, $6 }' |
+        cat packaging/debian/copyright - >"$2/debian/$1.copyright"
+}
+
 lay_out() { # version, seconds: everything that the packages hold, beside their description
     local stage=$packages/stage manual=agent/target/manual each
     rm -rf "$packages"
@@ -63,6 +76,7 @@ lay_out() { # version, seconds: everything that the packages hold, beside their 
     for each in weft weft-chat; do # beside the jar is enough
         native "$root/$stage/$each.jar" "$root/$stage/$each.native"
         (cd "$stage" && zip -qd "$each.jar" '*.so')
+        describe_licences "$each" "$stage" || return
     done
     sed -i '1{/^#!/d}' "$stage"/completion/weft{,-chat} # they are read, not run
     cp "$manual"/man/weft*.1 "$stage/man/weft"
@@ -80,7 +94,7 @@ TEXT
 }
 
 pack() { # version, seconds
-    lay_out "$1" "$2"
+    lay_out "$1" "$2" || return
     (cd "$packages/stage" && SOURCE_DATE_EPOCH=$2 dpkg-buildpackage --build=binary --unsigned-changes --no-check-builddeps)
 }
 
