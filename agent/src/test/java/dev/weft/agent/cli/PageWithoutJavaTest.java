@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -23,6 +25,7 @@ class PageWithoutJavaTest {
     private static final String JAVA = "java\n";
 
     private final FakeAgentNode agent = new FakeAgentNode();
+    private final Map<String, String> environment = new HashMap<>();
     private final Path folder;
     private final Path socket;
 
@@ -45,6 +48,8 @@ class PageWithoutJavaTest {
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("WEFT_SOCKET", socket.toString());
         builder.environment().put("WEFT_JAVA", folder.resolve("java").toString());
+        builder.environment().keySet().removeIf(name -> name.startsWith("LC_"));
+        builder.environment().putAll(environment);
         Process process = builder.start();
         assertThat(process.waitFor(50, TimeUnit.SECONDS)).isTrue();
         return Files.readString(output);
@@ -64,6 +69,22 @@ class PageWithoutJavaTest {
     @ValueSource(strings = {"plan", "status --watch", "members --jso", "--instance ../run status", "--instance status"})
     void theRestIsJavas(String words) throws Exception {
         assertThat(launched(words.split(" "))).isEqualTo(JAVA);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LANG", "LC_TIME"})
+    void aLocaleThatIsNotInstalledCausesNoWarning(String variable) throws Exception {
+        environment.put(variable, "xx_XX.UTF-8");
+
+        assertThat(launched("members")).isEqualTo(CommandRun.in(folder, "members").out());
+    }
+
+    @Test
+    void javaStillReadsUtf8WhereTheLocaleIsNotInstalled() throws Exception {
+        Files.writeString(folder.resolve("java"), "#!/bin/sh\nlocale charmap\n");
+        environment.put("LANG", "xx_XX.UTF-8");
+
+        assertThat(launched("plan")).isEqualTo("UTF-8\n");
     }
 
     @Test
