@@ -9,7 +9,7 @@ ansible() { # a package to test with, instead of a new one
     if [[ -n $package ]]; then
         package=$(cd "$caller" && realpath -e -- "$package") || fail "there is no package $1"
     fi
-    require_base
+    require_fresh_systems
     for pair in ansible-playbook:ansible-core ansible-lint:ansible-lint ssh:openssh-client dpkg-scanpackages:dpkg-dev; do
         command -v "${pair%%:*}" >/dev/null || missing+=("${pair#*:}")
     done

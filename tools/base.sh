@@ -3,21 +3,89 @@
 
 base_packages=systemd,systemd-sysv,dbus,udev,procps,iproute2,iputils-ping,nftables,kmod,wireguard-tools,wireguard-go,libsodium23,openjdk-17-jre-headless,netbase,man-db,bash-completion,zsh,fish,openssh-server,python3,python3-apt,sudo
 
-# Sets base: a folder to read only, made once; each container gets a fresh layer over it.
-require_base() {
-    local missing=() pair
-    base=target/container/base
-    require_lab_tools
+fresh_packages=systemd,systemd-sysv,dbus,udev,procps,iproute2,iputils-ping,kmod,netbase,openssh-server,python3,python3-apt,sudo
+systems=target/container
+
+# Makes $systems/NAME: a folder to read only, made once; each container gets a fresh layer over it.
+require_system() { # name, Debian's suite, packages
+    local missing=() pair folder=$systems/$1
     for pair in debootstrap:debootstrap systemd-nspawn:systemd-container pgrep:procps; do
         command -v "${pair%%:*}" >/dev/null || missing+=("${pair#*:}")
     done
     ((${#missing[@]} == 0)) || install_programs "${missing[@]}"
-    [[ ! -f $base.done || $(<"$base.done") != "$base_packages" ]] || return 0
+    [[ ! -f $folder.done || $(<"$folder.done") != "$3" ]] || return 0
     [[ $root != *[[:space:]]* ]] ||
         fail "debootstrap, which makes the containers, fails in a path with a blank" "move this clone to a path without one"
-    as_root rm -rf "$base"
-    mkdir -p target/container
-    step "Making a small Debian for the containers (some minutes, once)" debootstrap "is this machine online?" \
-        as_root debootstrap --variant=minbase --include="$base_packages" bookworm "$base"
-    printf '%s\n' "$base_packages" >"$base.done"
+    as_root rm -rf "$folder" "$folder.mirror"
+    mkdir -p "$systems"
+    step "Making a small Debian ($2) for the containers (some minutes, once)" debootstrap "is this machine online?" \
+        as_root debootstrap --variant=minbase --include="$3" "$2" "$folder"
+    printf '%s\n' "$3" >"$folder.done"
+}
+
+# Sets base: a Debian 12 that has everything Weft depends on.
+require_base() {
+    base=$systems/base
+    require_lab_tools
+    require_system base bookworm "$base_packages"
+}
+
+# The oldest and the newest Debian that Weft supports, as a provider hands them over: without Java, WireGuard or gpg. Containers are
+# offline, so each system has a mirror beside it with the packages that Weft needs.
+require_fresh_systems() {
+    local suite
+    require_base
+    command -v dpkg-scanpackages >/dev/null || install_programs dpkg-dev
+    command -v patchelf >/dev/null || install_programs patchelf
+    for suite in bullseye trixie; do
+        require_system "$suite" "$suite" "$fresh_packages"
+        [[ -f $systems/$suite.mirror/Packages ]] ||
+            step "Fetching what Weft needs on $suite" mirror "is this machine online?" make_mirror "$suite"
+    done
+}
+
+make_mirror() { # suite
+    local system=$root/$systems/$1 mirror=$root/$systems/$1.mirror wanted=(default-jre-headless libsodium23 nftables wireguard-tools)
+    rm -rf "$mirror"
+    mkdir -p "$mirror"
+    if [[ $1 == bullseye ]]; then
+        wanted+=(openjdk-17-jre-headless)
+        backport_wireguard_go "$mirror" || return
+    else
+        wanted+=(wireguard-go)
+    fi
+    download_for "$system" "$mirror" "$1" install "${wanted[@]}" &&
+        (cd "$mirror" && dpkg-scanpackages . >Packages.new && mv Packages.new Packages)
+}
+
+# Downloads what an apt command would install on a system, and leaves that system as it is.
+download_for() { # system, folder for the packages, suites, apt's command…
+    local system=$1 folder=$2 suites=$3 keys=$1/usr/share/keyrings/debian-archive-keyring.gpg mirror suite options code=0
+    shift 3
+    read -r _ mirror _ <"$system/etc/apt/sources.list"
+    mkdir -p "$folder"/apt/{lists,archives}/partial
+    for suite in $suites; do
+        printf 'deb [signed-by=%s] %s %s main\n' "$keys" "$mirror$([[ $suite != *-security ]] || echo -security)" "$suite"
+    done >"$folder/apt/sources.list"
+    options=(-o "Dir::Etc::SourceList=$folder/apt/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State=$folder/apt"
+        -o "Dir::State::status=$system/var/lib/dpkg/status" -o "Dir::Cache=$folder/apt" -o Debug::NoLocking=true
+        -o "APT::Sandbox::User=$(id -un)" -o Acquire::Languages=none)
+    timeout 120 apt-get "${options[@]}" --error-on=any update &&
+        timeout 300 apt-get "${options[@]}" --yes --download-only --no-install-recommends "$@" &&
+        find "$folder/apt/archives" -maxdepth 1 -name '*.deb' -exec mv -t "$folder" {} + || code=$?
+    rm -rf "$folder/apt"
+    return "$code"
+}
+
+# Debian 11 relies on its kernel's WireGuard, which this machine may lack. Debian 12's wireguard-go runs there with its own libc.
+backport_wireguard_go() { # folder for the package
+    local tree=$1/tree loader own=/usr/lib/wireguard-go
+    loader=$(patchelf --print-interpreter "$base/usr/bin/wireguard-go") &&
+        command install -D "$base/usr/bin/wireguard-go" "$tree/usr/bin/wireguard-go" &&
+        command install -D -t "$tree$own" "$base"/usr/lib/*-linux-*/{libc.so.6,"${loader##*/}"} &&
+        patchelf --set-interpreter "$own/${loader##*/}" --set-rpath "$own" "$tree/usr/bin/wireguard-go" &&
+        command install -d -m 755 "$tree/DEBIAN" &&
+        printf 'Package: wireguard-go\nVersion: 0\nArchitecture: all\nMaintainer: Weft\nDescription: for tests\n' >"$tree/DEBIAN/control" &&
+        dpkg-deb --root-owner-group -Zgzip --build "$tree" "$1" &&
+        rm -r "$tree"
 }

@@ -48,24 +48,11 @@ upgrades() { # the package to begin with, or nothing: what the container install
 # The container has the Java of Debian's last point release; a newer one is among the security updates. Where there is none, or
 # it cannot be fetched, the container installs its own version again.
 newer_java() { # the container's base
-    local base folder=$root/$packages/upgrades/java keys mirror suite options
-    base=$(realpath "$1")
-    keys=$base/usr/share/keyrings/debian-archive-keyring.gpg
-    read -r _ mirror suite _ <"$base/etc/apt/sources.list"
-    mkdir -p "$folder"/apt/{lists,archives}/partial
-    printf 'deb [signed-by=%s] %s %s main\n' "$keys" "$mirror" "$suite" "$keys" "$mirror-security" "$suite-security" \
-        >"$folder/apt/sources.list"
-    options=(-o "Dir::Etc::SourceList=$folder/apt/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State=$folder/apt"
-        -o "Dir::State::status=$base/var/lib/dpkg/status" -o "Dir::Cache=$folder/apt" -o Debug::NoLocking=true
-        -o "APT::Sandbox::User=$(id -un)" -o Acquire::Languages=none)
-    if timeout 120 apt-get "${options[@]}" update &&
-        timeout 300 apt-get "${options[@]}" --yes --download-only --no-install-recommends install openjdk-17-jre-headless &&
-        compgen -G "$folder/apt/archives/openjdk-17-jre-headless_*.deb"; then
-        mv "$folder"/apt/archives/*.deb "$folder"
-    else
-        cp "$base"/var/cache/apt/archives/openjdk-17-jre-headless_*.deb "$folder"
+    local folder=$root/$packages/upgrades/java
+    if ! download_for "$root/$1" "$folder" "bookworm bookworm-security" install openjdk-17-jre-headless ||
+        ! compgen -G "$folder/openjdk-17-jre-headless_*.deb"; then
+        cp "$1"/var/cache/apt/archives/openjdk-17-jre-headless_*.deb "$folder"
     fi
-    rm -rf "$folder/apt"
 }
 
 repack() { # package, what its version and file are called, folder, a file to leave out

@@ -30,14 +30,24 @@ begin_machines() { # the small Debian, an empty folder
     ip link set cable up
 }
 
-make_machine() { # name: its disk, with nothing on it but Debian
-    local place=$machines/$1
+# Serves the mirrors of the fresh systems, which lie beside the small Debian.
+serve_mirrors() {
+    python3 -m http.server --bind 198.18.0.1 --directory "${machines_base%/*}" 8001 >/dev/null 2>&1 &
+}
+
+make_machine() { # name, the suite of a fresh system or nothing: its disk, with nothing on it but Debian
+    local place=$machines/$1 system=$machines_base
+    [[ -z ${2:-} ]] || system=${machines_base%/*}/$2
     mkdir -p "$place/upper" "$place/work" "$place/root"
-    mount -t overlay overlay -o "lowerdir=$machines_base,upperdir=$place/upper,workdir=$place/work" "$place/root"
+    mount -t overlay overlay -o "lowerdir=$system,upperdir=$place/upper,workdir=$place/work" "$place/root"
     : >"$place/root/etc/machine-id"
     echo "$1" >"$place/root/etc/hostname"
     printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$1" >"$place/root/etc/hosts"
     rm -f "$place/root"/etc/systemd/system/timers.target.wants/* # apt's would hold its lock
+    if [[ -n ${2:-} ]]; then
+        rm -rf "$place/root"/var/lib/apt/lists/*
+        echo "deb [trusted=yes] http://198.18.0.1:8001/$2.mirror ./" >"$place/root/etc/apt/sources.list"
+    fi
 }
 
 scrap_machine() { # name: the disk is gone; the machine is off
@@ -85,7 +95,7 @@ end_machines() { # the namespaces end what still runs; the control groups would 
     for name in "${!spawned[@]}"; do
         switch_off "$name" SIGKILL || true
     done
-    for tree in /sys/fs/cgroup/{systemd,unified}; do
+    for tree in /sys/fs/cgroup /sys/fs/cgroup/*; do
         [[ ! -d $tree ]] || find "$tree" -depth -type d -path "$tree/$machines_mark-*" -exec rmdir {} \; 2>/dev/null || true
     done
 }

@@ -42,6 +42,11 @@ argument_specs:
         type: bool
         default: false
         description: Whether to throw out dead members that have this host's name, because it was installed anew.
+      weft_tarball:
+        type: str
+        default: ""
+        description: >-
+          The tarball on the controller, a path or a pattern that one file matches. If it is set, it is installed instead of a package.
       weft_package:
         type: str
         default: ""

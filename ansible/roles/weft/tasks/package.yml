@@ -16,9 +16,13 @@
     mode: "0644"
   register: weft_copied
 
+- name: Learn what can be installed # noqa: no-handler
+  ansible.builtin.import_tasks: lists.yml
+  when: weft_is_new or weft_copied is changed
+
 - name: Install the package
   ansible.builtin.apt:
     deb: /var/cache/apt/weft.deb
     install_recommends: false # wireguard-tools recommends a whole kernel where the host's is none of Debian's
     lock_timeout: 300
-  when: not (ansible_check_mode and weft_copied is changed) # it is not there yet
+  when: not (ansible_check_mode and (weft_is_new or weft_copied is changed)) # it, or what it needs, is not there yet

@@ -1,6 +1,12 @@
 ---
+- name: Look for the command
+  ansible.builtin.stat:
+    path: /usr/bin/weft
+    get_checksum: false
+  register: weft_command
+
 - name: Install the package
-  ansible.builtin.include_tasks: "{{ 'package.yml' if weft_package else 'apt.yml' }}"
+  ansible.builtin.include_tasks: "{{ 'tarball.yml' if weft_tarball else 'package.yml' if weft_package else 'apt.yml' }}"
 
 - name: Look for WireGuard in the kernel
   ansible.builtin.shell: test -d /sys/module/wireguard || modprobe --dry-run --quiet wireguard
@@ -14,7 +20,10 @@
     name: wireguard-go
     install_recommends: false
     lock_timeout: 300
-  when: weft_kernel.rc != 0
+  when:
+    - weft_kernel.rc != 0
+    - not weft_tarball # its installer sees to that
+    - not (ansible_check_mode and weft_is_new) # apt's lists may be empty
 
 - name: Ask which network this host is in
   ansible.builtin.import_tasks: ask.yml

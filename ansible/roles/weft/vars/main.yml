@@ -8,6 +8,8 @@ weft_ask: >-
   else echo '{"inNetwork": false, "isInstalled": false}'; fi
 weft_me: "{{ weft_answer.stdout | from_json }}"
 weft_is_installed: "{{ weft_me.isInstalled | default(true) }}"
+weft_is_new: "{{ not weft_command.stat.exists }}"
+weft_tarball_file: "{{ query('ansible.builtin.fileglob', weft_tarball) | first }}"
 weft_all_settings: "{{ weft_settings | combine(weft_host_settings) }}"
 weft_settings_file: /etc/weft/{{ weft_instance }}.toml
 weft_unit: weft@{{ weft_instance }}.service
