@@ -60,10 +60,12 @@ build() {
     locked build_jar
 }
 
-# A run under sudo must not leave build folders that their owner cannot write to.
+# A run under sudo must not leave build folders that their owner cannot write to. The systems for containers keep their owners,
+# which end up in the image.
 give_back() {
     ((EUID == 0)) && [[ -n ${SUDO_UID:-} ]] || return 0
-    find . -name target -type d -prune -exec chown -R --reference=pom.xml {} + 2>/dev/null || true
+    find . -path './target/container/*' -type d ! -name '*.mirror' -prune -o \
+        \( -name target -o -path '*/target/*' \) -exec chown -h --reference=pom.xml {} + 2>/dev/null || true
 }
 
 # Maven says only what went wrong, Surefire says which tests ran and how they ended.

@@ -2,7 +2,7 @@
 # ./run check: everything that has to pass before a release, with the long forms of the tests.
 
 long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120)
-check_parts=(test soak demo planes observe package container ansible vm vagrant bench)
+check_parts=(test soak demo planes observe package container ansible release vm vagrant bench)
 declare -A arguments_of=(
     [test]="test ${long_forms[*]}"
     [soak]="soak"
@@ -12,6 +12,7 @@ declare -A arguments_of=(
     [package]="package --check"
     [container]="container"
     [ansible]="ansible"
+    [release]="release --check"
     [vm]="vm"
     [vagrant]="vagrant"
     [bench]="bench --check"

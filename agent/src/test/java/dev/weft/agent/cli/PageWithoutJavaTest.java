@@ -76,7 +76,8 @@ class PageWithoutJavaTest {
     void aLocaleThatIsNotInstalledCausesNoWarning(String variable) throws Exception {
         environment.put(variable, "xx_XX.UTF-8");
 
-        assertThat(launched("members")).isEqualTo(CommandRun.in(folder, "members").out());
+        assertThat(launched("members"))
+                .isEqualTo(CommandRun.in(folder, "members").out());
     }
 
     @Test
