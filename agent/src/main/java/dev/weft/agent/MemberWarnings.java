@@ -86,7 +86,8 @@ final class MemberWarnings {
     }
 
     private static Optional<WarningJson> onlyIpv4(Snapshot snapshot, NodeId id, NodeId relayId) {
-        Optional<Member> relay = snapshot.view().member(relayId).filter(HostNames::passesOnlyIpv4);
+        Optional<Member> relay =
+                snapshot.view().member(relayId).filter(by -> HostNames.isRelayedForIpv4Only(id, snapshot));
         return snapshot.view()
                 .member(id)
                 .flatMap(member -> relay.map(by -> new WarningJson(

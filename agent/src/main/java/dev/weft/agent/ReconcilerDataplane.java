@@ -1,6 +1,7 @@
 package dev.weft.agent;
 
 import dev.weft.agent.http.json.ExplanationJson;
+import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.metrics.Histogram;
@@ -20,6 +21,7 @@ import dev.weft.agent.rules.SignedRulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
@@ -27,6 +29,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +46,7 @@ final class ReconcilerDataplane implements Dataplane {
     private final String interfaceName;
     private final Reconciler reconciler;
     private volatile Collection<InetAddress> reached = List.of();
+    private volatile List<Member> members = List.of();
     private final Histogram passes = new Histogram(0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5);
 
     /** @param own the inbound access that this machine's settings allow */
@@ -55,7 +59,7 @@ final class ReconcilerDataplane implements Dataplane {
 
     @Override
     public void start(Snapshot lastKnown) {
-        reconciler.view(lastKnown);
+        view(lastKnown);
         reconciler.start();
     }
 
@@ -82,6 +86,7 @@ final class ReconcilerDataplane implements Dataplane {
 
     @Override
     public void view(Snapshot snapshot) {
+        members = snapshot.view().members();
         reconciler.view(snapshot);
     }
 
@@ -180,11 +185,19 @@ final class ReconcilerDataplane implements Dataplane {
                 .toList();
     }
 
-    private static TunnelJson json(TunnelState state) {
+    private TunnelJson json(TunnelState state) {
+        @Nullable
+        NamedNodeJson relay = state.relay()
+                .flatMap(key -> members.stream()
+                        .filter(member -> member.wireguardKey().equals(key))
+                        .min(Comparator.comparing(member -> !member.status().isPresent())))
+                .map(NamedNodeJson::of)
+                .orElse(null);
         @Nullable Instant handshake = state.latestHandshake().orElse(null);
         return new TunnelJson(
                 state.status().word(),
-                null,
+                relay,
+                relay == null ? null : !state.isNested(),
                 handshake == null ? null : handshake.toString(),
                 null,
                 state.receivedBytes(),

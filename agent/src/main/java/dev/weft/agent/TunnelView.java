@@ -42,6 +42,9 @@ final class TunnelView {
     }
 
     private static @Nullable NamedNodeJson relay(Member member, TunnelJson tunnel, Snapshot snapshot) {
+        if (tunnel.relay() != null) {
+            return tunnel.relay();
+        }
         NodeId relay = snapshot.reach().relays().get(member.id());
         return relay == null || !tunnel.state().equals(TunnelJson.RELAYED)
                 ? null
@@ -60,6 +63,7 @@ final class TunnelView {
         return new TunnelJson(
                 silent || mute ? TunnelJson.DOWN : tunnel.state(),
                 relay,
+                tunnel.relayCanRead(),
                 tunnel.lastHandshake(),
                 roundTrip.isPresent() ? roundTrip.getAsLong() : null,
                 tunnel.receivedBytes(),

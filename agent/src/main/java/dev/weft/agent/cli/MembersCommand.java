@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
             "(up, down, unknown, relayed and through whom, or - where this machine has no peer for the member), RTT the",
             "round-trip time inside it. Membership and tunnel are two different facts; 'weft status' says what may be",
             "wrong with a tunnel that is down. A forked member's state was used twice; 'weft status' says what to do.",
+            "A relay is marked readable if it can read the traffic, because it or one end runs version 0.2 or older.",
             "On a narrow terminal some columns are left out.",
             "",
             "Examples:",
@@ -80,7 +81,8 @@ final class MembersCommand extends PageCommand<MembersJson> {
             return "-";
         }
         NamedNodeJson relay = tunnel.relay();
-        return relay == null ? tunnel.state() : tunnel.state() + " (" + relay.name() + ")";
+        String readable = Boolean.TRUE.equals(tunnel.relayCanRead()) ? ", readable" : "";
+        return relay == null ? tunnel.state() : tunnel.state() + " (" + relay.name() + readable + ")";
     }
 
     private static String roundTrip(@Nullable TunnelJson tunnel) {

@@ -1,5 +1,6 @@
 package dev.weft.agent.hosts;
 
+import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
@@ -53,18 +54,20 @@ public record HostNames(List<String> lines, SortedMap<String, List<String>> ambi
                         || (hasIpv6
                                 && Service.carriesIpv6(member.services())
                                 && !snapshot.reach().ipv4Only().contains(member.id())
-                                && !isRelayedForIpv4Only(member, snapshot)));
+                                && !isRelayedForIpv4Only(member.id(), snapshot)));
     }
 
-    private static boolean isRelayedForIpv4Only(Member member, Snapshot snapshot) {
-        return Optional.ofNullable(snapshot.reach().relays().get(member.id()))
+    /** Whether the member's relay drops IPv6. A nested tunnel carries both families through any relay. */
+    public static boolean isRelayedForIpv4Only(NodeId member, Snapshot snapshot) {
+        return Optional.ofNullable(snapshot.reach().relays().get(member))
+                .filter(relay -> !RelayPorts.canNest(snapshot.view(), snapshot.self(), member, relay))
                 .flatMap(snapshot.view()::member)
                 .filter(HostNames::passesOnlyIpv4)
                 .isPresent();
     }
 
     /** Whether the relay announces that it forwards only IPv4. */
-    public static boolean passesOnlyIpv4(Member relay) {
+    private static boolean passesOnlyIpv4(Member relay) {
         return relay.services().stream()
                 .anyMatch(service -> service.name().equals(Service.RELAY)
                         && Service.IPV4_ONLY.equals(service.attributes().get(Service.RELAY_PASSES)));

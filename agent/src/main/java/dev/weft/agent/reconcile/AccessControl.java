@@ -85,7 +85,7 @@ public final class AccessControl {
     /**
      * Sets what this machine's settings say.
      *
-     * @param port on which this agent's control plane listens; the only one that the rules do not cover
+     * @param port on which this agent's control plane listens; the rules cover neither it nor WireGuard's
      */
     public void use(SettingsRules rules, int port) {
         settings = rules;
@@ -156,7 +156,7 @@ public final class AccessControl {
                 view,
                 rulebook.ruleSets(),
                 trialEnds.stream().map(TrialEnd::trial).toList(),
-                new AccessTable.OwnPorts(controlPort, untracked));
+                new AccessTable.OwnPorts(controlPort, listenPort, untracked));
         if (!inputs.equals(builtFrom)) {
             // Cached: needed on every check of the interface, and slow to build with many rules.
             built = AccessTable.of(rulebook.into(snapshot.self()), trialEnds, view, interfaceName, inputs.ports());

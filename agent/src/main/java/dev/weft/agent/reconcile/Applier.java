@@ -98,6 +98,11 @@ final class Applier {
         hand(set);
     }
 
+    /** Sets a peer's endpoint and leaves its session alone. */
+    void point(PublicKey32 key, Endpoint endpoint) {
+        hand(new WireGuardSet(config.name()).peer(key).endpoint(endpoint));
+    }
+
     /** Rewrites each peer's current endpoint, which makes WireGuard select the source address again. */
     void rewriteEndpoints(Collection<PeerState> peers) {
         WireGuardSet set = new WireGuardSet(config.name());

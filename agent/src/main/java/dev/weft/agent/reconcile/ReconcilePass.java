@@ -14,17 +14,21 @@ import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.agent.reconcile.tunnel.AgentlessTunnels;
 import dev.weft.agent.reconcile.tunnel.EndpointTries;
 import dev.weft.agent.reconcile.tunnel.HandshakeWatch;
+import dev.weft.agent.reconcile.tunnel.NestedTunnels;
 import dev.weft.agent.reconcile.tunnel.OverdueSessions;
 import dev.weft.agent.reconcile.tunnel.PathReports;
 import dev.weft.agent.reconcile.tunnel.QuietWatch;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.agent.wireguard.PeerState;
+import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
@@ -56,6 +60,11 @@ public final class ReconcilePass {
     private final EndpointTries tries = new EndpointTries();
     private final Underlay underlay;
     private final RefusedAddresses refused;
+    private final NarrowRoutes narrow;
+    private final DirectTries directTries;
+    private final RelayTable relayTable;
+    private RelayPorts ports = RelayPorts.NONE;
+    private @Nullable View portsFrom;
     private final PathReports reports = new PathReports();
     private final QuietWatch quiet = new QuietWatch();
     private final LastDesired lastDesired = new LastDesired();
@@ -81,6 +90,9 @@ public final class ReconcilePass {
         enforcement = new Enforcement(machine, config.name());
         log = new ChangeLog(config.name());
         refused = new RefusedAddresses(machine, config.name());
+        narrow = new NarrowRoutes(machine, config.name());
+        directTries = new DirectTries(machine, reader, applier, clock);
+        relayTable = new RelayTable(machine, config.name(), clock);
         underlay = new Underlay(machine, config.name(), clock);
         watch = new HandshakeWatch(config.ownKey());
         starts = new SessionStarts(machine, watch, clock);
@@ -101,6 +113,10 @@ public final class ReconcilePass {
 
     Enforcement enforcement() {
         return enforcement;
+    }
+
+    RelayTable relayTable() {
+        return relayTable;
     }
 
     ActualReader reader() {
@@ -191,12 +207,17 @@ public final class ReconcilePass {
         log.dead(dead, view);
         Set<PublicKey32> anew = new TreeSet<>(dead);
         anew.addAll(agentless.toRenew(actual.peers()));
+        anew.addAll(NestedTunnels.stranded(actual.peers(), view));
         anew.addAll(OverdueSessions.of(view, config.ownKey(), actual.peers(), quiet, clock));
         anew.addAll(Planner.wakened(
                 desired, actual, applied == null ? Set.of() : applied.relays().keySet()));
         boolean first = tried == null;
         tried = desired;
         Set<PublicKey32> added = new TreeSet<>();
+        if (!config.relay() && !actual.forwarding().rules().isEmpty()) {
+            // Before the routing rules go, which are what tells that this machine was a relay.
+            relayTable.remove();
+        }
         try {
             // The desired state rarely changes, and planning twice is slow with hundreds of peers.
             Plan plan = back != null && anew.isEmpty() && desired.equals(applied)
@@ -204,6 +225,10 @@ public final class ReconcilePass {
                     : plan(desired, actual, view, anew);
             settled = converge(plan, desired, actual, view, added);
             refused.update(view, desired);
+            narrow.update(view, settled);
+            if (config.relay()) {
+                relayTable.update(ports(view), snapshot.self());
+            }
             reports.dead(dead, clock.monotonicMillis());
         } finally {
             starts.begin(
@@ -216,6 +241,7 @@ public final class ReconcilePass {
         applied = desired;
         log.worked();
         machine.nudge(agentless.questions(view, clock.monotonicMillis()));
+        directTries.run(view, desired, settled.peers());
     }
 
     /** Uses the traffic counters to update which peers are responding. */
@@ -226,7 +252,9 @@ public final class ReconcilePass {
         isBack |= !heardAgain.isEmpty();
         // After a partition, both sides try at the same time, as new peers do.
         watch.added(heardAgain, millis);
-        underlay.peersAt(peers.values());
+        underlay.peersAt(peers.values().stream()
+                .filter(peer -> !RelayPorts.isNested(peer, view))
+                .toList());
     }
 
     /** Called after a failed pass. Records the link, so that partial changes do not count as new. */
@@ -312,11 +340,19 @@ public final class ReconcilePass {
                 .filter(peer -> peer.isUndisturbed(peers.get(peer.key())))
                 .toList();
         if (!again.isEmpty()) {
-            applier.addAgain(again, peer -> tries.again(peer, Objects.requireNonNull(peers.get(peer.key()))));
+            applier.addAgain(again, peer -> endpointAgain(peer, Objects.requireNonNull(peers.get(peer.key()))));
             again.forEach(peer -> tries.addedAgain(peer.key(), clock.monotonicMillis()));
             starts.send(again.stream());
             log.handshakeAgain(again);
         }
+    }
+
+    /** A handshake through a relay is repeated there, since the other end may not have been ready for it. */
+    private Optional<Endpoint> endpointAgain(DesiredPeer wanted, PeerState present) {
+        return Optional.ofNullable(lastView)
+                .filter(view -> RelayPorts.isNested(present, view))
+                .flatMap(view -> NestedTunnels.relayOf(wanted, view))
+                .or(() -> tries.again(wanted, present));
     }
 
     /** When the next pass is due without further events: at {@code pollMillis}, or immediately. */
@@ -354,6 +390,7 @@ public final class ReconcilePass {
     public synchronized void tearDown(@Nullable Snapshot lastKnown) {
         if (!interfaceExists()) {
             access.remove();
+            relayTable.remove();
             return;
         }
         Actual actual = read();
@@ -363,6 +400,7 @@ public final class ReconcilePass {
         }
         machine.deleteInterface(config.name());
         access.remove();
+        relayTable.remove();
         refused.clear();
         // Routing rules are not deleted with the interface.
         machine.rules("del", List.copyOf(actual.forwarding().rules()));
@@ -399,7 +437,17 @@ public final class ReconcilePass {
     }
 
     private Paths paths(Snapshot snapshot) {
-        return new Paths(snapshot.reach(), reports.unreached(), underlay.onLink());
+        RelayPorts needed = snapshot.reach().relays().isEmpty() ? RelayPorts.NONE : ports(snapshot.view());
+        return new Paths(snapshot.reach(), reports.unreached(), underlay.onLink(), needed);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // comparing views by content would cost as much as deriving again
+    private RelayPorts ports(View view) {
+        if (view != portsFrom) {
+            ports = RelayPorts.of(view);
+            portsFrom = view;
+        }
+        return ports;
     }
 
     /**
@@ -425,7 +473,7 @@ public final class ReconcilePass {
         return agentless.doubted(view);
     }
 
-    /** Maps each relayed peer to its relay. */
+    /** Maps each peer that is relayed readably to its relay. */
     synchronized SortedMap<PublicKey32, PublicKey32> relays() {
         return applied == null ? new TreeMap<>() : applied.relays();
     }
@@ -445,7 +493,8 @@ public final class ReconcilePass {
                 reader.carriesIpv6() ? desired : desired.withoutIpv6(),
                 actual,
                 new StepCauses(Plan.empty(), view, lastView)::nameOf,
-                (wanted, present) -> tries.next(wanted, present, seconds, millis),
+                (wanted, present) -> NestedTunnels.next(wanted, present, view, applied, seconds)
+                        .or(() -> tries.next(wanted, present, seconds, millis)),
                 dead);
     }
 

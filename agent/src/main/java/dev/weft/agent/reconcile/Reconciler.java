@@ -7,9 +7,11 @@ import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.agent.reconcile.plan.Plan;
+import dev.weft.agent.reconcile.tunnel.NestedTunnels;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
+import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -209,14 +211,16 @@ public final class Reconciler implements AutoCloseable {
         try {
             Map<PublicKey32, PeerState> peers = reconcilePass.ownPeers();
             Map<PublicKey32, PublicKey32> relays = reconcilePass.relays();
-            peers.forEach((key, peer) -> tunnels.put(
-                    key,
-                    TunnelState.of(
-                            peer,
-                            Optional.ofNullable(relays.get(key)).map(peers::get),
-                            clock.epochSeconds(),
-                            clock.setAheadSeconds())));
             Snapshot snapshot = latest();
+            peers.forEach((key, peer) -> {
+                Optional<PeerState> readable =
+                        Optional.ofNullable(relays.get(key)).map(peers::get);
+                TunnelState state = TunnelState.of(peer, readable, clock.epochSeconds(), clock.setAheadSeconds());
+                if (snapshot != null && readable.isEmpty() && RelayPorts.isNested(peer, snapshot.view())) {
+                    state = state.inside(NestedTunnels.carrier(peer, peers, snapshot.view()), clock.epochSeconds());
+                }
+                tunnels.put(key, state);
+            });
             if (snapshot != null) {
                 reconcilePass
                         .doubted(snapshot.view())
@@ -230,7 +234,7 @@ public final class Reconciler implements AutoCloseable {
 
     /** Why the interface is not in the desired state; empty when it is. */
     public Optional<String> problem() {
-        return Optional.ofNullable(problem);
+        return Optional.ofNullable(problem).or(reconcilePass.relayTable()::trouble);
     }
 
     /**

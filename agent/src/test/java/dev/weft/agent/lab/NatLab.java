@@ -1,14 +1,21 @@
 package dev.weft.agent.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.weft.agent.lab.network.Namespaces;
 import dev.weft.agent.lab.process.LabFolder;
 import dev.weft.agent.lab.process.LabTool;
+import dev.weft.agent.lab.process.Launcher;
 import dev.weft.agent.lab.process.LogTail;
 import dev.weft.agent.lab.process.PrivateFiles;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A lab with nodes behind NAT. Node1 is directly on the bridge; node3 and node5 are behind the routers node2 and node4,
@@ -18,14 +25,30 @@ final class NatLab {
     static final int OPEN = 1;
     static final int BEHIND_A = 3;
     static final int BEHIND_B = 5;
+    /** A second host on the bridge, which most tests leave without an agent. */
+    static final int SECOND_OPEN = 6;
+
     static final List<Integer> ALL = List.of(OPEN, BEHIND_A, BEHIND_B);
 
     static final String WAN_A = "198.18.0.2";
     static final String WAN_B = "198.18.0.4";
-    private static final int HOSTS = 5;
+    private static final int HOSTS = 6;
     private static final String ROUTER_INSIDE = "198.19.7.1";
     private static final String NODE_INSIDE = "198.19.7.2";
     private static final String NODE_ELSEWHERE = "198.19.7.3";
+
+    private static final String SENDER = """
+            use IO::Socket::IP; alarm 25; $| = 1;
+            my $server = IO::Socket::IP->new(LocalHost => "::", V6Only => 0, LocalPort => 7000, Listen => 1, ReuseAddr => 1) or die $@;
+            print "\\n";
+            my $guest = $server->accept; print $guest "x" x $ARGV[0]; close $guest;
+            """;
+    private static final String RECEIVER = """
+            use IO::Socket::IP; alarm 20;
+            my $socket = IO::Socket::IP->new(PeerHost => $ARGV[0], PeerPort => 7000) or die $@;
+            my $bytes = 0; while (my $read = sysread($socket, my $block, 65536)) { $bytes += $read }
+            print $bytes;
+            """;
 
     /** How a router chooses the external port. */
     enum Kind {
@@ -38,6 +61,7 @@ final class NatLab {
     final LabFolder folder;
     final Lab lab;
     final Mesh mesh;
+    private final Map<Integer, Lab> otherVersions = new HashMap<>();
 
     private NatLab(LabFolder folder, Lab lab) {
         this.folder = folder;
@@ -124,18 +148,23 @@ final class NatLab {
         }
     }
 
+    /** Has the node run another version's agent. */
+    void use(int node, Path program) {
+        otherVersions.put(node, new Lab(folder, new Launcher(program)));
+    }
+
     /** Founds the network on the open node and starts its agent. */
     void found(String settings) {
         settings(OPEN, settings);
         Enrolment.found(lab.folder().node("node" + OPEN).state(), "lab", Ipv4Range.DEFAULT);
-        lab.start(List.of(OPEN));
+        otherVersions.getOrDefault(OPEN, lab).start(List.of(OPEN));
     }
 
     /** Joins a node to the network, starts its agent, and waits until it responds. */
     void join(int node, String settings) {
         settings(node, settings);
         Enrolment.join(lab.folder().node("node" + node).state(), lab.agents().invite(lab.node(OPEN), 1));
-        lab.start(List.of(node));
+        otherVersions.getOrDefault(node, lab).start(List.of(node));
     }
 
     private void settings(int node, String settings) {
@@ -157,10 +186,34 @@ final class NatLab {
         return lab.attempt(from, List.of("ping", "-n", "-c1", "-W1", address)).exitCode() == 0;
     }
 
+    /** Has {@code node} fetch that many bytes by TCP from {@code server}, at one of its addresses. */
+    void transfer(int node, int server, String address, long bytes) throws IOException {
+        Process sender =
+                new ProcessBuilder(lab.inNode(server, List.of("perl", "-e", SENDER, Long.toString(bytes)))).start();
+        try {
+            assertThat(sender.getInputStream().read()).as("the server listens").isEqualTo('\n');
+            assertThat(lab.attempt(node, List.of("perl", "-e", RECEIVER, address))
+                            .output())
+                    .as(() -> "bytes from " + address + story())
+                    .isEqualTo(Long.toString(bytes));
+        } finally {
+            sender.destroyForcibly();
+        }
+    }
+
     /** The state of the tunnel to {@code to}, as reported by {@code from}. */
     String tunnel(int from, int to) {
         return mesh.member(from, to)
                 .map(member -> member.tunnel() == null ? "" : member.tunnel().state())
+                .orElse("");
+    }
+
+    /** How {@code weft members} on {@code from} describes the tunnel to {@code to}, among the rest of its line. */
+    String line(int from, int to) {
+        return weft(from, "members")
+                .lines()
+                .filter(line -> line.startsWith("node" + to + " "))
+                .findFirst()
                 .orElse("");
     }
 
@@ -193,11 +246,17 @@ final class NatLab {
         return story.toString();
     }
 
+    String weft(int node, String command) {
+        LabTool.Outcome outcome = lab.attempt(node, List.of("weft", command));
+        assertThat(outcome.errors()).isEmpty();
+        return outcome.output();
+    }
+
     String run(int node, String... command) {
         return feed(node, "", command);
     }
 
-    private String feed(int node, String input, String... command) {
+    String feed(int node, String input, String... command) {
         return LabTool.run(
                 Namespaces.inNode(Lab.usable(lab.node(node).host(), "node" + node), List.of(command)), input);
     }

@@ -73,14 +73,11 @@ class NatLabTest {
         assertNothingElseIsForwarded(lab);
 
         String ipv6 = lab.mesh.addresses(BEHIND_B).get(1);
-        assertThat(lab.pings(BEHIND_A, ipv6)).isFalse();
-        assertThat(status(lab, BEHIND_A))
-                .contains("node" + BEHIND_B + " is reached by the relay node" + OPEN, "net.ipv6.conf.all.forwarding=1");
-        lab.forwardIpv6(OPEN);
+
         assertThat(Deadline.of(SETTLED_LIMIT)
                         .until(() -> lab.pings(BEHIND_A, ipv6)
                                 && !status(lab, BEHIND_A).contains("warning")))
-                .as(() -> "IPv6 goes by the relay, too, and nobody warns any more" + lab.story())
+                .as(() -> "IPv6 is inside the nested tunnel, so the relay need not forward it" + lab.story())
                 .isTrue();
     }
 

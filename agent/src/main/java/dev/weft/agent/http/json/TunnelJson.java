@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state {@code up}, {@code down}, {@code relayed}, {@code unknown} or {@code none}
  * @param relay the member that relays its traffic; null when it is not relayed
+ * @param relayCanRead whether the relay can read and change the traffic; null when it is not relayed
  * @param roundTripMillis of the last probe inside the tunnel that was answered; null when none was
  * @param lastHandshake RFC 3339; null when there was none
  * @param receivedBytes since the WireGuard peer was added
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record TunnelJson(
         String state,
         @Nullable NamedNodeJson relay,
+        @Nullable Boolean relayCanRead,
         @Nullable String lastHandshake,
         @Nullable Long roundTripMillis,
         long receivedBytes,
@@ -29,4 +31,15 @@ public record TunnelJson(
 
     /** All possible states. */
     public static final List<String> STATES = List.of(UP, RELAYED, DOWN, UNKNOWN, NONE.state());
+
+    /** For a tunnel whose relay, if it has one, cannot read it. */
+    public TunnelJson(
+            String state,
+            @Nullable NamedNodeJson relay,
+            @Nullable String lastHandshake,
+            @Nullable Long roundTripMillis,
+            long receivedBytes,
+            long sentBytes) {
+        this(state, relay, relay == null ? null : false, lastHandshake, roundTripMillis, receivedBytes, sentBytes);
+    }
 }

@@ -34,10 +34,11 @@ public record AccessTable(
      * The agent's own UDP ports; 0 for none.
      *
      * @param control where other agents probe this one inside the tunnel, whatever the rules say
+     * @param wireguard where nested tunnels arrive from a relay; the rules judge what comes out of them
      * @param untracked the port whose encrypted packets are exempt from connection tracking, which the kernel applies
      *     to all packets once any table uses it; 0 if other firewalls may need them tracked
      */
-    public record OwnPorts(int control, int untracked) {}
+    public record OwnPorts(int control, int wireguard, int untracked) {}
 
     public AccessTable {
         sources = List.copyOf(sources);

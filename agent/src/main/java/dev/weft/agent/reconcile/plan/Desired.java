@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * @param config the local interface settings
  * @param addresses its mesh addresses with the prefix length of the range, so that one connected route covers the mesh
  * @param peers by key
- * @param relays maps each relayed peer to its relay, which takes over that peer's addresses
+ * @param relays maps each peer that is relayed readably to its relay, which takes over that peer's addresses
  * @param access the table that enforces the access rules
  * @param skipped human-readable reasons why members with invalid records were left out
  */

@@ -1,6 +1,7 @@
 package dev.weft.agent.reconcile.plan;
 
 import dev.weft.agent.os.network.IpPrefix;
+import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
@@ -79,16 +80,26 @@ public final class DesiredBuilder {
         return new Desired(config, addresses, peers, relays, skipped);
     }
 
-    /**
-     * Moves the addresses of a member without a direct path to its relay. The member's own peer stays, without
-     * addresses, so its endpoints are still tried without disturbing relayed traffic.
-     */
     private void relay(NodeId member, NodeId relay) {
         PublicKey32 key = keys.get(member);
         PublicKey32 relayKey = keys.get(relay);
         if (key == null || relayKey == null || key.equals(relayKey) || relays.containsKey(relayKey)) {
             return;
         }
+        if (RelayPorts.canNest(view, self, member, relay)) {
+            paths.ports()
+                    .endpoint(relay, member)
+                    .ifPresent(port -> peers.computeIfPresent(key, (same, peer) -> peer.withFirstEndpoint(port)));
+        } else {
+            relayReadably(key, relayKey);
+        }
+    }
+
+    /**
+     * Moves the addresses of a member without a direct path to its relay. The member's own peer stays, without
+     * addresses, so its endpoints are still tried without disturbing relayed traffic.
+     */
+    private void relayReadably(PublicKey32 key, PublicKey32 relayKey) {
         peers.computeIfPresent(relayKey, (same, peer) -> {
             SortedSet<IpPrefix> addresses = new TreeSet<>(peer.allowedIps());
             addresses.addAll(Objects.requireNonNull(peers.get(key)).allowedIps());
@@ -143,7 +154,10 @@ public final class DesiredBuilder {
                         member.wireguardKey(),
                         member.name(),
                         allowedIps,
-                        paths.order(member.endpoints()),
+                        paths.order(member.endpoints()).stream()
+                                // Only this node decides which tunnel runs inside another.
+                                .filter(endpoint -> !RelayPorts.isInMesh(endpoint, view))
+                                .toList(),
                         keepaliveSeconds(member)));
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key its WireGuard key
  * @param label its display name
- * @param allowedIps its mesh addresses, and those of the members that it relays; none when it is relayed itself
- * @param endpoints hints on where to reach it, best first
+ * @param allowedIps its mesh addresses, and those of the members that it relays readably; none when it is relayed in
+ *     that way itself
+ * @param endpoints hints on where to reach it, best first; the first is a relay's port if its tunnel should be nested
  * @param keepaliveSeconds 0 = off
  */
 public record DesiredPeer(
@@ -30,6 +32,11 @@ public record DesiredPeer(
 
     DesiredPeer withAllowedIps(SortedSet<IpPrefix> others) {
         return new DesiredPeer(key, label, others, endpoints, keepaliveSeconds);
+    }
+
+    DesiredPeer withFirstEndpoint(Endpoint first) {
+        List<Endpoint> all = Stream.concat(Stream.of(first), endpoints.stream()).toList();
+        return new DesiredPeer(key, label, allowedIps, all, keepaliveSeconds);
     }
 
     /** The endpoint to try first. */

@@ -1,6 +1,7 @@
 package dev.weft.agent.reconcile.plan;
 
 import dev.weft.agent.os.network.IpPrefix;
+import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.identity.NodeId;
@@ -18,14 +19,20 @@ import java.util.stream.Collectors;
  * @param reach this machine's endpoints as peers observe them, and the relays in use
  * @param unreached members that got no session in the expected time; they are retried continuously
  * @param onLink the networks that this machine's other interfaces are in
+ * @param ports the members' ports on relays; a relayed member without one gets no tunnel unless it is too old to nest
  */
-public record Paths(Reach reach, SortedSet<NodeId> unreached, List<IpPrefix> onLink) {
+public record Paths(Reach reach, SortedSet<NodeId> unreached, List<IpPrefix> onLink, RelayPorts ports) {
     /** Nothing is known. */
     public static final Paths NONE = new Paths(Reach.NONE, new TreeSet<>(), List.of());
 
     public Paths {
         unreached = Collections.unmodifiableSortedSet(new TreeSet<>(unreached));
         onLink = List.copyOf(onLink);
+    }
+
+    /** Without nested tunnels. */
+    public Paths(Reach reach, SortedSet<NodeId> unreached, List<IpPrefix> onLink) {
+        this(reach, unreached, onLink, RelayPorts.NONE);
     }
 
     /** Whether peers see this machine's WireGuard at an address that is not its own. */

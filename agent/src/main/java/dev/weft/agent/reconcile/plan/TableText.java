@@ -180,6 +180,7 @@ final class TableText {
                 hook("input", "filter - 10"),
                 "iifname != " + mesh + " accept",
                 own.control() == 0 ? "" : "udp dport " + own.control() + " accept",
+                own.wireguard() == 0 ? "" : "udp dport " + own.wireguard() + " accept",
                 "goto " + INCOMING);
         chain(
                 "forward",

@@ -2,6 +2,7 @@ package dev.weft.agent.reconcile.tunnel;
 
 import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.wireguard.PeerState;
+import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -52,12 +53,20 @@ public final class PathReports {
             Set<PublicKey32> quietPeers,
             long nowSeconds,
             long nowMillis) {
-        watch.look(desired.peers(), peers, nowSeconds, nowMillis);
+        // A nested session is no direct path. It also shows that the other end has found none.
+        SortedMap<PublicKey32, PeerState> direct = new TreeMap<>(peers);
+        for (PeerState peer : peers.values()) {
+            if (peer.hasSession(nowSeconds) && RelayPorts.isNested(peer, view)) {
+                direct.remove(peer.key());
+                watch.isDead(peer.key(), nowMillis);
+            }
+        }
+        watch.look(desired.peers(), direct, nowSeconds, nowMillis);
         SortedMap<NodeId, Endpoint> sessions = new TreeMap<>();
         SortedSet<NodeId> unreached = new TreeSet<>();
         SortedSet<NodeId> quiet = new TreeSet<>();
         for (Member member : view.members()) {
-            PeerState peer = peers.get(member.wireguardKey());
+            PeerState peer = direct.get(member.wireguardKey());
             if (quietPeers.contains(member.wireguardKey())) {
                 quiet.add(member.id());
             }

@@ -40,7 +40,8 @@ final class PathWatch {
                 continue;
             }
             long since = without.computeIfAbsent(peer.key(), key -> nowMillis);
-            if (nowMillis - since >= limitMillis(peer)) {
+            // A relay's port is one more endpoint, which must not extend the time that has run out.
+            if (nowMillis - since >= limitMillis(peer) || unreached.contains(peer.key())) {
                 now.add(peer.key());
             }
         }

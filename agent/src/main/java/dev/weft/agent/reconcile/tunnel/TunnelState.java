@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param latestHandshake empty if there has been none since the peer was added
  * @param endpoint where packets to it go
  * @param relay the peer through which its traffic goes
+ * @param isNested whether it runs inside the tunnel to the relay, which therefore cannot read it
  * @param receivedBytes since the peer was added
  * @param sentBytes since the peer was added
  */
@@ -22,6 +23,7 @@ public record TunnelState(
         Optional<Instant> latestHandshake,
         Optional<Endpoint> endpoint,
         Optional<PublicKey32> relay,
+        boolean isNested,
         long receivedBytes,
         long sentBytes) {
     /** Whether packets get through. */
@@ -30,7 +32,7 @@ public record TunnelState(
         UP,
         /** WireGuard is trying to reach the peer but has no session. */
         DOWN,
-        /** There is no direct session, but there is one with the peer's relay. */
+        /** There is no direct session, and a relay carries the traffic. */
         RELAYED,
         /** Nothing was sent for a while, or WireGuard does not answer, so nothing is known. */
         UNKNOWN;
@@ -41,14 +43,23 @@ public record TunnelState(
     }
 
     public static TunnelState unknown() {
-        return new TunnelState(Status.UNKNOWN, Optional.empty(), Optional.empty(), Optional.empty(), 0, 0);
+        return new TunnelState(Status.UNKNOWN, Optional.empty(), Optional.empty(), Optional.empty(), false, 0, 0);
     }
 
     /** Downgrades up to unknown, since a session alone says little when its member is dead. */
     public TunnelState doubted() {
-        return status == Status.UP
-                ? new TunnelState(Status.UNKNOWN, latestHandshake, endpoint, relay, receivedBytes, sentBytes)
+        return status == Status.UP || (isNested && status == Status.RELAYED)
+                ? new TunnelState(
+                        Status.UNKNOWN, latestHandshake, endpoint, Optional.empty(), isNested, receivedBytes, sentBytes)
                 : this;
+    }
+
+    /** The state of this tunnel if it runs inside the one to {@code carrier}. */
+    public TunnelState inside(Optional<PeerState> carrier, long nowSeconds) {
+        Optional<PublicKey32> by =
+                carrier.filter(peer -> peer.hasSession(nowSeconds)).map(PeerState::key);
+        Status nested = status != Status.UP ? status : by.isPresent() ? Status.RELAYED : Status.DOWN;
+        return new TunnelState(nested, latestHandshake, endpoint, by, true, receivedBytes, sentBytes);
     }
 
     /**
@@ -69,6 +80,7 @@ public record TunnelState(
                         : Optional.empty(),
                 peer.endpoint(),
                 relay.map(PeerState::key).filter(key -> relayed && !fresh),
+                false,
                 peer.receivedBytes(),
                 peer.sentBytes());
     }

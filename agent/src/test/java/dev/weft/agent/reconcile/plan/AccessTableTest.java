@@ -34,7 +34,7 @@ class AccessTableTest {
                 List.of(),
                 view,
                 "wg0",
-                new AccessTable.OwnPorts(0, 0));
+                new AccessTable.OwnPorts(0, 0, 0));
     }
 
     @Test

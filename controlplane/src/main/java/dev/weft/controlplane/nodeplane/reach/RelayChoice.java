@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.reach;
 
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
@@ -170,14 +171,27 @@ public final class RelayChoice {
         return changed;
     }
 
-    /** The relays with which this node has a session, best first; those whose agent is down come last. */
+    /**
+     * The relays with which this node has a session, best first: those that cannot read the traffic, and among equals
+     * those whose agent is up.
+     */
     private List<NodeId> candidates(NodeId peer) {
+        // An old peer knows nothing of levels, and must come to the same order.
+        boolean canNest = canNest(self) && canNest(peer);
         return tunnels.path().sessions().keySet().stream()
                 .filter(relay -> !relay.equals(peer) && isRelay(relay))
-                .sorted(Comparator.comparing(members::isDead)
+                .sorted(Comparator.comparing((NodeId relay) -> canNest && !canNest(relay))
+                        .thenComparing(members::isDead)
                         .thenComparing(relay -> score(self, peer, relay))
                         .thenComparing(relay -> relay))
                 .toList();
+    }
+
+    private boolean canNest(NodeId node) {
+        return ledger.record(node)
+                .flatMap(NodeRecord::announced)
+                .filter(announced -> FeatureLevel.of(announced.services()) > FeatureLevel.UNANNOUNCED)
+                .isPresent();
     }
 
     /** Whether it announces that it carries others' traffic, and has not left. */

@@ -1,0 +1,98 @@
+package dev.weft.agent.reconcile.tunnel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.os.network.IpPrefix;
+import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.wireguard.PeerState;
+import dev.weft.agent.wireguard.RelayPorts;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class NestedTunnelsTest {
+    private static final Service NEW = new Service(Service.MESH, 51_820, Map.of(FeatureLevel.ATTRIBUTE, "3"));
+
+    @Test
+    void membersWhoseIdsLeadToOnePortGetTheNextOnesInTheOrderOfTheirIds() {
+        Member first = member(2, new NodeId(1, 4_535), NEW);
+        Member second = member(3, new NodeId(2, 4_535 + 4_536), NEW);
+        Member third = member(4, new NodeId(3, -1), NEW);
+        Member old = member(5, new NodeId(0, 4_535));
+
+        RelayPorts ports = RelayPorts.of(Worlds.view(third, old, second, first));
+
+        assertThat(Stream.of(first, second, third)
+                        .map(member -> ports.endpoint(first.id(), member.id()).orElseThrow()))
+                .containsExactly(port(first, 65_535), port(first, 61_000), port(first, 61_001));
+        assertThat(ports.endpoint(first.id(), old.id())).isEmpty();
+        assertThat(ports.endpoint(old.id(), first.id())).isEmpty();
+    }
+
+    @Test
+    void tunnelsInsideEachOtherOrInsideNoneAreEnded() {
+        Member relay = member(2, Worlds.node(2), NEW);
+        Member far = member(3, Worlds.node(3), NEW);
+        View view = Worlds.view(relay, far);
+        PeerState nested = peer(far, port(relay, 61_000));
+
+        assertThat(NestedTunnels.stranded(peers(nested, peer(relay, Endpoint.parse("192.0.2.1:51820"))), view))
+                .isEmpty();
+        assertThat(NestedTunnels.stranded(peers(nested, peer(relay, port(far, 61_001))), view))
+                .containsExactlyInAnyOrder(relay.wireguardKey(), far.wireguardKey());
+        assertThat(NestedTunnels.stranded(peers(nested), view)).containsExactly(far.wireguardKey());
+    }
+
+    private static Endpoint port(Member relay, int port) {
+        return new Endpoint(Objects.requireNonNull(relay.meshIp4()), port);
+    }
+
+    private static PeerState peer(Member member, Endpoint endpoint) {
+        IpPrefix address = IpPrefix.host(Objects.requireNonNull(member.meshIp4()));
+        return new PeerState(
+                member.wireguardKey(),
+                Optional.of(endpoint),
+                new TreeSet<>(List.of(address)),
+                Worlds.NOW_SECONDS,
+                1,
+                1,
+                0);
+    }
+
+    private static Map<PublicKey32, PeerState> peers(PeerState... peers) {
+        return Stream.of(peers).collect(Collectors.toMap(PeerState::key, peer -> peer));
+    }
+
+    private static Member member(int number, NodeId id, Service... services) {
+        Member plain = Worlds.member(number, MemberStatus.ALIVE);
+        return new Member(
+                id,
+                plain.name(),
+                plain.status(),
+                plain.incarnation(),
+                plain.since(),
+                plain.cause(),
+                false,
+                plain.meshIp4(),
+                plain.meshIp6(),
+                plain.wireguardKey(),
+                plain.endpoints(),
+                List.of(),
+                List.of(services),
+                false,
+                null);
+    }
+}
