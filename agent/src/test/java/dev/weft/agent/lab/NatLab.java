@@ -132,6 +132,17 @@ final class NatLab {
         run(BEHIND_A, "ip", "route", "replace", "default", "via", ROUTER_INSIDE);
     }
 
+    /** Has a host drop what it should forward, as the policy that Docker sets does. */
+    void dropForwarded(int node) {
+        feed(node, """
+                table ip docker {
+                  chain forwarding {
+                    type filter hook forward priority 0; policy drop;
+                  }
+                }
+                """, "nft", "-f", "-");
+    }
+
     /** Blocks traffic between the two routers. */
     void block() {
         run(2, "nft", "insert", "rule", "ip", "guard", "through", "ip", "daddr", WAN_B, "drop");

@@ -50,6 +50,9 @@ public final class Reachability {
     /** The members last reported as responding only over IPv4. */
     private SortedSet<NodeId> toldIpv4Only = new TreeSet<>();
 
+    /** The relays that the tunnels' probes went through. */
+    private Map<NodeId, NodeId> probedRelays = Map.of();
+
     private boolean running;
 
     public Reachability(
@@ -212,7 +215,7 @@ public final class Reachability {
             outbox.log("observed.changed", "wireguard", observed.wireguard(), "control", observed.control());
             outbox.viewChanged();
         }
-        relayed(relays.wake(now));
+        relayed(relays.wake(probes, now));
         probes.wake(now);
         firewalls.wake(now);
         tellSilent();
@@ -241,6 +244,12 @@ public final class Reachability {
             outbox.log("relays.changed", "relays", relays.chosen().toString());
             outbox.viewChanged();
             tunnels.relayed(relays.chosen().keySet());
+            probedRelays.forEach((peer, before) -> {
+                if (!before.equals(relays.chosen().getOrDefault(peer, before))) {
+                    probes.anew(peer, clock.millis());
+                }
+            });
+            probedRelays = relays.chosen();
             probeTunnels();
         }
     }

@@ -23,6 +23,9 @@ import java.util.TreeMap;
  * both ends whether they will carry their traffic. Among those that will, each end picks the first by a hash of the
  * three ids. So both pick the same relay without knowing each other's sessions.
  *
+ * <p>The ends of a nested tunnel need not agree, since WireGuard answers by the path that a packet came. So for these,
+ * each end prefers the relays that are near to it, and leaves one through which its probes get no answer.
+ *
  * <p>A relay's kernel keeps forwarding without its agent. So a chosen relay that is dead stays chosen while there is a
  * session with it, unless a live one makes an offer; and a dead member stays relayed while the relay has a session with
  * it.
@@ -46,6 +49,15 @@ public final class RelayChoice {
     /** Maximum relay offers per member. */
     static final int MAX_OFFERS = 8;
 
+    /** A relay is left after this many probes in a row got no answer. A needless change costs nothing. */
+    static final int FAILING_PROBES = 3;
+
+    /** A relay that failed is not tried again sooner. If all fail, the cause is probably at the other end. */
+    public static final long FAILED_MILLIS = 20_000;
+
+    /** Round trips that differ by less than this are mostly noise. */
+    static final long ROUND_TRIP_STEP_MILLIS = 25;
+
     private final NodeId self;
     private final Ledger ledger;
     private final LedgerMembership members;
@@ -58,6 +70,11 @@ public final class RelayChoice {
     /** The search for a relay to one member. */
     private static final class Search {
         private final Map<NodeId, Long> offers = new HashMap<>();
+        /** When each relay was left because nothing got through. */
+        private final Map<NodeId, Long> failed = new HashMap<>();
+        /** Each relay's first known round trip, in steps; later ones would make the choice wander. */
+        private final Map<NodeId, Long> distances = new HashMap<>();
+
         private int asked;
         private long nextAskAt = Long.MIN_VALUE;
     }
@@ -119,10 +136,11 @@ public final class RelayChoice {
     }
 
     /** Sends the requests that are due, and returns whether the choice has changed. */
-    boolean wake(long now) {
+    boolean wake(TunnelProbes probes, long now) {
         if (now < wakeAt) {
             return false;
         }
+        searches.forEach((peer, search) -> judge(peer, search, probes, now));
         boolean changed = choose(now);
         wakeAt = searches.isEmpty() ? Long.MAX_VALUE : now + ANSWER_MILLIS / 2;
         searches.forEach((peer, search) -> {
@@ -133,11 +151,40 @@ public final class RelayChoice {
         return changed;
     }
 
+    /** Notes how far the relays are, and whether the one in use has failed while another may do better. */
+    private void judge(NodeId peer, Search search, TunnelProbes probes, long now) {
+        List<NodeId> nesting = canNest(self) && canNest(peer)
+                ? candidates(peer, search).stream().filter(this::canNest).toList()
+                : List.of();
+        search.failed.keySet().retainAll(nesting);
+        search.distances.keySet().retainAll(nesting);
+        for (NodeId relay : nesting) {
+            probes.roundTripMillis(relay)
+                    .ifPresent(millis -> search.distances.putIfAbsent(relay, millis / ROUND_TRIP_STEP_MILLIS));
+        }
+        NodeId relay = chosen.get(peer);
+        if (relay == null || !nesting.contains(relay)) {
+            return;
+        }
+        if (probes.isAnswered(peer)) {
+            search.failed.remove(relay);
+        } else if (probes.unanswered(peer) >= FAILING_PROBES
+                && !search.failed.containsKey(relay)
+                && nesting.stream()
+                        .filter(other -> !other.equals(relay))
+                        .map(search.failed::get)
+                        .anyMatch(at -> at == null || now - at >= FAILED_MILLIS)) {
+            search.failed.put(relay, now);
+            search.asked = 0;
+            search.nextAskAt = now;
+        }
+    }
+
     private void ask(NodeId peer, Search search, long now) {
         NodeId relay = chosen.get(peer);
-        if (relay == null || members.isDead(relay)) {
+        if (relay == null || members.isDead(relay) || search.failed.containsKey(relay)) {
             List<NodeId> candidates =
-                    candidates(peer).stream().filter(members::isPresent).toList();
+                    candidates(peer, search).stream().filter(members::isPresent).toList();
             boolean isUrgent = members.isPresent(peer) || search.asked < candidates.size();
             search.nextAskAt = now + (isUrgent ? ANSWER_MILLIS : ASK_FOR_DEAD_EVERY_MILLIS);
             if (candidates.isEmpty()) {
@@ -156,7 +203,7 @@ public final class RelayChoice {
             // A dead relay cannot renew its offer, so give it time to do so when it returns.
             search.offers.replaceAll((relay, at) -> members.isDead(relay) ? now : at);
             search.offers.values().removeIf(at -> now - at > LEASE_MILLIS);
-            List<NodeId> candidates = candidates(peer);
+            List<NodeId> candidates = candidates(peer, search);
             candidates.stream().filter(search.offers::containsKey).findFirst().ifPresent(best -> next.put(peer, best));
             if (next.containsKey(peer) && members.isDead(next.get(peer))) {
                 search.nextAskAt = Math.min(search.nextAskAt, now + ANSWER_MILLIS);
@@ -171,17 +218,16 @@ public final class RelayChoice {
         return changed;
     }
 
-    /**
-     * The relays with which this node has a session, best first: those that cannot read the traffic, and among equals
-     * those whose agent is up.
-     */
-    private List<NodeId> candidates(NodeId peer) {
+    /** The relays with which this node has a session, best first. */
+    private List<NodeId> candidates(NodeId peer, Search search) {
         // An old peer knows nothing of levels, and must come to the same order.
         boolean canNest = canNest(self) && canNest(peer);
         return tunnels.path().sessions().keySet().stream()
                 .filter(relay -> !relay.equals(peer) && isRelay(relay))
                 .sorted(Comparator.comparing((NodeId relay) -> canNest && !canNest(relay))
+                        .thenComparing(relay -> search.failed.getOrDefault(relay, Long.MIN_VALUE))
                         .thenComparing(members::isDead)
+                        .thenComparing(relay -> search.distances.getOrDefault(relay, Long.MAX_VALUE))
                         .thenComparing(relay -> score(self, peer, relay))
                         .thenComparing(relay -> relay))
                 .toList();

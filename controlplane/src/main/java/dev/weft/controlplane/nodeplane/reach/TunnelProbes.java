@@ -95,6 +95,29 @@ public final class TunnelProbes {
         return state != null && state.unanswered == 0;
     }
 
+    /** The number of probes in a row that got no answer. */
+    int unanswered(NodeId peer) {
+        State state = states.get(peer);
+        return state == null ? 0 : state.unanswered;
+    }
+
+    OptionalLong roundTripMillis(NodeId peer) {
+        State state = states.get(peer);
+        return state == null ? OptionalLong.empty() : state.roundTripMillis;
+    }
+
+    /** The tunnel takes another path, about which the unanswered probes say nothing. */
+    void anew(NodeId peer, long now) {
+        State state = states.get(peer);
+        if (state != null) {
+            state.probeId = 0;
+            state.unanswered = 0;
+            state.nextAt = now + LOOK_MILLIS;
+            silent.remove(peer);
+            plan(now);
+        }
+    }
+
     /** Starts probing the tunnels to these peers, and forgets peers that no longer have a tunnel. */
     void tunnels(Iterable<NodeId> peers, long now) {
         for (NodeId peer : peers) {
