@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.nodeplane.ConnectedSockets.Connected;
 import dev.weft.controlplane.nodeplane.step.Step;
+import dev.weft.controlplane.udp.AddressSockets;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -15,6 +16,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The UDP port of a node. One common socket handles general traffic. In addition, each address being probed briefly
@@ -31,6 +33,8 @@ final class UdpSockets implements AutoCloseable {
     private final DatagramChannel common;
     private final Selector selector;
     private final ConnectedSockets connected;
+    private final AddressSockets addresses;
+
     /** The sockets that the last wait found readable. */
     private final List<SelectionKey> ready = new ArrayList<>();
 
@@ -48,6 +52,7 @@ final class UdpSockets implements AutoCloseable {
         this.common = common;
         this.selector = selector;
         this.connected = new ConnectedSockets(selector, local);
+        this.addresses = new AddressSockets(selector, local, SOCKET_BUFFER_BYTES);
     }
 
     /** Binds the port; fails with a user-friendly message if another program is using it. */
@@ -100,6 +105,9 @@ final class UdpSockets implements AutoCloseable {
     }
 
     void send(Step.Send send, long now) throws IOException {
+        if (addresses.send(send.datagram(), send.address(), now)) {
+            return;
+        }
         Step.Probe probe = send.probe();
         Connected own = probe == null ? null : connected.of(send.address(), probe, now);
         ByteBuffer datagram = ByteBuffer.wrap(send.datagram());
@@ -133,19 +141,20 @@ final class UdpSockets implements AutoCloseable {
         List<Step.Probe> refused = new ArrayList<>();
         for (SelectionKey key : ready) {
             if (key.attachment() instanceof Connected own) {
-                drain(own, receiver, refused);
+                drain(own, receiver, refused, now);
             } else {
-                drainCommon(receiver);
+                drainUnconnected((AddressSockets.Bound) key.attachment(), receiver, now);
             }
         }
         ready.clear();
+        addresses.tend(now);
         connected.closeOld(now);
         refused.forEach(receiver::refused);
     }
 
-    private void drain(Connected own, Receiver receiver, List<Step.Probe> refused) {
+    private void drain(Connected own, Receiver receiver, List<Step.Probe> refused, long now) {
         try {
-            if (drain(own.channel, receiver)) {
+            if (drain(own.channel, null, receiver, now)) {
                 own.heard();
             }
         } catch (PortUnreachableException e) {
@@ -157,9 +166,10 @@ final class UdpSockets implements AutoCloseable {
     }
 
     /** The kernel may return an error, for example when an interface disappears; later datagrams may still arrive. */
-    private void drainCommon(Receiver receiver) throws IOException {
+    private void drainUnconnected(AddressSockets.@Nullable Bound bound, Receiver receiver, long now)
+            throws IOException {
         try {
-            boolean unused = drain(common, receiver);
+            boolean unused = drain(bound == null ? common : bound.channel(), bound, receiver, now);
             failuresInARow = 0;
         } catch (IOException e) {
             if (!common.isOpen() || ++failuresInARow >= MAX_FAILURES_IN_A_ROW) {
@@ -169,7 +179,8 @@ final class UdpSockets implements AutoCloseable {
     }
 
     /** Returns whether any datagram was read. */
-    private boolean drain(DatagramChannel channel, Receiver receiver) throws IOException {
+    private boolean drain(DatagramChannel channel, AddressSockets.@Nullable Bound bound, Receiver receiver, long now)
+            throws IOException {
         for (int i = 0; i < DATAGRAMS_PER_SOCKET; i++) {
             buffer.clear();
             InetSocketAddress from = (InetSocketAddress) channel.receive(buffer);
@@ -178,6 +189,7 @@ final class UdpSockets implements AutoCloseable {
             }
             byte[] datagram = new byte[buffer.flip().remaining()];
             buffer.get(datagram);
+            addresses.received(from, bound, now);
             receiver.received(datagram, from);
         }
         return true;
@@ -186,6 +198,7 @@ final class UdpSockets implements AutoCloseable {
     @Override
     public void close() throws IOException {
         connected.close();
+        addresses.close();
         common.close();
         selector.close();
     }

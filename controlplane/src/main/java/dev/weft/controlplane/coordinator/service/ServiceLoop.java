@@ -6,6 +6,7 @@ import dev.weft.controlplane.coordinator.service.core.Effects;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.udp.AddressSockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -18,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -39,6 +41,7 @@ final class ServiceLoop implements AutoCloseable {
 
     private final DatagramChannel channel;
     private final Selector selector;
+    private final AddressSockets addresses;
     private final CoordinatorCore core;
     private final Stores stores;
     private final BlockingQueue<Runnable> requests = new ArrayBlockingQueue<>(MAX_REQUESTS);
@@ -47,8 +50,11 @@ final class ServiceLoop implements AutoCloseable {
     private final Thread thread;
     private volatile boolean stopping;
 
-    private ServiceLoop(DatagramChannel channel, Selector selector, CoordinatorCore core, Stores stores) {
+    private ServiceLoop(DatagramChannel channel, Selector selector, CoordinatorCore core, Stores stores)
+            throws IOException {
         this.channel = channel;
+        this.addresses =
+                new AddressSockets(selector, (InetSocketAddress) channel.getLocalAddress(), SOCKET_BUFFER_BYTES);
         this.selector = selector;
         this.core = core;
         this.stores = stores;
@@ -62,6 +68,8 @@ final class ServiceLoop implements AutoCloseable {
             channel.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER_BYTES);
             channel.setOption(StandardSocketOptions.SO_SNDBUF, SOCKET_BUFFER_BYTES);
             channel.bind(listen);
+            // Only after binding, so that a port in use is still refused.
+            channel.setOption(StandardSocketOptions.SO_REUSEPORT, true);
             Selector selector = Selector.open();
             channel.register(selector, SelectionKey.OP_READ);
             ServiceLoop loop = new ServiceLoop(channel, selector, core, stores);
@@ -130,9 +138,15 @@ final class ServiceLoop implements AutoCloseable {
         } else {
             selector.selectNow();
         }
-        selector.selectedKeys().clear();
         core.look(SystemTime.now());
-        receive();
+        receive(null);
+        for (SelectionKey key : selector.selectedKeys()) {
+            if (key.attachment() instanceof AddressSockets.Bound bound) {
+                receive(bound);
+            }
+        }
+        selector.selectedKeys().clear();
+        addresses.tend(SystemTime.now().millis());
         Runnable request;
         for (int done = 0; done < MAX_REQUESTS_PER_TURN && (request = requests.poll()) != null; done++) {
             request.run();
@@ -142,16 +156,17 @@ final class ServiceLoop implements AutoCloseable {
     }
 
     /** Unlike a node's sockets, carries out each step before reading the next datagram. */
-    private void receive() throws IOException {
+    private void receive(AddressSockets.@Nullable Bound bound) throws IOException {
         Moment now = SystemTime.now();
         for (int i = 0; i < MAX_DATAGRAMS_PER_TURN; i++) {
             buffer.clear();
-            InetSocketAddress from = (InetSocketAddress) channel.receive(buffer);
+            InetSocketAddress from = (InetSocketAddress) (bound == null ? channel : bound.channel()).receive(buffer);
             if (from == null) {
                 return;
             }
             byte[] datagram = new byte[buffer.flip().remaining()];
             buffer.get(datagram);
+            addresses.received(from, bound, now.millis());
             try {
                 core.receive(datagram, from, now);
             } catch (RuntimeException e) {
@@ -176,7 +191,9 @@ final class ServiceLoop implements AutoCloseable {
         }
         for (Effects.Send send : step.sends()) {
             try {
-                int unused = channel.send(ByteBuffer.wrap(send.datagram()), send.to());
+                if (!addresses.send(send.datagram(), send.to(), SystemTime.now().millis())) {
+                    int unused = channel.send(ByteBuffer.wrap(send.datagram()), send.to());
+                }
             } catch (IOException | RuntimeException e) {
                 // For example, no route back. Treat it as a lost datagram.
                 core.effects().count("datagrams.unsendable");
@@ -198,6 +215,7 @@ final class ServiceLoop implements AutoCloseable {
     private void closeQuietly() {
         try (stores;
                 selector;
+                addresses;
                 channel) {
             LOG.atInfo().setMessage("coordinator.stopped").log();
         } catch (IOException | StoreException e) {
