@@ -89,6 +89,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private final String version;
     private final AnswerText text;
     private final String interfaceName;
+    private final CloneWatch cloneWatch = new CloneWatch();
     private final LoopWatch loopWatch = new LoopWatch(Clock.system());
     private final CountDownLatch stopAsked = new CountDownLatch(1);
     private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
@@ -223,6 +224,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     private void lookAround() {
+        parts.facts().runsTwice(cloneWatch.look(controlPlane().status().counters()));
         announceIfChanged();
         // Another program may have changed the hosts file.
         namesSoon.ask();

@@ -25,14 +25,19 @@ final class AgentWarnings {
         if (!failure.isEmpty()) {
             warnings.add(new WarningJson(null, null, failure, true));
         }
+        boolean isCloned = parts.facts().runsTwice();
+        warnings.addAll(CloneWatch.warnings(snapshot, isCloned));
         parts.hints().warnings().forEach(text -> warnings.add(new WarningJson(null, null, text)));
         RouteWatch.Result routes = parts.routes().last();
         if (!routes.warning().isEmpty()) {
             warnings.add(new WarningJson(null, null, routes.warning()));
         }
+        // Where the cause is known, no firewall is to be blamed.
         Map<PublicKey32, TunnelJson> judged = new HashMap<>(tunnels);
         snapshot.view().members().stream()
-                .filter(member -> routes.cutOff().contains(member.id()))
+                .filter(member -> isCloned
+                        || CloneWatch.runsTwice(member)
+                        || routes.cutOff().contains(member.id()))
                 .forEach(member -> judged.remove(member.wireguardKey()));
         warnings.addAll(
                 TunnelWarnings.of(snapshot, judged, unreached, parts.facts().listenPort()));

@@ -28,11 +28,12 @@ final class FactsSource {
 
     /** Attributes that must never displace a user's service, or make an announcement too large; the last goes first. */
     private static final List<String> OPTIONAL =
-            List.of(Service.MESH_RULES, Service.MESH_APPLIED, Service.MESH_VERSION);
+            List.of(Service.MESH_RULES, CloneWatch.ATTRIBUTE, Service.MESH_APPLIED, Service.MESH_VERSION);
 
     private final AgentConfig config;
     private volatile PublicKey32 wireguardKey;
     private final SlowStart start;
+    private volatile boolean runsTwice;
     private volatile boolean passesIpv6;
     private volatile boolean carriesIpv6 = true;
 
@@ -56,6 +57,15 @@ final class FactsSource {
 
     void useKey(PublicKey32 key) {
         wireguardKey = key;
+    }
+
+    /** Records whether another machine runs with the same keys; this is announced so that the admins learn of it. */
+    void runsTwice(boolean now) {
+        runsTwice = now;
+    }
+
+    boolean runsTwice() {
+        return runsTwice;
     }
 
     boolean isRelay() {
@@ -124,6 +134,9 @@ final class FactsSource {
         long standstillMillis = start.standstillMillis();
         if (standstillMillis > 0) {
             mesh.put(Service.MESH_STANDSTILL, Long.toString(standstillMillis));
+        }
+        if (runsTwice) {
+            mesh.put(CloneWatch.ATTRIBUTE, "yes");
         }
         if (!carriesIpv6) {
             mesh.put(Service.MESH_CARRIES, Service.IPV4_ONLY);

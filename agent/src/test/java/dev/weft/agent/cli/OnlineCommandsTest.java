@@ -172,12 +172,13 @@ class OnlineCommandsTest {
 
         assertThat(succeeds("status").out())
                 .contains(TimeText.local("fork       this machine signed two entries number 7 (2026-01-02T03:04:05Z, "))
-                .contains("stop the other one; or let an admin who invited it run 'weft revoke node1'")
-                .contains(TimeText.local(
-                                "fork       node2 signed two entries number 12 (2026-01-02T03:04:05Z, 2026-01-02T03:09:05Z): ")
-                        + "its state was cloned or restored from an old backup. If only one machine runs with its keys, "
-                        + "there is nothing to do. Otherwise: let an admin who invited it run 'weft revoke node2', and let each "
-                        + "machine join again: 'weft down', move its state folder away, 'weft join' with a new invite");
+                .contains("stolen: let an admin who invited it run 'weft revoke node1'")
+                .contains(
+                        TimeText.local(
+                                        "fork       node2 signed two entries number 12 (2026-01-02T03:04:05Z, 2026-01-02T03:09:05Z): ")
+                                + "its state was cloned or restored from an old backup. If only one machine runs with its keys, "
+                                + "there is nothing to do. If a copy runs too, run 'weft join --new-identity' there, with a new invite. "
+                                + "If its keys were stolen: let an admin who invited it run 'weft revoke node2', and let the machine join again");
     }
 
     @Test

@@ -86,10 +86,15 @@ public final class FormerMembership {
         };
     }
 
-    /** Like {@link #putAside}, but also gives up a join that no member has answered, if the token is valid. */
+    /**
+     * Like {@link #putAside}, but also gives up a join that no member has answered, if the token is valid.
+     *
+     * @param isCopy whether to give up a membership as well, without leaving, because another machine goes on with it
+     */
     public static Optional<Path> putAsideToJoin(
-            AgentPaths paths, Optional<Service> service, String token, Supplier<AgentConfig> config) {
-        if (stage(paths) != Stage.UNANSWERED) {
+            AgentPaths paths, Optional<Service> service, String token, boolean isCopy, Supplier<AgentConfig> config) {
+        Stage stage = stage(paths);
+        if (stage == Stage.OVER || (stage == Stage.ADMITTED && !isCopy)) {
             return putAside(paths, service);
         }
         Enrolment.requireUnexpired(Enrolment.read(token));

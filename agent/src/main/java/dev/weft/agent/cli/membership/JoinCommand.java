@@ -48,6 +48,12 @@ public final class JoinCommand extends EnrolCommand {
     @Option(names = "--token-file", paramLabel = "FILE", description = "Read the token from this file.")
     private @Nullable Path tokenFile;
 
+    @Option(
+            names = "--new-identity",
+            description =
+                    "For a copy of a member's disk: stop using its keys, and join as a member of its own. The original stays a member.")
+    private boolean newIdentity;
+
     private String found = "";
 
     /** Whether this machine keeps its identity, and takes only the members' addresses from the token. */
@@ -85,8 +91,10 @@ public final class JoinCommand extends EnrolCommand {
         if (!Setup.exists(paths.stateFolder())) {
             return Optional.empty();
         }
-        staysMember = FormerMembership.goesOnWith(paths, found);
-        return staysMember ? Optional.empty() : FormerMembership.putAsideToJoin(paths, service, found, this::config);
+        staysMember = !newIdentity && FormerMembership.goesOnWith(paths, found);
+        return staysMember
+                ? Optional.empty()
+                : FormerMembership.putAsideToJoin(paths, service, found, newIdentity, this::config);
     }
 
     @Override

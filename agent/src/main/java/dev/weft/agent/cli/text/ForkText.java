@@ -14,13 +14,12 @@ public final class ForkText {
         if (fork.status().equals("revoked")) {
             return what + " It is revoked, so there is nothing to do.";
         }
-        String advice = " If only one machine runs with its keys, there is nothing to do. Otherwise: ";
+        String advice =
+                " If only one machine runs with its keys, there is nothing to do. If a copy runs too, run 'weft join --new-identity' there, with a new invite. If its keys were stolen: ";
         return what
                 + advice
-                + (fork.self() ? "stop the other one; or let" : "let")
-                + " an admin who invited it run 'weft revoke " + fork.name()
-                + "', and let each machine join again: 'weft"
-                + " down', move its state folder away, 'weft join' with a new invite";
+                + "let an admin who invited it run 'weft revoke " + fork.name()
+                + "', and let the machine join again";
     }
 
     private static String count(int entries) {

@@ -1,0 +1,29 @@
+package dev.weft.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.nodeplane.replication.CloneWarning;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class CloneWatchTest {
+    @Test
+    void entriesThatArriveOnlyAtTheStartAreFromABackup() {
+        assertThat(verdicts(40, 55, 55, 55, 55, 55, 55, 55)).doesNotContain(true);
+    }
+
+    @Test
+    void entriesThatKeepComingAreFromACopyUntilTheyStop() {
+        assertThat(verdicts(1, 3, 3, 4, 4, 4, 4, 4, 4, 4))
+                .containsExactly(false, false, false, true, true, true, true, true, true, false);
+    }
+
+    private static List<Boolean> verdicts(int... counts) {
+        CloneWatch watch = new CloneWatch();
+        return IntStream.of(counts)
+                .mapToObj(count -> watch.look(Map.of(CloneWarning.NAME, (long) count)))
+                .toList();
+    }
+}
