@@ -3,6 +3,7 @@ package dev.weft.agent.doctor;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,12 +33,14 @@ final class Firewall {
         if (ufw.startsWith("Status: active")) {
             return named(ufw, "ufw", "ufw allow Weft, or: ufw allow " + ports("/udp", "; ufw allow "));
         }
-        String rules = ask("nft", "list", "ruleset") + ask("iptables", "-S");
+        Optional<String> nft = answer("nft", "list", "ruleset");
+        Optional<String> iptables = answer("iptables", "-S");
+        String rules = nft.orElse("") + iptables.orElse("");
         if (DROPPING_CHAIN.matcher(rules).find()
                 || DROPPING_POLICY.matcher(rules).find()) {
             return named(rules, "the packet filter", "accept UDP " + ports("", " and ") + " in its input chain");
         }
-        return rules.isEmpty()
+        return nft.isEmpty() && iptables.isEmpty()
                 ? Finding.note(TOPIC, "unknown: checking needs root, and nft or iptables")
                 : Finding.fine(TOPIC, "does not drop incoming packets by default");
     }
@@ -73,12 +76,16 @@ final class Firewall {
                 .collect(Collectors.joining(separator));
     }
 
-    /** The command's output; empty if the tool is missing or refuses this user. */
     private String ask(String... command) {
+        return answer(command).orElse("");
+    }
+
+    /** The command's output; empty if the tool is missing or refuses this user. */
+    private Optional<String> answer(String... command) {
         try {
-            return runner.has(command[0]) ? runner.run(List.of(command)) : "";
+            return runner.has(command[0]) ? Optional.of(runner.run(List.of(command))) : Optional.empty();
         } catch (MachineException e) {
-            return "";
+            return Optional.empty();
         }
     }
 }

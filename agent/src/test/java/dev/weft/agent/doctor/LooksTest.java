@@ -62,6 +62,12 @@ class LooksTest {
     }
 
     @Test
+    void anEmptyRulesetIsAnAnswer() {
+        assertThat(firewall(Map.of("nft list ruleset", "")).state()).isEqualTo(Finding.State.FINE);
+        assertThat(firewall(Map.of()).text()).contains("needs root");
+    }
+
+    @Test
     void newsFromTheFutureMeansThatAClockIsWrong() {
         ClockCheck clock = new ClockCheck(new Printing(Map.of()), NOW);
 
