@@ -198,6 +198,8 @@ final class ReconcilerDataplane implements Dataplane {
                 state.status().word(),
                 relay,
                 relay == null ? null : !state.isNested(),
+                state.endpoint().map(Endpoint::toString).orElse(null),
+                null,
                 handshake == null ? null : handshake.toString(),
                 null,
                 state.receivedBytes(),

@@ -64,6 +64,10 @@ final class TunnelView {
                 silent || mute ? TunnelJson.DOWN : tunnel.state(),
                 relay,
                 tunnel.relayCanRead(),
+                tunnel.endpoint(),
+                roundTrip.isPresent() && probe != null && probe.packetBytes().isPresent()
+                        ? probe.packetBytes().getAsInt()
+                        : null,
                 tunnel.lastHandshake(),
                 roundTrip.isPresent() ? roundTrip.getAsLong() : null,
                 tunnel.receivedBytes(),

@@ -13,8 +13,15 @@ import java.util.TreeSet;
  * @param sessions members with a current session, and the address at which each is seen
  * @param unreached members to which no direct path was found in time
  * @param quiet members with a session that were sent traffic but have sent nothing back for a few seconds
+ * @param mtu that of the mesh interface; 0 if it is not known
  */
-public record DataPath(SortedMap<NodeId, Endpoint> sessions, SortedSet<NodeId> unreached, SortedSet<NodeId> quiet) {
+public record DataPath(
+        SortedMap<NodeId, Endpoint> sessions, SortedSet<NodeId> unreached, SortedSet<NodeId> quiet, int mtu) {
+    /**
+     * The largest packet that a data plane sends into a tunnel that is nested in another; the least that IPv6 allows.
+     */
+    public static final int NESTED_MTU = 1_280;
+
     /** No path information. */
     public static final DataPath NONE = new DataPath(new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
 
@@ -22,5 +29,10 @@ public record DataPath(SortedMap<NodeId, Endpoint> sessions, SortedSet<NodeId> u
         sessions = Collections.unmodifiableSortedMap(new TreeMap<>(sessions));
         unreached = Collections.unmodifiableSortedSet(new TreeSet<>(unreached));
         quiet = Collections.unmodifiableSortedSet(new TreeSet<>(quiet));
+    }
+
+    /** Creates an instance with an unknown MTU. */
+    public DataPath(SortedMap<NodeId, Endpoint> sessions, SortedSet<NodeId> unreached, SortedSet<NodeId> quiet) {
+        this(sessions, unreached, quiet, 0);
     }
 }

@@ -17,13 +17,15 @@ import java.util.TreeSet;
  * @param relays the relay for each relayed member; the other end has chosen the same relay
  * @param silent members that have stopped responding inside their tunnel
  * @param ipv4Only members that respond inside their tunnel, but not over IPv6 because a firewall drops it
+ * @param packetLimits members to which packets of full size do not get through, and the size in bytes that does
  */
 public record Reach(
         List<Endpoint> observed,
         List<Endpoint> observedControl,
         SortedMap<NodeId, NodeId> relays,
         SortedSet<NodeId> silent,
-        SortedSet<NodeId> ipv4Only) {
+        SortedSet<NodeId> ipv4Only,
+        SortedMap<NodeId, Integer> packetLimits) {
     /** No member has reported anything. */
     public static final Reach NONE = new Reach(List.of(), List.of(), new TreeMap<>(), new TreeSet<>());
 
@@ -33,6 +35,17 @@ public record Reach(
         relays = Collections.unmodifiableSortedMap(new TreeMap<>(relays));
         silent = Collections.unmodifiableSortedSet(new TreeSet<>(silent));
         ipv4Only = Collections.unmodifiableSortedSet(new TreeSet<>(ipv4Only));
+        packetLimits = Collections.unmodifiableSortedMap(new TreeMap<>(packetLimits));
+    }
+
+    /** Creates an instance with no packet limits. */
+    public Reach(
+            List<Endpoint> observed,
+            List<Endpoint> observedControl,
+            SortedMap<NodeId, NodeId> relays,
+            SortedSet<NodeId> silent,
+            SortedSet<NodeId> ipv4Only) {
+        this(observed, observedControl, relays, silent, ipv4Only, new TreeMap<>());
     }
 
     /** Creates an instance with no IPv4-only members. */

@@ -1,5 +1,6 @@
 package dev.weft.controlplane;
 
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -7,10 +8,16 @@ import java.util.OptionalLong;
  *
  * @param roundTripMillis the round-trip time of the last answered probe, at least 1; empty if none was answered
  * @param unansweredProbes the number of unanswered probes since then
+ * @param packetBytes the largest packet that was seen to get through; empty if none was measured
  */
-public record TunnelProbe(OptionalLong roundTripMillis, int unansweredProbes) {
+public record TunnelProbe(OptionalLong roundTripMillis, int unansweredProbes, OptionalInt packetBytes) {
     /** This many consecutive unanswered probes, sent within a few seconds, mean that no traffic gets through. */
     public static final int SILENT_PROBES = 5;
+
+    /** Creates an instance without a packet size. */
+    public TunnelProbe(OptionalLong roundTripMillis, int unansweredProbes) {
+        this(roundTripMillis, unansweredProbes, OptionalInt.empty());
+    }
 
     /** Whether nothing gets through. */
     public boolean isSilent() {

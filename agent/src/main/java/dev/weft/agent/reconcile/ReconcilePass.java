@@ -225,7 +225,7 @@ public final class ReconcilePass {
                     : plan(desired, actual, view, anew);
             settled = converge(plan, desired, actual, view, added);
             refused.update(view, desired);
-            narrow.update(view, settled);
+            narrow.update(view, snapshot.reach().packetLimits(), settled);
             if (config.relay()) {
                 relayTable.update(ports(view), snapshot.self());
             }

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param relay the member that relays its traffic; null when it is not relayed
  * @param relayCanRead whether the relay can read and change the traffic; null when it is not relayed
  * @param roundTripMillis of the last probe inside the tunnel that was answered; null when none was
+ * @param endpoint where WireGuard sends its packets, which is a port on the relay if the tunnel is nested; null if
+ *     nowhere
+ * @param packetBytes the largest packet that was seen to get through; null when none was measured
  * @param lastHandshake RFC 3339; null when there was none
  * @param receivedBytes since the WireGuard peer was added
  * @param sentBytes since the WireGuard peer was added
@@ -18,6 +21,8 @@ public record TunnelJson(
         String state,
         @Nullable NamedNodeJson relay,
         @Nullable Boolean relayCanRead,
+        @Nullable String endpoint,
+        @Nullable Integer packetBytes,
         @Nullable String lastHandshake,
         @Nullable Long roundTripMillis,
         long receivedBytes,
@@ -32,7 +37,7 @@ public record TunnelJson(
     /** All possible states. */
     public static final List<String> STATES = List.of(UP, RELAYED, DOWN, UNKNOWN, NONE.state());
 
-    /** For a tunnel whose relay, if it has one, cannot read it. */
+    /** Without an endpoint and a packet size; its relay, if it has one, cannot read it. */
     public TunnelJson(
             String state,
             @Nullable NamedNodeJson relay,
@@ -40,6 +45,15 @@ public record TunnelJson(
             @Nullable Long roundTripMillis,
             long receivedBytes,
             long sentBytes) {
-        this(state, relay, relay == null ? null : false, lastHandshake, roundTripMillis, receivedBytes, sentBytes);
+        this(
+                state,
+                relay,
+                relay == null ? null : false,
+                null,
+                null,
+                lastHandshake,
+                roundTripMillis,
+                receivedBytes,
+                sentBytes);
     }
 }

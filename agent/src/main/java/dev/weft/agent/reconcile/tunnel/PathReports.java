@@ -76,7 +76,7 @@ public final class PathReports {
                 unreached.add(member.id());
             }
         }
-        DataPath now = new DataPath(sessions, unreached, quiet);
+        DataPath now = new DataPath(sessions, unreached, quiet, desired.config().mtu());
         if (!now.equals(last) || nowMillis - toldMillis >= REPEAT_MILLIS) {
             last = now;
             toldMillis = nowMillis;

@@ -36,6 +36,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.Tunnels;
 import dev.weft.controlplane.nodeplane.wire.Message.Want;
 import dev.weft.controlplane.nodeplane.wire.Packet;
 import dev.weft.controlplane.nodeplane.wire.PacketCodec;
+import dev.weft.controlplane.nodeplane.wire.PaddedDatagrams;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import dev.weft.controlplane.nodeplane.wire.ShortDatagrams;
 import dev.weft.controlplane.nodeplane.wire.SourceLimits;
@@ -107,7 +108,8 @@ final class Inbox {
         this.random = random;
     }
 
-    void receive(byte[] datagram, InetSocketAddress from) {
+    void receive(byte[] received, InetSocketAddress from) {
+        byte[] datagram = PaddedDatagrams.strip(received);
         if (!sources.allows(from, clock.millis())) {
             drop(DropReason.SOURCE_RATE);
         } else if (datagram.length > SealedDatagrams.MAX_DATAGRAM_BYTES) {

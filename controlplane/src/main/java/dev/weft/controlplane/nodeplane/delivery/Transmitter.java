@@ -15,6 +15,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.Ack;
 import dev.weft.controlplane.nodeplane.wire.Message.Ping;
 import dev.weft.controlplane.nodeplane.wire.Packet;
 import dev.weft.controlplane.nodeplane.wire.PacketCodec;
+import dev.weft.controlplane.nodeplane.wire.PaddedDatagrams;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -166,6 +167,15 @@ public final class Transmitter {
     /** Replies with exactly this packet. */
     public void reply(NodeId peer, InetSocketAddress to, Packet packet) {
         sendPacket(peer, List.of(to), packet, Transmitter::noShortForm, null);
+    }
+
+    /** Sends a ping in a datagram of the given length, which may exceed that of all others. */
+    public void pingPadded(NodeId peer, InetSocketAddress to, Ping ping, int bytes) {
+        directory
+                .controlKeyOf(peer)
+                .filter(key -> sealed.hasSession())
+                .flatMap(key -> sealed.seal(peer, key, PacketCodec.encode(Packet.of(ping, List.of()))))
+                .ifPresent(datagram -> outbox.send(ping.kind().word(), to, PaddedDatagrams.pad(datagram, bytes), null));
     }
 
     private static Optional<byte[]> noShortForm(PublicKey32 key) {

@@ -20,7 +20,9 @@ import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -53,6 +55,9 @@ public final class Reachability {
     /** The relays that the tunnels' probes went through. */
     private Map<NodeId, NodeId> probedRelays = Map.of();
 
+    /** The packet limits that were last reported. */
+    private SortedMap<NodeId, Integer> toldLimits = new TreeMap<>();
+
     private boolean running;
 
     public Reachability(
@@ -79,7 +84,8 @@ public final class Reachability {
     }
 
     public Reach reach() {
-        return new Reach(observed.wireguard(), observed.control(), relays.chosen(), toldSilent, toldIpv4Only);
+        return new Reach(
+                observed.wireguard(), observed.control(), relays.chosen(), toldSilent, toldIpv4Only, toldLimits);
     }
 
     public Map<NodeId, TunnelProbe> tunnelProbes() {
@@ -132,7 +138,7 @@ public final class Reachability {
             firewalls.tunnelsChanged(clock.millis());
             review();
             path.quiet().forEach(peer -> probes.soon(peer, clock.millis()));
-            tellSilent();
+            tellProbed();
         }
     }
 
@@ -193,7 +199,7 @@ public final class Reachability {
     /** Handles an ack, which may belong to a tunnel probe. */
     public void acknowledged(NodeId sender, long probeId) {
         probes.answered(sender, probeId, clock.millis());
-        tellSilent();
+        tellProbed();
     }
 
     public long nextWakeMillis() {
@@ -218,10 +224,15 @@ public final class Reachability {
         relayed(relays.wake(probes, now));
         probes.wake(now);
         firewalls.wake(now);
-        tellSilent();
+        tellProbed();
     }
 
-    private void tellSilent() {
+    private void tellProbed() {
+        if (!probes.sizes().limits().equals(toldLimits)) {
+            toldLimits = new TreeMap<>(probes.sizes().limits());
+            outbox.log("packets.limited", "bytes", toldLimits.toString());
+            outbox.viewChanged();
+        }
         if (!probes.silent().equals(toldSilent)) {
             toldSilent = new TreeSet<>(probes.silent());
             outbox.log("tunnels.silent", "members", toldSilent.toString());
@@ -257,5 +268,6 @@ public final class Reachability {
     private void probeTunnels() {
         probes.tunnels(tunnels.path().sessions().keySet(), clock.millis());
         probes.tunnels(relays.chosen().keySet(), clock.millis());
+        probes.sizes().pathsChanged(relays.chosen(), clock.millis());
     }
 }

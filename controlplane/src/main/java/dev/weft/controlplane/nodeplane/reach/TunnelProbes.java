@@ -56,6 +56,7 @@ public final class TunnelProbes {
     private final RandomGenerator random;
     private final Map<NodeId, State> states = new HashMap<>();
     private final SortedSet<NodeId> silent = new TreeSet<>();
+    private final PacketSizes sizes;
     private long lookAt = Long.MAX_VALUE;
 
     /** The probe state of one tunnel. */
@@ -75,12 +76,19 @@ public final class TunnelProbes {
         this.tunnels = tunnels;
         this.transmitter = transmitter;
         this.random = random;
+        this.sizes = new PacketSizes(ledger, tunnels, transmitter, random);
+    }
+
+    /** The probes for the size of packets, which run beside these. */
+    PacketSizes sizes() {
+        return sizes;
     }
 
     /** The probe results by peer. */
     Map<NodeId, TunnelProbe> results() {
         Map<NodeId, TunnelProbe> results = new TreeMap<>();
-        states.forEach((peer, state) -> results.put(peer, new TunnelProbe(state.roundTripMillis, state.unanswered)));
+        states.forEach((peer, state) ->
+                results.put(peer, new TunnelProbe(state.roundTripMillis, state.unanswered, sizes.passing(peer))));
         return results;
     }
 
@@ -174,6 +182,7 @@ public final class TunnelProbes {
 
     /** Handles an ack, which may belong to one of these probes. */
     void answered(NodeId peer, long probeId, long now) {
+        sizes.answered(peer, probeId, now);
         State state = states.get(peer);
         if (state == null || state.probeId == 0 || state.probeId != probeId) {
             return;
@@ -186,16 +195,22 @@ public final class TunnelProbes {
     }
 
     long nextWakeMillis() {
-        return lookAt;
+        return Math.min(lookAt, sizes.nextWakeMillis());
     }
 
     void stop() {
+        sizes.stop();
         states.clear();
         silent.clear();
         lookAt = Long.MAX_VALUE;
     }
 
     void wake(long now) {
+        sizes.wake(
+                peer -> isAlive(peer)
+                        && isAnswered(peer)
+                        && roundTripMillis(peer).isPresent(),
+                now);
         if (now < lookAt) {
             return;
         }
