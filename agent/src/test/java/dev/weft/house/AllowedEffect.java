@@ -17,6 +17,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.NATIVE, "agent.os.LibC", "the calls that Java does not offer"),
             allow(Effect.NATIVE, "controlplane.identity.NativeLibraries", "binds the C library and libsodium"),
             allow(Effect.SOCKET, "agent.os.machine.DatagramNudger", "one datagram into a tunnel"),
+            allow(Effect.CLOCK, "agent.cli.PingCommand", "times a member's answers"),
             allow(
                     Effect.SOCKET,
                     "agent.os.machine.UserSpaceConnection",

@@ -45,6 +45,7 @@ record Subcommands(List<Subcommand> list) {
     static final Subcommands ALL = new Subcommands(List.of(
             new Subcommand(Task.EVERYDAY, "status", StatusCommand.class),
             new Subcommand(Task.EVERYDAY, "members", MembersCommand.class),
+            new Subcommand(Task.EVERYDAY, "ping", PingCommand.class),
             new Subcommand(Task.EVERYDAY, "page", BrowserCommand.class),
             new Subcommand(Task.EVERYDAY, "explain", ExplainCommand.class),
             new Subcommand(Task.EVERYDAY, "doctor", DoctorCommand.class),

@@ -1,0 +1,160 @@
+package dev.weft.agent.cli;
+
+import dev.weft.agent.cli.command.OutputOptions;
+import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.FieldPrinter;
+import dev.weft.agent.cli.text.Style;
+import dev.weft.agent.cli.text.Table;
+import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.program.command.CliException;
+import dev.weft.program.command.ExitCode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Tests the path to a member, and describes it. */
+@Command(
+        name = "ping",
+        description = "Test whether a member answers, and show how it is reached.",
+        footer = {
+            "",
+            "Sends three requests through the tunnel: ICMP echoes as root, and otherwise attempts to connect to TCP",
+            "port 7, where a refusal is an answer too. The member's agent need not be running. Then shows the path,",
+            "the largest packet that the agent has seen to get through, and the endpoints that were tried in vain.",
+            "The exit code is 1 if nothing was answered.",
+            "",
+            "Examples:",
+            "  weft ping node3",
+            "  weft ping node3 --json",
+        })
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
+final class PingCommand extends WeftCommand {
+    private static final int REQUESTS = 3;
+    private static final int TIMEOUT_MILLIS = 2_000;
+
+    @Parameters(paramLabel = "NODE", description = "Its name, its id or the first 8 characters of it.")
+    private String node;
+
+    @Mixin
+    private OutputOptions output;
+
+    /**
+     * What the command found.
+     *
+     * @param roundTripsMillis one for each request that was answered
+     * @param triedInVain the member's endpoints, if none of them leads to it
+     */
+    record Result(
+            NamedNodeJson member,
+            String address,
+            int requests,
+            List<Double> roundTripsMillis,
+            TunnelJson tunnel,
+            List<String> triedInVain) {}
+
+    @Override
+    protected void run() {
+        MemberJson member = member(piece(node, "member"));
+        if (member.self()) {
+            throw new CliException(member.name() + " is this machine; name another member");
+        }
+        if (tunnelOf(member).state().equals(TunnelJson.NONE.state())) {
+            throw new CliException("this machine has no tunnel to " + member.name() + " (" + member.status() + "); '"
+                    + command() + " status' and '" + command() + " explain " + member.name() + "' say why");
+        }
+        String address = Objects.requireNonNullElse(member.meshIp4(), member.meshIp6());
+        List<Double> roundTrips = new ArrayList<>();
+        for (int request = 0; request < REQUESTS; request++) {
+            roundTripMillis(Endpoint.parseAddress(address)).ifPresent(roundTrips::add);
+        }
+        // The requests may have woken the tunnel.
+        MemberJson after = member(member.id());
+        TunnelJson tunnel = tunnelOf(after);
+        boolean isDirect =
+                tunnel.state().equals(TunnelJson.UP) || tunnel.state().equals(TunnelJson.UNKNOWN);
+        Result result = new Result(
+                new NamedNodeJson(member.id(), member.name()),
+                address,
+                REQUESTS,
+                roundTrips,
+                tunnel,
+                isDirect || (tunnel.relay() == null && !roundTrips.isEmpty()) ? List.of() : after.endpoints());
+        if (output.isJson()) {
+            printJson(result);
+        } else {
+            print(result);
+        }
+        if (roundTrips.isEmpty()) {
+            endWith(ExitCode.FAILED);
+        }
+    }
+
+    private MemberJson member(String piece) {
+        return ask(agent -> agent.get("/v1/members/" + piece, MemberJson.class));
+    }
+
+    private static TunnelJson tunnelOf(MemberJson member) {
+        return Objects.requireNonNullElse(member.tunnel(), TunnelJson.NONE);
+    }
+
+    private static OptionalDouble roundTripMillis(InetAddress address) {
+        long start = System.nanoTime();
+        try {
+            return address.isReachable(TIMEOUT_MILLIS)
+                    ? OptionalDouble.of(Math.round((System.nanoTime() - start) / 1e5) / 10.0)
+                    : OptionalDouble.empty();
+        } catch (IOException e) {
+            // WireGuard refuses packets for a peer that has no endpoint.
+            return OptionalDouble.empty();
+        }
+    }
+
+    private void print(Result result) {
+        FieldPrinter fields = new FieldPrinter(output.screen(this));
+        fields.print("member", result.member().name(), result.address());
+        fields.print("path", Style.PLAIN, path(result));
+        List<Double> times = result.roundTripsMillis();
+        String count = times.size() + " of " + result.requests();
+        if (times.isEmpty()) {
+            fields.print(
+                    "answers",
+                    Style.RED,
+                    count + "; '" + command()
+                            + " status' names likely causes, and access rules or a firewall may refuse the requests");
+        } else {
+            fields.print(
+                    "answers",
+                    Style.PLAIN,
+                    count + ", after "
+                            + times.stream().map(millis -> millis + " ms").collect(Collectors.joining(", ")));
+        }
+        Integer bytes = result.tunnel().packetBytes();
+        fields.print("packets", Style.PLAIN, bytes == null ? "size not measured" : bytes + " bytes get through");
+        if (!result.triedInVain().isEmpty()) {
+            fields.print(
+                    "in vain", result.triedInVain().stream().map(Table.Cell::of).toList());
+        }
+    }
+
+    private static String path(Result result) {
+        TunnelJson tunnel = result.tunnel();
+        NamedNodeJson relay = tunnel.relay();
+        if (relay != null) {
+            return "relayed by " + relay.name() + ", which "
+                    + (Boolean.FALSE.equals(tunnel.relayCanRead()) ? "cannot" : "can") + " read the traffic";
+        }
+        boolean works = tunnel.state().equals(TunnelJson.UP)
+                || !result.roundTripsMillis().isEmpty();
+        return !works ? "none that works" : tunnel.endpoint() == null ? "direct" : "direct, to " + tunnel.endpoint();
+    }
+}
