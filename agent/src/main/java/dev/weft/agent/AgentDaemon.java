@@ -23,8 +23,11 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -83,6 +86,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             HostsKeeper names,
             EndpointHints hints,
             RouteWatch routes,
+            Path recoveryPhraseFile,
             Consumer<MetricsText> metrics) {}
 
     private final Parts parts;
@@ -383,6 +387,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     @Override
     public List<WarningJson> warnings() {
         return AgentWarnings.of(parts, tunnels(), unreached);
+    }
+
+    @Override
+    public Optional<Path> recoveryPhraseFile() {
+        return Optional.of(parts.recoveryPhraseFile()).filter(Files::exists);
     }
 
     private void updateNames() {

@@ -187,6 +187,7 @@ public final class AgentLauncher {
                 new EndpointHints(
                         () -> Enrolment.contacts(paths.stateFolder()), plane::setContacts, InetAddress::getAllByName),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
+                paths.recoveryPhraseFile(),
                 text -> {
                     hook.writeMetrics(text);
                     DiskMetrics.write(text, paths.stateFolder());

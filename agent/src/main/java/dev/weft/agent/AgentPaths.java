@@ -98,6 +98,11 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
         }
     }
 
+    /** Where a recovery phrase waits to be written down, if there was no terminal to show it on. */
+    public Path recoveryPhraseFile() {
+        return stateFolder.resolve("recovery-phrase");
+    }
+
     /**
      * The socket to connect to. An unnamed version 0.1 agent that is still running listens directly on the well-known
      * socket.

@@ -75,6 +75,7 @@ class SecretsTest {
                                 (stored, resolved) -> CompletableFuture.completedFuture(stored),
                                 host -> new InetAddress[0]),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
+                        Path.of("no-such-phrase"),
                         text -> {}),
                 "1.2.3",
                 new CommandText(),

@@ -117,6 +117,15 @@ public interface ControlPlane extends AutoCloseable {
     }
 
     /**
+     * Returns the decisions of owners and of the recovery key.
+     *
+     * @throws ControlPlaneException if this control plane has no owners
+     */
+    default Governance governance() {
+        throw new ControlPlaneException("this control plane has no owners");
+    }
+
+    /**
      * Leaves the network permanently by storing and spreading a {@code Left} entry.
      *
      * @return completes once the entry has been stored and sent to some peers, if there are any

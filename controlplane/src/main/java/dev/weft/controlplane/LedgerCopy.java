@@ -22,6 +22,8 @@ public record LedgerCopy(NodeId self, View view, List<Entry> entries, Map<NodeId
 
     /** Returns the node's name, or its short id if it is not a member. */
     public String nameOf(NodeId node) {
-        return view.member(node).map(Member::name).orElse(node.shortText());
+        return view.member(node)
+                .map(Member::name)
+                .orElse(node.equals(view.owners().recoveryKey()) ? "the recovery key" : node.shortText());
     }
 }

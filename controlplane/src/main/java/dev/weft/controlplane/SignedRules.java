@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * Access rules signed by a member. They bind that member and every node that joined through it.
  *
- * @param author the signer
+ * @param author the signer; for the network's rules the founder, whichever owner wrote {@code entry}
  * @param entry the last of the entries that hold them
  * @param since when they were signed, by the author's clock; for display only
  * @param trialMillis the time after which they expire unless the author keeps them; 0 for no expiry

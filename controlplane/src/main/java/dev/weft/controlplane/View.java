@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param members ordered by node id
  * @param rules the signed access rules: each author's newest permanent rules (on each branch, if its feed has forked),
  *     followed by any later trials
+ * @param owners who governs the network
  */
 public record View(
         NetworkId network,
@@ -24,10 +25,22 @@ public record View(
         Ipv4Range ipv4Range,
         Ipv6Range ipv6Range,
         List<Member> members,
-        List<SignedRules> rules) {
+        List<SignedRules> rules,
+        Owners owners) {
     public View {
         members = List.copyOf(members);
         rules = List.copyOf(rules);
+    }
+
+    /** Creates a view that does not say who the owners are. */
+    public View(
+            NetworkId network,
+            String networkName,
+            Ipv4Range ipv4Range,
+            Ipv6Range ipv6Range,
+            List<Member> members,
+            List<SignedRules> rules) {
+        this(network, networkName, ipv4Range, ipv6Range, members, rules, Owners.UNKNOWN);
     }
 
     /** Creates a view without access rules. */
@@ -37,7 +50,7 @@ public record View(
 
     /** Returns a copy with different members or member statuses. */
     public View withMembers(List<Member> others) {
-        return new View(network, networkName, ipv4Range, ipv6Range, others, rules);
+        return new View(network, networkName, ipv4Range, ipv6Range, others, rules, owners);
     }
 
     public Optional<Member> member(NodeId id) {

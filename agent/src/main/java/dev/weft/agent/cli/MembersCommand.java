@@ -50,8 +50,8 @@ final class MembersCommand extends PageCommand<MembersJson> {
 
     /** Prints one line per member; tunnel state is known only for the present. */
     static void print(List<MemberJson> members, boolean withTunnels, Screen screen) {
-        Table table = new Table("NAME", "STATUS", "TUNNEL", "RTT", "MESH IPV4", "MESH IPV6", "ENDPOINT", "ID")
-                .leavingOut("MESH IPV6", "ENDPOINT", "ID", "RTT", "MESH IPV4");
+        Table table = new Table("NAME", "STATUS", "TUNNEL", "RTT", "MESH IPV4", "MESH IPV6", "ENDPOINT", "ROLE", "ID")
+                .leavingOut("MESH IPV6", "ENDPOINT", "ID", "ROLE", "RTT", "MESH IPV4");
         members.stream().sorted(BY_NAME).forEach(member -> add(table, member, withTunnels));
         table.print(screen);
     }
@@ -73,6 +73,7 @@ final class MembersCommand extends PageCommand<MembersJson> {
                 Table.Cell.of(member.meshIp6()),
                 Table.Cell.of(
                         member.endpoints().isEmpty() ? "-" : member.endpoints().get(0)),
+                Table.Cell.of(member.role()),
                 Table.Cell.of(member.id().substring(0, SHORT_ID_LENGTH)));
     }
 

@@ -65,6 +65,7 @@ final class StatusCommand extends PageCommand<StatusJson> {
         status.warnings().stream()
                 .filter(warning -> !warning.urgent())
                 .forEach(warning -> facts.print("warning", Style.YELLOW, warning.text()));
+        status.advice().forEach(advice -> facts.print("advice", Style.YELLOW, advice));
         status.forks().forEach(fork -> facts.print("fork", Style.YELLOW, TimeText.local(ForkText.of(fork))));
     }
 

@@ -6,7 +6,9 @@ import dev.weft.agent.cli.membership.InitCommand;
 import dev.weft.agent.cli.membership.InviteCommand;
 import dev.weft.agent.cli.membership.JoinCommand;
 import dev.weft.agent.cli.membership.LeaveCommand;
+import dev.weft.agent.cli.membership.RecoverCommand;
 import dev.weft.agent.cli.membership.RevokeCommand;
+import dev.weft.agent.cli.membership.RoleCommand;
 import dev.weft.agent.cli.membership.WhoamiCommand;
 import dev.weft.agent.cli.plane.CoordinatorCommand;
 import dev.weft.agent.cli.plane.PlaneCommand;
@@ -54,6 +56,8 @@ record Subcommands(List<Subcommand> list) {
             new Subcommand(Task.MEMBERSHIP, "join", JoinCommand.class),
             new Subcommand(Task.MEMBERSHIP, "revoke", RevokeCommand.class),
             new Subcommand(Task.MEMBERSHIP, "leave", LeaveCommand.class),
+            new Subcommand(Task.ACCESS, "role", RoleCommand.class),
+            new Subcommand(Task.ACCESS, "recover", RecoverCommand.class),
             new Subcommand(Task.ACCESS, "rules", RulesCommand.class),
             new Subcommand(Task.ACCESS, "rotate-key", RotateKeyCommand.class),
             new Subcommand(Task.MACHINE, "up", UpCommand.class),

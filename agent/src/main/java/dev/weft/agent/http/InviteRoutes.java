@@ -7,10 +7,14 @@ import dev.weft.agent.http.json.InvitesJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.WithdrawalJson;
 import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.http.view.Views;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.SodiumCrypto;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.inquiry.Invites;
@@ -23,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Issues, lists and withdraws invites. */
@@ -57,7 +62,7 @@ final class InviteRoutes {
     private void issue(Context context) throws IOException {
         InviteRequestJson body = RequestBody.read(context, InviteRequestJson.class, AgentServer.MAX_BODY_BYTES);
         InviteRequest request = request(body);
-        InviteToken token = read(Routes.await(agent.controlPlane().invite(request)));
+        InviteToken token = read(Routes.await(invite(request, body)));
         Answers.json(
                 context,
                 new InviteJson(
@@ -65,7 +70,24 @@ final class InviteRoutes {
                         token.invite().name(),
                         request.validity().toSeconds(),
                         request.uses(),
-                        request.admin()));
+                        token.invite().admin()));
+    }
+
+    private CompletableFuture<String> invite(InviteRequest request, InviteRequestJson body) {
+        boolean owner = orElse(body.owner(), false);
+        String replace = body.replace();
+        if (!owner && replace == null) {
+            return agent.controlPlane().invite(request);
+        }
+        if (request.uses() != 1) {
+            throw Problem.ofField("uses", "an invite for an owner or a replacement is for one machine");
+        }
+        Snapshot snapshot = agent.controlPlane().snapshot();
+        NodeId replaced = replace == null ? null : Views.find(snapshot, replace).id();
+        OwnerRoutes.requireUpgraded(snapshot.view(), member -> !member.id().equals(replaced), body.force());
+        return agent.controlPlane()
+                .governance()
+                .invite(request.validity(), owner ? Role.OWNER : request.admin() ? Role.ADMIN : Role.MEMBER, replaced);
     }
 
     private static InviteToken read(String token) {

@@ -66,6 +66,7 @@ final class Routes {
         new ServiceRoutes(agent).register(routes);
         new InviteRoutes(agent, Clock.system()).register(routes);
         new RevocationRoutes(agent, Clock.system()).register(routes);
+        new OwnerRoutes(agent).register(routes);
         routes.post("/v1/rotate-key", this::rotateKey);
         routes.post("/v1/leave", this::leave);
         routes.post("/v1/down", this::down);

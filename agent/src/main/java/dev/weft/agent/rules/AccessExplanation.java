@@ -71,7 +71,7 @@ final class AccessExplanation {
         SignedRules signed = reason.ruleSet().signed();
         Rule rule = reason.rule();
         return new ReasonJson(
-                names.of(reason.ruleSet().author()),
+                names.of(reason.ruleSet().signer()),
                 SignedRulesControl.entry(signed),
                 SignedRulesControl.since(signed),
                 reason.allows(),
@@ -85,7 +85,7 @@ final class AccessExplanation {
         if (refusal == null) {
             return "sign: deny " + names.of(sender) + " to " + names.of(receiver);
         }
-        String author = names.of(refusal.ruleSet().author());
+        String author = names.of(refusal.ruleSet().signer());
         Rule rule = refusal.rule();
         if (refusal.ruleSet().isSettings()) {
             return "change [rules] in weft.toml of " + author;

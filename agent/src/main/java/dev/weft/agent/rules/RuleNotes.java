@@ -48,14 +48,23 @@ final class RuleNotes {
 
     /** What has happened to rules since they were signed, and needs their signer's attention. */
     List<String> warnings(AuthorRules ruleSet) {
-        String rules = ruleSet.isSettings() ? "[rules] in weft.toml" : "the rules of " + names.label(ruleSet.author());
-        String signAgain = "on " + names.label(ruleSet.author()) + ", 'weft rules apply FILE'";
+        String rules = ruleSet.isSettings() ? "[rules] in weft.toml" : "the rules of " + names.label(ruleSet.signer());
+        String signAgain = "on " + (isOwnersOnly(ruleSet) ? "an owner" : names.label(ruleSet.author()))
+                + ", 'weft rules apply FILE'";
         List<String> warnings = new ArrayList<>();
         Optional.ofNullable(ruleSet.signed())
                 .flatMap(access::unreadable)
                 .ifPresent(reason -> warnings.add("this agent cannot read " + rules + ", so it takes them to deny"
                         + " everything; upgrade Weft (" + reason + ")"));
-        if (!ruleSet.isSettings() && rulebook.of(ruleSet.author()).size() > 1) {
+        List<NodeId> signers = rulebook.of(ruleSet.author()).stream()
+                .map(AuthorRules::signer)
+                .distinct()
+                .toList();
+        if (!ruleSet.isSettings() && signers.size() > 1) {
+            warnings.add(
+                    list(signers)
+                            + " changed the network's rules at the same time, so only what all their versions allow gets in. 'weft rules' shows them; to merge them: on an owner, 'weft rules apply FILE'");
+        } else if (!ruleSet.isSettings() && rulebook.of(ruleSet.author()).size() > 1) {
             warnings.add("several versions of " + rules + " apply at once, so only what all of them allow gets in: that"
                     + " machine was restored or cloned, or a clock is wrong. To replace them all: " + signAgain);
         }
@@ -72,13 +81,18 @@ final class RuleNotes {
         return warnings;
     }
 
+    /** Whether these are the network's rules, and not the founder alone can edit them. */
+    private boolean isOwnersOnly(AuthorRules ruleSet) {
+        return rulebook.isOfNetwork(ruleSet) && !view.owners().bySeniority().equals(List.of(ruleSet.author()));
+    }
+
     /** The members that the rules seem to cover as receivers, and do not bind. */
     Optional<String> unbound(AuthorRules ruleSet) {
         List<NodeId> unbound = rulebook.unbound(ruleSet);
         return unbound.isEmpty()
                 ? Optional.empty()
                 : Optional.of("these rules do not bind " + list(unbound) + ", which did not join through "
-                        + names.label(ruleSet.author()) + "; only the founder's rules bind everybody");
+                        + names.label(ruleSet.author()) + "; only an owner's rules bind everybody");
     }
 
     /** What the signer should know before signing. */

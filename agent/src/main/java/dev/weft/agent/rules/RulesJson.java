@@ -21,7 +21,8 @@ public record RulesJson(List<SignedJson> rules, String trouble, List<String> ope
      * @param trialSecondsLeft the time until the rules expire; 0 if they are not on trial
      * @param binds the members whose incoming traffic the rules govern
      * @param text the lines
-     * @param self whether the author is this machine
+     * @param self whether these are the rules that this machine replaces when it signs
+     * @param network whether these are the network's rules, which any owner can replace and which outlast their signer
      * @param notes where the rules do less, or more, than their lines suggest
      */
     public record SignedJson(
@@ -33,6 +34,7 @@ public record RulesJson(List<SignedJson> rules, String trouble, List<String> ope
             List<String> binds,
             String text,
             boolean self,
+            boolean network,
             List<String> notes) {
         /** An older agent omits the notes. */
         public SignedJson {

@@ -6,10 +6,12 @@ import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
@@ -23,6 +25,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -92,8 +95,8 @@ public final class SignedRulesControl implements RulesControl {
         SignedRules signed = ruleSet.signed();
         long left = signed != null && signed.isTrial() ? access.millisLeft(signed) : 0;
         return new RulesJson.SignedJson(
-                ruleSet.author().toString(),
-                names.of(ruleSet.author()),
+                ruleSet.signer().toString(),
+                names.of(ruleSet.signer()),
                 entry(signed),
                 since(signed),
                 (left + 999) / 1_000,
@@ -104,9 +107,21 @@ public final class SignedRulesControl implements RulesControl {
                         .sorted()
                         .toList(),
                 names.write(ruleSet.file()),
-                ruleSet.author().equals(snapshot.self()),
+                ruleSet.author().equals(ruleSet.isSettings() ? snapshot.self() : author(snapshot, false)),
+                rulebook.isOfNetwork(ruleSet),
                 Stream.concat(notes.warnings(ruleSet).stream(), notes.unbound(ruleSet).stream())
                         .toList());
+    }
+
+    /** Under whose id this machine's rules stand: an owner's are the network's, which stand under the founder's. */
+    private static NodeId author(Snapshot snapshot, boolean onlyOwn) {
+        Owners owners = snapshot.view().owners();
+        NodeId founder = owners.founder();
+        return founder != null && !onlyOwn && owners.contains(snapshot.self()) ? founder : snapshot.self();
+    }
+
+    private static boolean isOnlyOwn(RulesRequestJson request) {
+        return Boolean.TRUE.equals(request.own());
     }
 
     static String entry(@Nullable SignedRules signed) {
@@ -154,7 +169,8 @@ public final class SignedRulesControl implements RulesControl {
         View view = snapshot.view();
         Rulebook now = access.rulebook(snapshot);
         // Judged in the form that others would read.
-        AuthorRules draft = new AuthorRules(snapshot.self(), RuleFile.parseSigned(textToSign(request, snapshot)), null);
+        AuthorRules draft = new AuthorRules(
+                author(snapshot, isOnlyOwn(request)), RuleFile.parseSigned(textToSign(request, snapshot)), null);
         Rulebook then = now.with(draft);
         Incoming own = then.into(snapshot.self());
         MemberNames names = new MemberNames(view);
@@ -179,7 +195,8 @@ public final class SignedRulesControl implements RulesControl {
         try {
             String text = Objects.requireNonNullElse(request.text(), "");
             return SignedText.write(
-                    access.rulebook(snapshot).parse(text, snapshot.self(), snapshot.view()), snapshot.view());
+                    access.rulebook(snapshot).parse(text, author(snapshot, isOnlyOwn(request)), snapshot.view()),
+                    snapshot.view());
         } catch (RuleException e) {
             throw new IllegalArgumentException(e.in(Objects.requireNonNullElse(request.file(), "rules")), e);
         }
@@ -187,16 +204,19 @@ public final class SignedRulesControl implements RulesControl {
 
     @Override
     public RulesJson apply(RulesRequestJson request) {
-        sign(textToSign(request, controlPlane.snapshot()), request.trialSeconds() == null ? 0 : request.trialSeconds());
+        sign(
+                textToSign(request, controlPlane.snapshot()),
+                request.trialSeconds() == null ? 0 : request.trialSeconds(),
+                isOnlyOwn(request));
         return state();
     }
 
-    private void sign(String text, long trialSeconds) {
+    private void sign(String text, long trialSeconds, boolean onlyOwn) {
         try {
-            controlPlane
-                    .signRules(text, trialSeconds * 1_000)
-                    .orTimeout(SIGN_WITHIN_SECONDS, TimeUnit.SECONDS)
-                    .join();
+            CompletableFuture<?> signed = onlyOwn
+                    ? controlPlane.governance().signOwnRules(text, trialSeconds * 1_000)
+                    : controlPlane.signRules(text, trialSeconds * 1_000);
+            signed.orTimeout(SIGN_WITHIN_SECONDS, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
@@ -205,13 +225,16 @@ public final class SignedRulesControl implements RulesControl {
     @Override
     public RulesJson keep() {
         Snapshot snapshot = controlPlane.snapshot();
-        AuthorRules trial = access.rulebook(snapshot).of(snapshot.self()).stream()
+        AuthorRules trial = Stream.of(snapshot.self(), author(snapshot, false))
+                .distinct()
+                .flatMap(author -> access.rulebook(snapshot).of(author).stream())
+                .filter(ruleSet -> ruleSet.signer().equals(snapshot.self()))
                 .filter(ruleSet -> ruleSet.signed() != null && ruleSet.signed().isTrial())
                 .reduce((older, newer) -> newer)
                 .orElseThrow(
                         () -> new ControlPlaneException("no rules of this machine are on trial now; a trial that is"
                                 + " over leaves nothing: apply them again"));
-        sign(SignedText.write(trial.file(), snapshot.view()), 0);
+        sign(SignedText.write(trial.file(), snapshot.view()), 0, !trial.author().equals(author(snapshot, false)));
         return state();
     }
 

@@ -6,6 +6,7 @@ import dev.weft.agent.http.json.EventJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Role;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,10 @@ class EventQueueTest {
 
     static EventJson event(String kind, String name) {
         return new EventJson(
-                kind, 7, "author/3", MemberJson.of(Samples.member(3, name, MemberStatus.DEAD), false, null));
+                kind,
+                7,
+                "author/3",
+                MemberJson.of(Samples.member(3, name, MemberStatus.DEAD), Role.MEMBER, false, null));
     }
 
     @Test

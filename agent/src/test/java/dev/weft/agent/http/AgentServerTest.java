@@ -107,7 +107,7 @@ class AgentServerTest {
                                         .getHostAddress()
                                 + "\",\"wireguardKey\":\"" + Samples.key(2) + "\",\"endpoints\":[\"198.18.0.2:51820\"],"
                                 + "\"services\":[{\"name\":\"chat\",\"port\":51900,\"attributes\":{\"key\":\"value\"}}],"
-                                + "\"admin\":false,\"forked\":false,\"self\":false,\"tunnel\":{\"state\":\"up\",\"relay\":null,\"relayCanRead\":null,\"endpoint\":null,\"packetBytes\":null,"
+                                + "\"admin\":false,\"role\":\"member\",\"forked\":false,\"self\":false,\"tunnel\":{\"state\":\"up\",\"relay\":null,\"relayCanRead\":null,\"endpoint\":null,\"packetBytes\":null,"
                                 + "\"lastHandshake\":\"2026-01-02T03:04:06Z\",\"roundTripMillis\":3,\"receivedBytes\":10,\"sentBytes\":20}}");
         assertThat(members.get("members").get(0).get("self").asBoolean()).isTrue();
         assertThat(members.get("members").get(0).get("tunnel").isNull()).isTrue();

@@ -21,6 +21,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -186,6 +188,13 @@ class OpenApiTest {
                         "DELETE|/v1/invites/{name}|/v1/invites/nothing|",
                         "POST|/v1/revocations/preview|/v1/revocations/preview|{}",
                         "POST|/v1/revocations/preview|/v1/revocations/preview|{\"node\":\"node2\"}",
+                        "GET|/v1/roles|/v1/roles|",
+                        "POST|/v1/roles|/v1/roles|{\"node\":\"node2\",\"role\":\"owner\"}",
+                        "POST|/v1/roles|/v1/roles|{\"node\":\"node2\",\"role\":\"owner\",\"force\":true}",
+                        "POST|/v1/recovery/key|/v1/recovery/key|{\"key\":\"" + Samples.key(2) + "\"}",
+                        "POST|/v1/recovery|/v1/recovery|{}",
+                        "POST|/v1/recovery|/v1/recovery|{\"force\":true,\"phrase\":\""
+                                + RecoveryPhrase.random(new Random(1)).reveal() + "\"}",
                         "POST|/v1/revocations|/v1/revocations|{}",
                         "POST|/v1/revocations|/v1/revocations|{\"node\":\"node2\"}",
                         "GET|/healthz|/healthz|",
@@ -248,8 +257,15 @@ class OpenApiTest {
 
     private Set<String> describedInAnswers() throws IOException {
         Set<String> all = new TreeSet<>();
-        List<String> requests =
-                List.of("ServiceRequest", "InviteRequest", "RevocationRequest", "PlaneRequest", "RulesRequest");
+        List<String> requests = List.of(
+                "ServiceRequest",
+                "InviteRequest",
+                "RevocationRequest",
+                "PlaneRequest",
+                "RulesRequest",
+                "RoleRequest",
+                "RecoveryRequest",
+                "RecoveryKeyRequest");
         List<String> names = new ArrayList<>();
         document.at("/components/schemas").fieldNames().forEachRemaining(names::add);
         names.removeAll(requests);

@@ -13,6 +13,7 @@ import dev.weft.agent.lab.process.LabTool;
 import dev.weft.agent.lab.process.Launcher;
 import dev.weft.agent.lab.process.NodeFolder;
 import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lab network to which things happen, as they do over the years: machines join, are reinstalled, renamed and
@@ -49,10 +51,14 @@ final class LivingNetwork implements AutoCloseable {
     }
 
     LivingNetwork(String name, int hosts, Path scratch, Launcher version) {
+        this(name, hosts, scratch, version, null);
+    }
+
+    LivingNetwork(String name, int hosts, Path scratch, Launcher version, @Nullable RecoveryPhrase recovery) {
         this.scratch = scratch;
         lab = new Lab(LabUp.bareHosts(TestLabs.folder(name), hosts, line -> {}).folder(), version);
         try {
-            Enrolment.found(folder(1).state(), "lab", Ipv4Range.DEFAULT);
+            Enrolment.found(folder(1).state(), "lab", Ipv4Range.DEFAULT, recovery);
             start(1);
         } catch (RuntimeException | AssertionError e) {
             close();
@@ -115,13 +121,21 @@ final class LivingNetwork implements AutoCloseable {
 
     /** Like {@link #install}, but does not start the agent. */
     void enrol(int node, int inviter, boolean admin, String... settings) {
+        enrol(
+                node,
+                agent(inviter)
+                        .post("/v1/invites", new InviteRequestJson(600L, 1, admin), InviteJson.class)
+                        .token(),
+                settings);
+    }
+
+    void enrol(int node, String token, String... settings) {
         powerOff(node);
         if (identities.containsKey(node)) {
             state(node).clear();
         }
         write(folder(node).config().resolve("weft.toml"), settings);
-        InviteJson invite = agent(inviter).post("/v1/invites", new InviteRequestJson(600L, 1, admin), InviteJson.class);
-        Enrolment.join(folder(node).state(), invite.token());
+        Enrolment.join(folder(node).state(), token);
     }
 
     void powerOff(int node) {

@@ -4,6 +4,7 @@ import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.Fork;
+import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
@@ -11,7 +12,9 @@ import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelReport;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -82,6 +85,17 @@ public final class FakeControlPlane implements ControlPlane {
     public CompletableFuture<Map<NodeId, TunnelReport>> surveyTunnels() {
         surveys.incrementAndGet();
         return CompletableFuture.completedFuture(tunnelReports);
+    }
+
+    /** Accepts every decision, and changes nothing. */
+    @Override
+    public Governance governance() {
+        CompletableFuture<View> view = CompletableFuture.completedFuture(snapshot.view());
+        return (Governance) Proxy.newProxyInstance(
+                Governance.class.getClassLoader(),
+                new Class<?>[] {Governance.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("invite") ? CompletableFuture.completedFuture(TOKEN) : view);
     }
 
     @Override

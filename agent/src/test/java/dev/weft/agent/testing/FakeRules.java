@@ -26,6 +26,7 @@ public final class FakeRules implements RulesControl {
                         List.of("node2"),
                         "allow node1 to node2 port 22\n",
                         true,
+                        false,
                         List.of("these rules do not bind node3"))),
                 "nft is not installed",
                 List.of("node2"));

@@ -240,10 +240,25 @@ final class Feed {
 
     /** Returns the exact cut that keeps only the visible entries that would count with a cut at that number. */
     Optional<Cut> exactCut(long number, Predicate<Entry> matters) {
+        return exactCut(range(1, number), number, matters);
+    }
+
+    /** The same among all held entries, up to the last one that is wanted. */
+    Optional<Cut> exactCutOfHeld(Predicate<Entry> wanted, Predicate<Entry> matters) {
+        List<Entry> entries = held().stream().filter(wanted).toList();
+        return exactCut(
+                entries, entries.isEmpty() ? 0 : entries.get(entries.size() - 1).sequence(), matters);
+    }
+
+    /** All held entries, visible or not, in {@link #ORDER}. */
+    List<Entry> held() {
+        return held.values().stream().flatMap(Collection::stream).toList();
+    }
+
+    private Optional<Cut> exactCut(List<Entry> entries, long number, Predicate<Entry> matters) {
         NavigableMap<Long, List<Entry>> visible = new TreeMap<>();
-        range(1, number)
-                .forEach(entry -> visible.computeIfAbsent(entry.sequence(), same -> new ArrayList<>())
-                        .add(entry));
+        entries.forEach(entry -> visible.computeIfAbsent(entry.sequence(), same -> new ArrayList<>())
+                .add(entry));
         Extent then = Extent.of(visible, rules, Cut.at(number));
         return visible.isEmpty() ? Optional.empty() : Optional.of(Cut.of(then.counting(), then::isKept, matters));
     }

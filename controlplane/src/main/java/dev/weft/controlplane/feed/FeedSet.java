@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -358,6 +359,18 @@ public final class FeedSet {
         return feeds.values().stream()
                 .flatMap(feed -> feed.range(1, Long.MAX_VALUE).stream())
                 .toList();
+    }
+
+    /** Every held entry, visible or not. */
+    public List<Entry> held() {
+        return Stream.concat(feeds.values().stream(), hidden.values().stream())
+                .flatMap(feed -> feed.held().stream())
+                .toList();
+    }
+
+    /** Like {@link #exactCut}, but among the wanted ones of all held entries, whatever the present cut. */
+    public Optional<Cut> exactCutOfHeld(NodeId author, Predicate<Entry> wanted, Predicate<Entry> matters) {
+        return Optional.ofNullable(held(author)).flatMap(feed -> feed.exactCutOfHeld(wanted, matters));
     }
 
     public long entryCount() {

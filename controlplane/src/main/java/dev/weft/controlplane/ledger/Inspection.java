@@ -12,6 +12,7 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
+import dev.weft.controlplane.ledger.event.Event.RecoveryBegun;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.trust.Trust;
@@ -49,6 +50,9 @@ final class Inspection {
             return Verdict.TOO_MANY_ENTRIES;
         }
         Offer offer = feeds.check(entry);
+        if (trust.recoveryKeys().isRival(entry)) {
+            return Verdict.RIVAL_RECOVERY_KEY;
+        }
         return switch (offer) {
             case DUPLICATE -> Verdict.DUPLICATE;
             case LET_GO -> Verdict.LET_GO;
@@ -76,7 +80,9 @@ final class Inspection {
         }
         Verdict verdict = entry.sequence() > 1
                 ? inspectTime(entry, good)
-                : good == Verdict.FORK ? inspectSecondAdmission(entry) : inspectFirst(entry);
+                : EventCodec.decode(entry) instanceof RecoveryBegun begun
+                        ? inspectRecovery(entry, begun)
+                        : good == Verdict.FORK ? inspectSecondAdmission(entry) : inspectFirst(entry);
         return verdict == Verdict.ACCEPTED ? good : verdict;
     }
 
@@ -87,6 +93,15 @@ final class Inspection {
         }
         long before = feeds.before(entry).map(Entry::time).orElse(0L);
         return entry.time() < before ? Verdict.TIME_WENT_BACK : Verdict.ACCEPTED;
+    }
+
+    private Verdict inspectRecovery(Entry entry, RecoveryBegun begun) {
+        if (records.founder().isEmpty()) {
+            return Verdict.GAP;
+        }
+        return !trust.nodes().contains(entry.author()) && trust.recoveryKeys().mayBegin(entry, begun, crypto)
+                ? Verdict.ACCEPTED
+                : Verdict.NO_ADMISSION;
     }
 
     private Verdict inspectFirst(Entry entry) {
@@ -106,7 +121,7 @@ final class Inspection {
      */
     private Verdict inspectSecondAdmission(Entry entry) {
         boolean isFounder = feeds.first(entry.author())
-                .filter(first -> EventCodec.decode(first) instanceof Genesis)
+                .filter(first -> !(EventCodec.decode(first) instanceof Admission))
                 .isPresent();
         return !isFounder && EventCodec.decode(entry) instanceof Admission admission
                 ? inspectProof(entry, admission)
@@ -116,7 +131,8 @@ final class Inspection {
     private Verdict inspectAdmission(Entry entry, Admission admission) {
         Invite invite = admission.invite();
         NodeRecord inviter = records.of(invite.inviterId()).orElse(null);
-        if (!entry.author().equals(self) && invite.network().equals(network)) {
+        boolean isVouchedFor = entry.author().equals(self) || trust.rights().wasOwner(entry.author());
+        if (!isVouchedFor && invite.network().equals(network)) {
             if (inviter == null) {
                 return trust.fate(invite.inviterId()).isVoid() ? Verdict.INVITER_REVOKED : Verdict.UNKNOWN_INVITER;
             }
@@ -124,7 +140,7 @@ final class Inspection {
                 // Check this first: an inviter that has signed two admissions may be an admin under only one of them.
                 return whyVoid(entry, invite);
             }
-            if (!inviter.isAdmin()) {
+            if (!trust.rights().mayInvite(invite, trust.joinedAsAdmin(inviter.id()))) {
                 return Verdict.INVITER_NOT_ADMIN;
             }
         }

@@ -2,31 +2,30 @@ package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedRules;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.EventCodec;
-import dev.weft.controlplane.ledger.event.LedgerLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * Defines which of a member's entries still count when its checkpoint omits them: its leave and an admin's revocations
- * and withdrawals, permanently, and its newest announcement. So neither a misbehaving member nor a restored backup that
- * lacks some of its own entries can bring a node back.
+ * Defines which of a member's entries still count when its checkpoint omits them: its leave and an admin's decisions,
+ * permanently, and its newest announcement. So neither a misbehaving member nor a restored backup that lacks some of
+ * its own entries can bring a node back.
  */
 final class LastingEntries implements FeedRules {
-    static final FeedRules BOUNDED = new LastingEntries(LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT);
-
-    /** For previously accepted entries, whose nearby checkpoint may be gone. */
-    static final FeedRules UNBOUNDED = new LastingEntries(Long.MAX_VALUE);
-
     private final long reach;
+    private final Predicate<NodeId> wasPromoted;
 
-    private LastingEntries(long reach) {
+    /** @param wasPromoted whether an owner has made the author an admin or an owner */
+    LastingEntries(long reach, Predicate<NodeId> wasPromoted) {
         this.reach = reach;
+        this.wasPromoted = wasPromoted;
     }
 
     @Override
@@ -40,7 +39,11 @@ final class LastingEntries implements FeedRules {
     public Weight weightOf(Entry entry, List<Entry> first) {
         return switch (entry.kind()) {
             case EventCodec.LEFT -> finalIf(true, entry);
-            case EventCodec.REVOKED, EventCodec.INVITE_WITHDRAWN -> finalIf(mayInvite(first), entry);
+            case EventCodec.REVOKED,
+                    EventCodec.INVITE_WITHDRAWN,
+                    EventCodec.ROLE_SET,
+                    EventCodec.RECOVERY_KEY,
+                    EventCodec.TERMS_MET -> finalIf(mayInvite(first) || wasPromoted.test(entry.author()), entry);
             case EventCodec.ANNOUNCED -> EventCodec.decode(entry) instanceof Announced ? Weight.LATEST : Weight.PASSING;
             default -> Weight.PASSING;
         };

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger;
 
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
@@ -18,6 +19,9 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.trust.RecoveryKeys;
+import dev.weft.controlplane.ledger.trust.Rights;
 import dev.weft.controlplane.ledger.trust.Trust;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,24 +62,32 @@ public final class Ledger {
      * @param self the node that keeps it; its own feed is accepted before its inviter is known
      */
     public Ledger(NetworkId network, Crypto crypto, NodeId self) {
-        this(network, crypto, self, LastingEntries.BOUNDED);
+        this(network, crypto, self, LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT);
     }
 
-    Ledger(NetworkId network, Crypto crypto, NodeId self, FeedRules rules) {
+    /** @param reach see {@link FeedRules#reach}; unbounded for entries whose nearby checkpoint may be gone */
+    Ledger(NetworkId network, Crypto crypto, NodeId self, long reach) {
         this.network = network;
         this.crypto = crypto;
-        this.feeds = new FeedSet(rules);
+        this.feeds = new FeedSet(new LastingEntries(reach, this::wasPromoted));
         this.trust = new Trust(self, feeds);
         this.records = new Records(feeds, trust);
         this.additions = new RebuildPolicy(feeds, records);
         this.inspection = new Inspection(network, crypto, self, feeds, records, trust);
-        this.publishedRules = new PublishedRules(
-                feeds, author -> records.of(author).filter(NodeRecord::isAdmin).isPresent());
+        this.publishedRules = new PublishedRules(feeds, trust);
+    }
+
+    private boolean wasPromoted(NodeId node) {
+        return rights().wasPromoted(node);
     }
 
     /** Accepts the entry if it is valid, and returns the outcome. */
     public Verdict offer(Entry entry) {
         Verdict verdict = inspection.of(entry);
+        if (verdict == Verdict.AUTHOR_REVOKED && rights().isAnswer(entry)) {
+            restore(List.of(entry));
+            return feeds.holds(entry) ? Verdict.JUMPED : Verdict.BAD_SIGNATURE;
+        }
         if (verdict.isWithoutPlace()
                 && feeds.first(entry.author()).isPresent()
                 && !feeds.isTooFar(entry.author(), entry.sequence())) {
@@ -112,7 +124,7 @@ public final class Ledger {
         boolean any = false;
         for (Entry entry : entries) {
             boolean isKnown = feeds.first(entry.author()).isPresent();
-            if (isKnown && !feeds.holds(entry) && entry.hasValidSignature(crypto)) {
+            if (isKnown && !feeds.holds(entry) && !recoveryKeys().isRival(entry) && entry.hasValidSignature(crypto)) {
                 feeds.restore(entry);
                 publishedRules.taken(entry);
                 boolean unused = trust.taken(entry, EventCodec.decode(entry));
@@ -137,7 +149,7 @@ public final class Ledger {
         Event event = EventCodec.decode(entry);
         // Entries that counted only while those named by the cut were missing no longer count.
         boolean takesBack = feeds.isSettled(author) != wasSettled || additions.isTooLate(entry, event);
-        if (entry.sequence() == 1) {
+        if (entry.sequence() == 1 && !(event instanceof Event.RecoveryBegun)) {
             trust.admitted(entry, event instanceof Admission admission ? admission.invite() : null);
         }
         boolean unsettled = trust.taken(entry, event);
@@ -174,6 +186,41 @@ public final class Ledger {
         List<Entry> taken = proofs;
         proofs = new ArrayList<>();
         return taken;
+    }
+
+    public Rights rights() {
+        return trust.rights();
+    }
+
+    public RecoveryKeys recoveryKeys() {
+        return trust.recoveryKeys();
+    }
+
+    /** Whether the entry can reverse its bearer's expulsion, so that it is taken even from an expelled node. */
+    public boolean mayReverseExpulsion(Entry entry) {
+        return entry.author().equals(recoveryKeys().signer())
+                || (entry.kind() == EventCodec.RECOVERY_BEGUN && entry.sequence() == 1)
+                || rights().isAnswer(entry);
+    }
+
+    /** Whether another machine has taken this member's place. */
+    public boolean isReplaced(NodeId node) {
+        return replacements().isReplaced(node);
+    }
+
+    Replacements replacements() {
+        return new Replacements(
+                records.termsMet().stream().filter(rights()::isByOwner).toList(), records);
+    }
+
+    /** The numbers of the author's entries that end a text of the network's rules. */
+    public Set<Long> networkRulesBy(NodeId author) {
+        return publishedRules.networkRulesBy(author);
+    }
+
+    /** The text with which this author replaces the network's rules. */
+    public String asNetworkRules(NodeId author, String text) {
+        return publishedRules.asNetworkRules(author, text);
     }
 
     Trust trust() {
@@ -299,12 +346,16 @@ public final class Ledger {
     }
 
     /**
-     * The members that may revoke a node: its inviter, that member's inviter and so on, except those that are cut
-     * themselves.
+     * The members that may revoke a node: its inviter, that member's inviter and so on, and the owners; except those
+     * that are cut themselves. Only owners may revoke an owner.
      */
     public List<NodeId> mayRevoke(NodeId node) {
-        return trust.ancestors(node).stream()
-                .filter(ancestor -> !trust.fate(ancestor).isCut())
+        Stream<NodeId> admins = trust.ancestors(node).stream()
+                .filter(above -> !rights().wasOwner(node)
+                        && rights().role(above).filter(Role.MEMBER::equals).isEmpty());
+        return Stream.concat(admins, rights().owners().stream())
+                .distinct()
+                .filter(other -> !other.equals(node) && !trust.fate(other).isCut())
                 .toList();
     }
 
@@ -350,6 +401,12 @@ public final class Ledger {
      */
     public boolean isRevocationOf(NodeId node, Entry entry) {
         return trust.wouldThrowOut(node, entry, EventCodec.decode(entry)) && entry.hasValidSignature(crypto);
+    }
+
+    /** Whether the invite's issuer is an admin, or was one when it issued it. */
+    public boolean isIssuedWithRight(Invite invite) {
+        return record(invite.inviterId()).isPresent()
+                && rights().mayInvite(invite, trust.joinedAsAdmin(invite.inviterId()));
     }
 
     /** The entry that withdrew an invite. */

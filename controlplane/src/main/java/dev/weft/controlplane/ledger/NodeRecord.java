@@ -3,6 +3,7 @@ package dev.weft.controlplane.ledger;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Invite;
@@ -50,6 +51,7 @@ public final class NodeRecord {
     private final Accusations suspicions = new Accusations();
     private final Accusations verdicts = new Accusations();
     private Entry newestSelf;
+    private boolean isAdmin;
     private boolean left;
     private @Nullable Entry revocation;
     private @Nullable Announced announced;
@@ -63,6 +65,12 @@ public final class NodeRecord {
         this.invite = invite;
         this.admittedAt = admission.time();
         this.newestSelf = admission;
+        this.isAdmin = invite == null || invite.admin();
+    }
+
+    void setRole(Role role) {
+        shown = null;
+        isAdmin = role != Role.MEMBER;
     }
 
     void applySelf(Entry entry, Event event) {
@@ -136,8 +144,9 @@ public final class NodeRecord {
         return invite;
     }
 
+    /** Whether it may invite, as admins and owners may. */
     public boolean isAdmin() {
-        return invite == null || invite.admin();
+        return isAdmin;
     }
 
     /** Hybrid time of its admission. */

@@ -9,6 +9,7 @@ import dev.weft.controlplane.ledger.event.EntryTimes;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.trust.Trust;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,8 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,11 +40,11 @@ final class PublishedRules {
     private static final long UNFINISHED_MILLIS = Duration.ofMinutes(1).toMillis();
 
     private final FeedSet feeds;
-    private final Predicate<NodeId> mayInvite;
+    private final Trust trust;
     /** The members that have signed rules; few do. */
     private final Set<NodeId> authors = new TreeSet<>();
     /** Caches the results of {@link #of}; a change evicts the author. */
-    private final Map<NodeId, RulesSuccession> known = new HashMap<>();
+    private final Map<NodeId, Signed> known = new HashMap<>();
 
     /** A complete text. */
     record Text(List<Entry> parts, long digest, String text, long trialMillis) {
@@ -49,17 +52,28 @@ final class PublishedRules {
             return parts.stream().mapToLong(Entry::sequence).min().orElse(0);
         }
 
+        SignedRules signed(NodeId author, EntryTimes times, Set<Integer> concurrent) {
+            return new SignedRules(author, last().ref(), times.at(last()), trialMillis, text, concurrent);
+        }
+
         Entry last() {
             return parts.stream().max(Comparator.comparingLong(Entry::sequence)).orElseThrow();
+        }
+    }
+
+    /** An author's texts: those for the members that joined through it, and those that it signed for the network. */
+    private record Signed(RulesSuccession own, RulesSuccession network) {
+        Stream<RulesSuccession> both() {
+            return Stream.of(own, network);
         }
     }
 
     /** Identifies the parts of one text. */
     private record Key(long digest, int parts, long trialMillis) {}
 
-    PublishedRules(FeedSet feeds, Predicate<NodeId> mayInvite) {
+    PublishedRules(FeedSet feeds, Trust trust) {
         this.feeds = feeds;
-        this.mayInvite = mayInvite;
+        this.trust = trust;
     }
 
     /** Called when an entry is accepted. */
@@ -83,23 +97,59 @@ final class PublishedRules {
     List<SignedRules> all(EntryTimes times) {
         List<SignedRules> all = new ArrayList<>();
         for (NodeId author : authors) {
-            RulesSuccession succession = of(author);
-            for (Text text : succession.standing()) {
-                all.add(new SignedRules(
-                        author,
-                        text.last().ref(),
-                        times.at(text.last()),
-                        text.trialMillis(),
-                        text.text(),
-                        succession.concurrentWith(text)));
-            }
+            RulesSuccession own = of(author).own();
+            own.standing().forEach(text -> all.add(text.signed(author, times, own.concurrentWith(text))));
         }
+        NodeId founder = trust.recoveryKeys().founder();
+        if (founder != null) {
+            all.addAll(networkRules().inForce(founder, times));
+        }
+        all.sort(Comparator.comparing(SignedRules::author));
         return all;
+    }
+
+    private NetworkRules networkRules() {
+        Map<NodeId, RulesSuccession> byOwner = new TreeMap<>();
+        authors.forEach(author -> byOwner.put(author, of(author).network()));
+        return new NetworkRules(byOwner);
+    }
+
+    /** See {@link Ledger#asNetworkRules}. */
+    String asNetworkRules(NodeId author, String text) {
+        RulesText.Edition edition = networkRules().next(author);
+        boolean isFounderAlone = isFounder(author)
+                && edition.version() == 1
+                && edition.replaces().isEmpty();
+        return isFounderAlone ? text : RulesText.withEdition(text, edition);
+    }
+
+    private boolean isFounder(NodeId author) {
+        return author.equals(trust.recoveryKeys().founder());
+    }
+
+    /** See {@link Ledger#networkRulesBy}. */
+    Set<Long> networkRulesBy(NodeId author) {
+        return standing(author, signed -> Stream.of(signed.network())).stream()
+                .map(text -> text.last().sequence())
+                .collect(Collectors.toSet());
+    }
+
+    private List<Text> standing(NodeId author, Function<Signed, Stream<RulesSuccession>> which) {
+        return authors.contains(author)
+                ? which.apply(of(author))
+                        .flatMap(succession -> succession.standing().stream())
+                        .toList()
+                : List.of();
     }
 
     /** See {@link RulesSuccession#sinceFork}. */
     List<Long> sinceFork(NodeId author) {
-        return authors.contains(author) ? of(author).sinceFork() : List.of();
+        return authors.contains(author)
+                ? of(author)
+                        .both()
+                        .flatMap(succession -> succession.sinceFork().stream())
+                        .toList()
+                : List.of();
     }
 
     /** The author's rule entries that a checkpoint must keep. */
@@ -115,7 +165,7 @@ final class PublishedRules {
                 mattering.add(entry.sequence());
             }
         }
-        for (Text text : of(author).standing()) {
+        for (Text text : standing(author, Signed::both)) {
             long over = HybridTime.wallMillis(text.last().time()) + text.trialMillis() + TRIAL_KEPT_MILLIS;
             if (text.trialMillis() == 0 || over > wallMillis) {
                 text.parts().forEach(part -> mattering.add(part.sequence()));
@@ -124,13 +174,15 @@ final class PublishedRules {
         return mattering;
     }
 
-    private RulesSuccession of(NodeId author) {
+    private Signed of(NodeId author) {
         return known.computeIfAbsent(author, this::read);
     }
 
-    private RulesSuccession read(NodeId author) {
+    private Signed read(NodeId author) {
         Map<Key, @Nullable Entry[]> parts = new LinkedHashMap<>();
-        int most = mayInvite.test(author) ? AccessRules.MAX_PARTS : RulesText.MAX_OWN_PARTS;
+        int most = trust.joinedAsAdmin(author) || trust.rights().wasPromoted(author)
+                ? AccessRules.MAX_PARTS
+                : RulesText.MAX_OWN_PARTS;
         for (Entry entry : feeds.counting(author)) {
             if (entry.kind() == EventCodec.ACCESS_RULES
                     && EventCodec.decode(entry) instanceof AccessRules rules
@@ -150,6 +202,14 @@ final class PublishedRules {
                         .ifPresent(text -> whole.add(new Text(all, key.digest(), text, key.trialMillis())));
             }
         });
-        return new RulesSuccession(whole, feeds, author);
+        Map<Boolean, List<Text>> isForNetwork = whole.stream()
+                .collect(Collectors.partitioningBy(text ->
+                        isFounder(author) || RulesText.edition(text.text()).isPresent()));
+        List<Text> byOwner = isForNetwork.getOrDefault(true, List.of()).stream()
+                .filter(text -> trust.rights().isByOwner(text.last()))
+                .toList();
+        return new Signed(
+                new RulesSuccession(isForNetwork.getOrDefault(false, List.of()), feeds, author),
+                new RulesSuccession(byOwner, feeds, author));
     }
 }

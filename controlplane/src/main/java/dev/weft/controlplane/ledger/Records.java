@@ -15,10 +15,12 @@ import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Trust;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -38,6 +40,7 @@ final class Records {
     /** Nodes accused before they were known here; their accusations are looked up once they are. */
     private final Set<NodeId> accusedStrangers = new HashSet<>();
 
+    private final List<Entry> termsMet = new ArrayList<>();
     private final Seniority seniority = new Seniority();
     private final EntryTimes times = new EntryTimes();
     private @Nullable Genesis genesis;
@@ -55,6 +58,7 @@ final class Records {
         seniority.clear();
         times.clear();
         accusedStrangers.clear();
+        termsMet.clear();
         for (NodeId author : feeds.authors()) {
             feeds.first(author).ifPresent(first -> admit(first, EventCodec.decode(first)));
         }
@@ -77,6 +81,8 @@ final class Records {
             accuse(entry, accusation);
         } else if (event instanceof InviteIssued issued) {
             seniority.issued(entry, issued);
+        } else if (event instanceof Event.TermsMet) {
+            termsMet.add(entry);
         } else if (times.add(entry)) {
             byId.values().forEach(NodeRecord::redated);
         }
@@ -101,6 +107,9 @@ final class Records {
     }
 
     private void admit(Entry entry, Event event) {
+        if (event instanceof Event.RecoveryBegun) {
+            return; // the recovery key has a feed, but is no member
+        }
         NodeRecord record;
         if (event instanceof Genesis founding) {
             genesis = founding;
@@ -113,6 +122,7 @@ final class Records {
         } else {
             throw new IllegalStateException("inspected as an admission");
         }
+        trust.rights().role(entry.author()).ifPresent(record::setRole);
         Entry revocation = trust.fate(entry.author()).cause();
         if (revocation != null) {
             record.revoke(revocation);
@@ -155,6 +165,11 @@ final class Records {
 
     Optional<NodeRecord> of(NodeId node) {
         return Optional.ofNullable(byId.get(node));
+    }
+
+    /** The entries about replacements, whoever signed them. */
+    List<Entry> termsMet() {
+        return termsMet;
     }
 
     EntryTimes times() {

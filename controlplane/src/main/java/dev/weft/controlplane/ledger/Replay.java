@@ -31,7 +31,7 @@ public final class Replay {
 
     /** The ledger of a node that holds these entries, some possibly without their predecessors. */
     public static Ledger ofHeld(NetworkId network, Crypto crypto, NodeId self, Collection<Entry> entries) {
-        Ledger ledger = new Ledger(network, crypto, self, LastingEntries.UNBOUNDED);
+        Ledger ledger = new Ledger(network, crypto, self, Long.MAX_VALUE);
         Map<Entry, Verdict> unused = fill(ledger, entries);
         return ledger;
     }
@@ -45,6 +45,10 @@ public final class Replay {
         Map<Entry, Verdict> open = new LinkedHashMap<>();
         entries.forEach(entry -> open.put(entry, Verdict.GAP));
         ledger.droppedFeeds().expect(entries.stream().map(Entry::author).collect(Collectors.toSet()));
+        // Admissions first, so that those that a revocation voids are still held if a recovery voids the revocation.
+        Map<Entry, Verdict> admissions = new LinkedHashMap<>(open);
+        admissions.keySet().removeIf(entry -> entry.sequence() > 1);
+        offerAll(ledger, admissions);
         long before = -1;
         while (ledger.feeds().entryCount() != before) {
             before = ledger.feeds().entryCount();

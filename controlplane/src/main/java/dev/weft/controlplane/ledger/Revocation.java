@@ -60,7 +60,7 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
      * Omits accusations, because their targets are rechecked, and checkpoints, because the cut carries the same
      * information.
      */
-    private static boolean isWorthNaming(Entry entry) {
+    static boolean isWorthNaming(Entry entry) {
         return !(EventCodec.decode(entry) instanceof Accusation) && entry.kind() != EventCodec.CHECKPOINT;
     }
 

@@ -43,6 +43,8 @@ public enum Verdict {
     INVITE_EXPIRED,
     /** The admission is not signed with the invite's key. */
     BAD_PROOF,
+    /** It names another recovery key than the one that is known, which only a thief would do. */
+    RIVAL_RECOVERY_KEY,
     TOO_MANY_MEMBERS,
     /** The author exceeds the limit on entries since its last checkpoint, or on held entries. */
     TOO_MANY_ENTRIES;

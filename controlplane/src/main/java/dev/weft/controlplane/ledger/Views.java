@@ -2,6 +2,8 @@ package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
@@ -13,6 +15,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryTimes;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
+import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import java.net.Inet4Address;
 import java.util.Collection;
 import java.util.List;
@@ -31,19 +34,35 @@ final class Views {
         Collection<NodeRecord> members = ledger.records();
         Map<NodeId, Inet4Address> addresses = meshAddresses.give(
                 genesis.ipv4Range(), members.stream().map(ledger::claimOf).toList());
+        Replacements replacements = ledger.replacements();
         return new View(
                 ledger.network(),
                 genesis.networkName(),
                 genesis.ipv4Range(),
                 ipv6Range,
-                members.stream()
+                replacements.inMembers(members.stream()
                         .map(record -> record.shown(
                                 addresses.get(record.id()),
                                 ipv6Range,
                                 !ledger.contradictions(record.id()).isEmpty(),
                                 ledger.times()))
+                        .toList()),
+                ledger.rules().stream().map(replacements::inRules).toList(),
+                owners(ledger, replacements));
+    }
+
+    private static Owners owners(Ledger ledger, Replacements replacements) {
+        RecoveryKeys recovery = ledger.recoveryKeys();
+        return new Owners(
+                ledger.founder().orElse(null),
+                ledger.rights().owners().stream()
+                        .filter(owner -> ledger.record(owner)
+                                .filter(record -> !record.hasLeft() && record.status() != MemberStatus.REVOKED)
+                                .isPresent())
                         .toList(),
-                ledger.rules());
+                recovery.signer(),
+                recovery.exists(),
+                ledger.rights().hasChanges() || !replacements.isEmpty());
     }
 
     static Member member(

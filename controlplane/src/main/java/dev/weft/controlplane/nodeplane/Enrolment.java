@@ -14,6 +14,7 @@ import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.event.Event;
@@ -21,6 +22,7 @@ import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import dev.weft.controlplane.time.SystemTime;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes a machine a member: writes its keys and the first entry of its feed. Needs no network and no agent. */
 public final class Enrolment {
@@ -55,13 +58,24 @@ public final class Enrolment {
      * @throws ControlPlaneException when the folder holds a membership already or is in use
      */
     public static NetworkId found(Path stateFolder, String networkName, Ipv4Range range) {
+        return found(stateFolder, networkName, range, null);
+    }
+
+    /** @param recovery the phrase to whose key the network's id commits; null to found it without one */
+    public static NetworkId found(
+            Path stateFolder, String networkName, Ipv4Range range, @Nullable RecoveryPhrase recovery) {
         String name = NodeName.check(networkName);
         Crypto crypto = new BouncyCastleCrypto();
         RandomGenerator random = Entropy.secure();
         try (StateFolder folder = lockFresh(stateFolder)) {
             IdentityKeys keys = IdentityKeys.random(random);
             byte[] salt = new byte[Genesis.SALT_BYTES];
-            random.nextBytes(salt);
+            if (recovery == null) {
+                random.nextBytes(salt);
+            } else {
+                salt = RecoveryKeys.salt(
+                        crypto.signingPublicKey(keys.signing()), crypto.signingPublicKey(recovery.key()));
+            }
             Entry genesis = FirstEntry.genesis(
                     crypto, keys, name, range, salt, SystemTime.now().wallMillis());
             NetworkId network = NetworkId.of(genesis.wire());
@@ -150,6 +164,11 @@ public final class Enrolment {
                 new StateFolder.Membership(
                         known.network(),
                         contacts.values().stream().limit(MAX_CONTACTS).toList()));
+    }
+
+    /** @throws ControlPlaneException when the folder holds a membership already or is in use */
+    public static void requireNone(Path stateFolder) {
+        lockFresh(stateFolder).close();
     }
 
     private static StateFolder lockFresh(Path stateFolder) {

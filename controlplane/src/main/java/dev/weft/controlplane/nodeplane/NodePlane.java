@@ -5,6 +5,7 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
@@ -385,6 +386,11 @@ public final class NodePlane implements ControlPlane {
                     return publisher;
                 })
                 .thenApply(Publisher::snapshot);
+    }
+
+    @Override
+    public Governance governance() {
+        return new CoreGovernance(core, this::submit);
     }
 
     @Override

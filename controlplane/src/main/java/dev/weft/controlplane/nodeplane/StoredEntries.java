@@ -25,8 +25,8 @@ public final class StoredEntries {
     private StoredEntries() {}
 
     /**
-     * Fills the ledger. Entries overruled by a revocation are left out, along with all that build on them; sync fetches
-     * them if they ever count again.
+     * Fills the ledger. Entries overruled by a revocation may be left out, along with all that build on them; sync
+     * fetches them if they ever count again.
      *
      * @return the first entry that does not fit; empty if all do
      */
@@ -43,13 +43,19 @@ public final class StoredEntries {
         do {
             before = overruled.size();
             left.stream()
-                    .filter(each -> each.verdict().isOverruled() || isInvitedBy(overruled, each.entry()))
+                    .filter(each ->
+                            each.verdict().isOverruled() || wasDemoted(each) || isInvitedBy(overruled, each.entry()))
                     .forEach(each -> overruled.add(each.entry().author()));
         } while (overruled.size() > before);
         return left.stream()
                 .filter(each -> each.verdict() != Verdict.LET_GO)
                 .filter(each -> !overruled.contains(each.entry().author()))
                 .findFirst();
+    }
+
+    /** The admission was valid when it was stored, so its inviter has lost its role since. */
+    private static boolean wasDemoted(Misfit misfit) {
+        return misfit.verdict() == Verdict.INVITER_NOT_ADMIN;
     }
 
     private static boolean isInvitedBy(Set<NodeId> inviters, Entry entry) {

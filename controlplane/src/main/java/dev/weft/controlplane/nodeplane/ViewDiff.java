@@ -33,7 +33,11 @@ public final class ViewDiff {
         Map<NodeId, Member> old = before.members().stream().collect(Collectors.toMap(Member::id, member -> member));
         List<MembershipEvent> events = new ArrayList<>();
         for (Member member : after.members()) {
-            kind(Optional.ofNullable(old.get(member.id())), member)
+            Optional<Member> earlier = Optional.ofNullable(old.get(member.id()));
+            kind(earlier, member)
+                    .or(() -> earlier.filter(was -> before.owners().roleOf(was)
+                                    != after.owners().roleOf(member))
+                            .map(was -> Kind.UPDATED))
                     .ifPresent(kind -> events.add(new MembershipEvent(kind, member)));
         }
         Set<NodeId> present = after.members().stream().map(Member::id).collect(Collectors.toSet());

@@ -3,6 +3,7 @@ package dev.weft.controlplane.planes;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
@@ -205,6 +206,11 @@ abstract class LedPlane implements ControlPlane {
     @Override
     public final CompletableFuture<Snapshot> signRules(String text, long trialMillis) {
         return node.signRules(text, trialMillis).thenApply(unused -> shown);
+    }
+
+    @Override
+    public final Governance governance() {
+        return node.governance();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
@@ -275,6 +276,11 @@ public final class PlaneSwitch implements ControlPlane {
     @Override
     public CompletableFuture<String> invite(InviteRequest request) {
         return leader.plane().invite(request);
+    }
+
+    @Override
+    public Governance governance() {
+        return leader.plane().governance();
     }
 
     @Override

@@ -16,4 +16,9 @@ public record AuthorRules(
     public AuthorRules(NodeId author, RuleFile file, @Nullable SignedRules signed) {
         this(author, file, signed, false);
     }
+
+    /** The member that wrote them, which for the network's rules may be any owner. */
+    public NodeId signer() {
+        return signed == null ? author : signed.entry().author();
+    }
 }

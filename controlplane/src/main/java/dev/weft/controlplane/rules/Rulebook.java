@@ -1,6 +1,8 @@
 package dev.weft.controlplane.rules;
 
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -35,14 +37,20 @@ public final class Rulebook {
     /** The rules from this machine's settings, which bind only this machine. */
     private final @Nullable AuthorRules settings;
 
+    /** The network's rules stand under the founder's id, whoever signed them. */
+    private final @Nullable NodeId founder;
+
     private final IdentityHashMap<AuthorRules, Scope> scopes = new IdentityHashMap<>();
 
-    /** Ignores the rules of members that have left or were revoked, because nobody could ever change them. */
+    /**
+     * Ignores the rules of members that have left or were revoked, because nobody could ever change them. The network's
+     * rules stay.
+     */
     public Rulebook(View view, Collection<AuthorRules> ruleSets) {
-        this(new HashMap<>(), new TreeMap<>(), null);
+        this(new HashMap<>(), new TreeMap<>(), null, view.owners().founder());
         view.members().forEach(member -> members.put(member.id(), member));
         for (AuthorRules ruleSet : ruleSets) {
-            if (isMember(ruleSet.author())) {
+            if (isMember(ruleSet.author()) || (isOfNetwork(ruleSet) && !endedBeforeTheUpgrade(ruleSet))) {
                 byAuthor.computeIfAbsent(ruleSet.author(), author -> new ArrayList<>())
                         .add(ruleSet);
             }
@@ -50,10 +58,25 @@ public final class Rulebook {
     }
 
     private Rulebook(
-            Map<NodeId, Member> members, Map<NodeId, List<AuthorRules>> byAuthor, @Nullable AuthorRules settings) {
+            Map<NodeId, Member> members,
+            Map<NodeId, List<AuthorRules>> byAuthor,
+            @Nullable AuthorRules settings,
+            @Nullable NodeId founder) {
+        this.founder = founder;
         this.members = members;
         this.byAuthor = byAuthor;
         this.settings = settings;
+    }
+
+    /** Before version 0.3, a founder's rules ended when it left. An upgrade must not bring them back. */
+    private boolean endedBeforeTheUpgrade(AuthorRules ruleSet) {
+        Member signer = members.get(ruleSet.signer());
+        return signer != null && signer.status() == MemberStatus.LEFT && FeatureLevel.of(signer) < FeatureLevel.OWNERS;
+    }
+
+    /** Whether these are the network's rules, which any owner may replace. */
+    public boolean isOfNetwork(AuthorRules ruleSet) {
+        return !ruleSet.isSettings() && ruleSet.author().equals(founder);
     }
 
     /** Whether the node is a member that has neither left nor been revoked. */
@@ -65,11 +88,11 @@ public final class Rulebook {
     /** A copy in which these rules replace their author's signed rules, or its settings if that is what they are. */
     public Rulebook with(AuthorRules ruleSet) {
         if (ruleSet.isSettings()) {
-            return new Rulebook(members, byAuthor, ruleSet.file().lines().isEmpty() ? null : ruleSet);
+            return new Rulebook(members, byAuthor, ruleSet.file().lines().isEmpty() ? null : ruleSet, founder);
         }
         Map<NodeId, List<AuthorRules>> changed = new TreeMap<>(byAuthor);
         changed.put(ruleSet.author(), List.of(ruleSet));
-        return new Rulebook(members, changed, settings);
+        return new Rulebook(members, changed, settings, founder);
     }
 
     /** All rule sets: those of the settings first, then the others by author. */
@@ -91,6 +114,10 @@ public final class Rulebook {
         while (next != null && above.add(next.id())) {
             NodeId inviter = next.inviter();
             next = inviter == null ? null : members.get(inviter);
+        }
+        if (founder != null && !above.isEmpty()) {
+            // The chain of an owner may be broken.
+            above.add(founder);
         }
         return List.copyOf(above);
     }

@@ -4,18 +4,21 @@ import dev.weft.agent.AgentPaths;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.plane.InvitedPlane;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /** Founds or joins a network, using only the state folder. */
 public final class Setup {
@@ -25,8 +28,8 @@ public final class Setup {
         return Enrolment.exists(stateFolder);
     }
 
-    public static Enrolled found(AgentPaths paths, String networkName, Ipv4Range range) {
-        var unused = Enrolment.found(paths.stateFolder(), networkName, range);
+    public static Enrolled found(AgentPaths paths, String networkName, Ipv4Range range, RecoveryPhrase recovery) {
+        var unused = Enrolment.found(paths.stateFolder(), networkName, range, recovery);
         return describe(paths);
     }
 
@@ -47,9 +50,12 @@ public final class Setup {
                                 : status.network().name(),
                         status.node().id(),
                         status.node().meshIp4(),
-                        new Ipv6Range(NetworkId.parse(status.network().id()))
-                                .addressOf(NodeId.parse(status.node().id()))
-                                .getHostAddress()))
+                        Objects.requireNonNullElseGet(
+                                status.node().meshIp6(),
+                                () -> new Ipv6Range(
+                                                NetworkId.parse(status.network().id()))
+                                        .addressOf(NodeId.parse(status.node().id()))
+                                        .getHostAddress())))
                 .orElseGet(() -> describe(paths));
     }
 
@@ -78,7 +84,10 @@ public final class Setup {
                     known ? view.networkName() : null,
                     snapshot.self().toString(),
                     meshIp4 == null ? null : meshIp4.getHostAddress(),
-                    view.ipv6Range().addressOf(snapshot.self()).getHostAddress());
+                    view.member(snapshot.self())
+                            .map(Member::meshIp6)
+                            .orElse(view.ipv6Range().addressOf(snapshot.self()))
+                            .getHostAddress());
         } finally {
             paths.keepOwner(FolderOwner.find());
         }

@@ -44,7 +44,7 @@ final class EndingRules {
     }
 
     private static boolean bindsOthers(RulesJson.SignedJson signed) {
-        return signed.binds().stream().anyMatch(bound -> !bound.equals(signed.author()));
+        return !signed.network() && signed.binds().stream().anyMatch(bound -> !bound.equals(signed.author()));
     }
 
     private static String notes(RulesJson.SignedJson signed) {

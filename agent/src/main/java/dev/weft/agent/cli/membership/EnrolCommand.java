@@ -62,6 +62,13 @@ abstract class EnrolCommand extends WeftCommand {
         return others.freeSettings(this::config);
     }
 
+    /** Prints what the user gets to see only this once. */
+    void printSecrets() {}
+
+    final boolean isJson() {
+        return json;
+    }
+
     final void enrolAndStart() {
         AgentPaths paths = paths();
         Path state = paths.stateFolder();
@@ -79,12 +86,15 @@ abstract class EnrolCommand extends WeftCommand {
         if (endpoint != null) {
             settings.put(ConfigKey.PUBLIC_ENDPOINT, endpoint);
         }
+        if (!json) {
+            out().println(headline(enrolled));
+            EnrolledText.print(out(), enrolled);
+            printSecrets();
+        }
         save(settings, paths.configFile());
         if (json) {
             printJson(enrolled);
         } else {
-            out().println(headline(enrolled));
-            EnrolledText.print(out(), enrolled);
             if (!settings.isEmpty()) {
                 out().println("  settings    " + paths.configFile() + ": " + lines(settings));
             }

@@ -8,9 +8,11 @@ import dev.weft.agent.cli.text.RangeConverter;
 import dev.weft.agent.config.ConfigKey;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.nodeplane.Enrolment;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -21,7 +23,7 @@ import picocli.CommandLine.ParameterException;
         footer = {
             "",
             "Where systemd runs no service for it, 'weft agent' is the next step. The network's name and range cannot be",
-            "changed later.",
+            "changed later. With the recovery phrase, 'weft recover' takes the network back after a loss or a theft.",
             "",
             "Examples:",
             "  weft init --network office --range 10.86.0.0/16",
@@ -42,6 +44,9 @@ public final class InitCommand extends EnrolCommand {
             converter = RangeConverter.class,
             description = "IPv4 addresses of the mesh (default: 10.86.0.0/16, or the next that is free).")
     private @Nullable Ipv4Range range;
+
+    @Mixin
+    private NewPhrase phrase;
 
     private Ipv4Range freeRange = Ipv4Range.DEFAULT;
 
@@ -73,7 +78,13 @@ public final class InitCommand extends EnrolCommand {
 
     @Override
     Enrolled enrol(AgentPaths paths) {
-        return Setup.found(paths, name(), freeRange);
+        Enrolment.requireNone(paths.stateFolder());
+        return phrase.use(paths, !isJson(), recovery -> Setup.found(paths, name(), freeRange, recovery));
+    }
+
+    @Override
+    void printSecrets() {
+        phrase.print(out());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
         subcommands = {InviteListCommand.class, InviteWithdrawCommand.class},
         footer = {
             "",
-            "Only an admin can invite; the founder is one. The token is a secret: whoever has it can join.",
+            "Only admins and owners can invite. The token is a secret: whoever has it can join.",
             "Standard output has nothing but the token. Hints go to standard error, with the invite's name, by which",
             "it can be withdrawn. Where a coordinator leads this machine, it leads those who join, too.",
             "",
@@ -25,6 +26,7 @@ import picocli.CommandLine.Option;
             "  weft invite --uses 5 --valid 1d",
             "  weft invite | ssh root@node2 weft join -",
             "  weft invite --endpoint 203.0.113.7",
+            "  weft invite --replace node3",
             "  weft invite list",
             "  weft invite withdraw 0badcafe",
         })
@@ -45,8 +47,21 @@ public final class InviteCommand extends WeftCommand {
             description = "How long, such as 30m, 1h or 7d: 1m to 365d (default: ${DEFAULT-VALUE}).")
     private Duration valid;
 
-    @Option(names = "--admin", description = "Those who join with it may invite others.")
+    @Option(names = "--admin", description = "Those who join with it may invite others, and revoke only those.")
     private boolean admin;
+
+    @Option(names = "--owner", description = "The machine that joins with it becomes an owner; see 'weft role'.")
+    private boolean owner;
+
+    @Option(
+            names = "--replace",
+            paramLabel = "NODE",
+            description =
+                    "Revoke this member now; the machine that joins takes over its name, its addresses and its place in the rules, but not its role.")
+    private @Nullable String replace;
+
+    @Option(names = "--force", description = "Go ahead although some members are too old for --owner or --replace.")
+    private boolean force;
 
     @Option(
             names = "--no-coordinator",
@@ -67,9 +82,19 @@ public final class InviteCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        InviteRequestJson request =
-                new InviteRequestJson(valid.toSeconds(), uses, admin, noCoordinator ? Boolean.FALSE : null);
+        InviteRequestJson request = new InviteRequestJson(
+                valid.toSeconds(),
+                uses,
+                admin,
+                noCoordinator ? Boolean.FALSE : null,
+                owner ? Boolean.TRUE : null,
+                replace,
+                force ? Boolean.TRUE : null);
+        String replaced = replace;
+        String endingRules = replaced == null ? "" : EndingRules.of(this, () -> List.of(replaced));
         InviteJson invite = ask(agent -> agent.post("/v1/invites", request, InviteJson.class));
+        err().print(endingRules);
+        err().flush();
         if (endpoint != null) {
             invite = invite.withToken(TokenReach.through(invite.token(), endpoint, config().controlPort()));
         }
@@ -82,6 +107,13 @@ public final class InviteCommand extends WeftCommand {
         String machines = uses == 1 ? "one machine" : uses + " machines";
         err().println("Invite " + invite.name() + ": valid for " + DurationConverter.text(valid) + ", for " + machines
                 + ". There, run 'weft join' and paste it.");
+        if (replaced != null) {
+            err().println(replaced + " is revoked, and the machine that joins takes its place.");
+        }
+        if (owner || replaced != null) {
+            err().println(
+                            "Keep this machine's agent running: it signs that decision once the other machine has joined.");
+        }
         TokenReach.warning(invite.token(), command()).ifPresent(err()::println);
     }
 }

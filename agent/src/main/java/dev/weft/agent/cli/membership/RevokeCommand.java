@@ -3,6 +3,7 @@ package dev.weft.agent.cli.membership;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.ConfirmationPrompt;
+import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.cli.text.Query;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.cli.text.TimeText;
@@ -16,7 +17,9 @@ import dev.weft.agent.http.json.RevocationPreviewJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +35,7 @@ import picocli.CommandLine.Parameters;
         description = "Revoke a member: everybody stops talking to it, for good.",
         footer = {
             "",
-            "Only whoever invited it can do that, or whoever invited that one, and so on up to the founder. What it signed",
+            "An owner can revoke anybody, and an admin those who joined through it, directly or indirectly. What it signed",
             "up to the cut counts, what it signs later does not, and whoever it invited after the cut is out too. Without",
             "--cut and --since, everything counts that is known of it now. For a stolen machine, say since when it is not",
             "yours. On a terminal the command asks first, and shows who else is revoked with it.",
@@ -47,6 +50,7 @@ import picocli.CommandLine.Parameters;
             "  weft revoke node3",
             "  weft revoke node3 --since \"yesterday 18:00\"",
             "  weft revoke node3 --since \"yesterday 18:00\" --restore node5",
+            "  weft revoke --dead-for 30d --dry-run",
             "  weft revoke node3 --cut 12 --yes --json",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
@@ -54,8 +58,15 @@ public final class RevokeCommand extends WeftCommand {
     /** The agent's maximum page size; a member has fewer entries that still count. */
     private static final int MAX_ENTRIES = 1_000;
 
-    @Parameters(paramLabel = "NODE", description = "Its name, its id or the first 8 characters of it.")
-    private String node;
+    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Its name, its id or the first 8 characters of it.")
+    private List<String> nodes = new ArrayList<>();
+
+    @Option(
+            names = "--dead-for",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Revoke every member that has been dead for this long, such as 30d.")
+    private @Nullable Duration deadFor;
 
     @Option(
             names = "--cut",
@@ -94,6 +105,22 @@ public final class RevokeCommand extends WeftCommand {
         if (cut != null && since != null) {
             throw new ParameterException(commandLine(), "--cut and --since exclude each other");
         }
+        if (nodes.isEmpty() == (deadFor == null)) {
+            throw new ParameterException(
+                    commandLine(),
+                    deadFor == null
+                            ? "Missing required parameter: 'NODE'"
+                            : "name members or use --dead-for, not both");
+        }
+        if (nodes.size() != 1) {
+            if (cut != null || since != null || restore != null) {
+                throw new ParameterException(
+                        commandLine(), "--cut, --since and --restore are for one member at a time");
+            }
+            new BulkRevocation(this, dryRun, yes, json).run(nodes, deadFor);
+            return;
+        }
+        String node = nodes.get(0);
         Instant end = since == null ? null : since.time();
         RevocationRequestJson request =
                 new RevocationRequestJson(node, cut, end == null ? null : end.toString(), restore);
@@ -141,7 +168,7 @@ public final class RevokeCommand extends WeftCommand {
     }
 
     private MemberJson member() {
-        return ask(agent -> agent.get("/v1/members/" + piece(node, "member"), MemberJson.class));
+        return ask(agent -> agent.get("/v1/members/" + piece(nodes.get(0), "member"), MemberJson.class));
     }
 
     private static List<String> with(MemberJson member, List<String> others) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** Signs access rules. */
 @Command(
         name = "apply",
-        description = "Sign these rules, in the place of those that this machine has signed before.",
+        description = "Sign these rules in the place of this machine's, or on an owner the network's.",
         footer = {
             "",
             "Waits up to 5 s for the members to confirm, and names those that have not. On trial, the rules lapse by",

@@ -17,8 +17,9 @@ import picocli.CommandLine.Option;
         subcommands = {RulesCheckCommand.class, RulesApplyCommand.class, RulesKeepCommand.class},
         footer = {
             "",
-            "Without rules every member reaches every port of every other. Rules bind the machine that signs them and",
-            "whoever came in by it; something passes when all who speak about its receiver allow it. Lines are like these:",
+            "Without rules every member reaches every port of every other. Any owner edits the network's rules, which",
+            "bind everybody. Another member's rules bind itself and whoever came in by it. Something passes when all who",
+            "speak about its receiver allow it. Lines are like these:",
             "",
             "  tag admins = laptop, anna",
             "  allow tag:admins to server port 22/tcp,443",

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The rules file argument of a command. */
@@ -23,6 +24,11 @@ final class RulesInput {
     @Parameters(paramLabel = "FILE", description = "The rules; '-' reads standard input.")
     private String file;
 
+    @Option(
+            names = "--own",
+            description = "On an owner: the rules for those who joined through it, instead of the network's.")
+    private boolean own;
+
     RulesRequestJson request(WeftCommand command, @Nullable Duration trial) {
         try (InputStream input =
                 file.equals(STANDARD_INPUT) ? command.weft().input() : Files.newInputStream(Path.of(file))) {
@@ -33,7 +39,8 @@ final class RulesInput {
             return new RulesRequestJson(
                     SavedText.decode(bytes),
                     file.equals(STANDARD_INPUT) ? "standard input" : file,
-                    trial == null ? null : trial.toSeconds());
+                    trial == null ? null : trial.toSeconds(),
+                    own ? Boolean.TRUE : null);
         } catch (IOException e) {
             throw new CliException("cannot read " + file + ": " + e);
         }

@@ -17,6 +17,10 @@ public record EventJson(String event, long viewVersion, String entry, MemberJson
                 event.kind().word(),
                 snapshot.version(),
                 event.member().cause().toString(),
-                MemberJson.of(event.member(), event.member().id().equals(snapshot.self()), null));
+                MemberJson.of(
+                        event.member(),
+                        snapshot.view().owners().roleOf(event.member()),
+                        event.member().id().equals(snapshot.self()),
+                        null));
     }
 }

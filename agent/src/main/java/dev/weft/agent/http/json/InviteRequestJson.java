@@ -10,17 +10,23 @@ import org.jspecify.annotations.Nullable;
  * @param uses 1 to 10,000; one when left out
  * @param admin whether those who join with it may invite others
  * @param coordinator whether the token names the coordinator that leads this machine, if one does; true when left out
+ * @param owner whether the one machine that joins with it becomes an owner
+ * @param replace the name or id of a member to revoke, whose place that machine takes
+ * @param force whether to go ahead although some agents are too old to follow these two
  */
 @JsonInclude(JsonInclude.Include.NON_NULL) // An older agent may still be running and not know every field.
 public record InviteRequestJson(
         Long validitySeconds,
         Integer uses,
         Boolean admin,
-        @Nullable Boolean coordinator) {
+        @Nullable Boolean coordinator,
+        @Nullable Boolean owner,
+        @Nullable String replace,
+        @Nullable Boolean force) {
     public static final long DEFAULT_VALIDITY_SECONDS = 3600;
 
-    /** Leaves {@code coordinator} unset. */
+    /** An invite without further terms. */
     public InviteRequestJson(long validitySeconds, int uses, boolean admin) {
-        this(validitySeconds, uses, admin, null);
+        this(validitySeconds, uses, admin, null, null, null, null);
     }
 }

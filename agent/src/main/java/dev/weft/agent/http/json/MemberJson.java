@@ -2,8 +2,10 @@ package dev.weft.agent.http.json;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Role;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param endpoints {@code ADDRESS:PORT}, best first
  * @param services the services that it offers
  * @param admin whether it may invite
+ * @param role {@code owner}, {@code admin} or {@code member}
  * @param forked whether it signed contradicting entries: its state was cloned or rolled back
  * @param self whether this is the responding node
  * @param tunnel the state of the WireGuard link to it; null for the node itself
@@ -36,11 +39,17 @@ public record MemberJson(
         List<String> endpoints,
         List<ServiceJson> services,
         boolean admin,
+        String role,
         boolean forked,
         boolean self,
         @Nullable TunnelJson tunnel) {
 
-    public static MemberJson of(Member member, boolean self, @Nullable TunnelJson tunnel) {
+    /** An older agent omits the role. */
+    public MemberJson {
+        role = Objects.requireNonNullElse(role, (admin ? Role.ADMIN : Role.MEMBER).word());
+    }
+
+    public static MemberJson of(Member member, Role role, boolean self, @Nullable TunnelJson tunnel) {
         InetAddress meshIp4 = member.meshIp4();
         return new MemberJson(
                 member.id().toString(),
@@ -54,6 +63,7 @@ public record MemberJson(
                 member.endpoints().stream().map(Endpoint::toString).toList(),
                 member.services().stream().map(ServiceJson::of).toList(),
                 member.admin(),
+                role.word(),
                 member.forked(),
                 self,
                 self ? null : tunnel);

@@ -17,7 +17,11 @@ public record ResetJson(String reason, long viewVersion, List<MemberJson> member
                 reason,
                 snapshot.version(),
                 snapshot.view().members().stream()
-                        .map(member -> MemberJson.of(member, member.id().equals(snapshot.self()), null))
+                        .map(member -> MemberJson.of(
+                                member,
+                                snapshot.view().owners().roleOf(member),
+                                member.id().equals(snapshot.self()),
+                                null))
                         .toList());
     }
 }

@@ -2,6 +2,7 @@ package dev.weft.agent.http.json;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param members how many are in each state
  * @param tunnels to members that are alive or suspect: how many have each state
  * @param warnings problems that need the user's attention; nearly always none
+ * @param advice precautions that the network lacks, although nothing is wrong now
  * @param forks members that signed contradicting entries; nearly always none
  * @param viewVersion grows with every change
  * @param ledger its ledger on disk
@@ -30,9 +32,14 @@ public record StatusJson(
         Map<String, Long> members,
         Map<String, Long> tunnels,
         List<WarningJson> warnings,
+        List<String> advice,
         List<ForkJson> forks,
         long viewVersion,
         LedgerJson ledger) {
+    /** An older agent omits the advice. */
+    public StatusJson {
+        advice = Objects.requireNonNullElse(advice, List.of());
+    }
 
     /**
      * The node.

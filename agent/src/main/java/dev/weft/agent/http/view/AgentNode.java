@@ -15,8 +15,10 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.NamedEndpoint;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -76,6 +78,11 @@ public interface AgentNode {
     /** Problems that need the user's attention, such as dead tunnels to live members or duplicate names. */
     default List<StatusJson.WarningJson> warnings() {
         return List.of();
+    }
+
+    /** The file in which the network's recovery phrase still lies on this machine. */
+    default Optional<Path> recoveryPhraseFile() {
+        return Optional.empty();
     }
 
     /** Failures that the agent cannot recover from by itself; empty when everything works. */

@@ -12,6 +12,7 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.program.http.Problem;
 import java.net.InetAddress;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the agent's state to JSON responses. */
@@ -37,6 +39,7 @@ public final class Views {
     public static MemberJson member(Member member, Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels) {
         return MemberJson.of(
                 member,
+                snapshot.view().owners().roleOf(member),
                 member.id().equals(snapshot.self()),
                 tunnels.getOrDefault(member.wireguardKey(), TunnelJson.NONE));
     }
@@ -47,6 +50,9 @@ public final class Views {
         List<Member> found = matching(members, member -> member.id().toString().equals(idOrName));
         if (found.isEmpty()) {
             found = matching(members, member -> member.name().equals(idOrName));
+            // A machine that has been replaced or reinstalled does not stand in its successor's way.
+            List<Member> current = matching(found, MemberNames::isCurrent);
+            found = current.isEmpty() ? found : current;
         }
         if (found.isEmpty()) {
             found = matching(members, member -> member.id().shortText().equals(idOrName));
@@ -95,7 +101,13 @@ public final class Views {
                 new StatusJson.ControlPlaneJson(status.kind(), status.note(), status.counters()),
                 counts,
                 tunnels(snapshot, agent.tunnels()),
-                agent.warnings(),
+                Stream.concat(
+                                agent.warnings().stream(),
+                                OwnerNotes.warning(view)
+                                        .map(text -> new StatusJson.WarningJson(null, null, text))
+                                        .stream())
+                        .toList(),
+                OwnerNotes.advice(snapshot, agent.recoveryPhraseFile()),
                 forks(status, snapshot),
                 snapshot.version(),
                 new StatusJson.LedgerJson(status.ledgerEntries(), status.ledgerDigest()));

@@ -14,13 +14,17 @@ import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
+import dev.weft.controlplane.ledger.event.Event.InviteTerms;
 import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
+import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.Suspected;
+import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Describes an entry in a sentence whose subject, the author, is omitted. */
 public final class EntryText {
@@ -56,8 +60,29 @@ public final class EntryText {
                         + duration(Duration.ofMillis(((ClockWasAhead) event).aheadMillis()))
                         + ", which is taken off the times of its entries";
             case ACCESS_RULES -> rules((AccessRules) event);
+            case ROLE_SET -> {
+                RoleSet set = (RoleSet) event;
+                yield "gave " + names.apply(set.target()) + " the role "
+                        + set.role().word();
+            }
+            case RECOVERY_KEY -> "named the network's recovery key";
+            case RECOVERY_BEGUN -> "was used for the first time";
+            case INVITE_TERMS -> {
+                InviteTerms terms = (InviteTerms) event;
+                yield "set terms for the invite " + Invite.nameOf(terms.inviteKey())
+                        + (terms.owner() ? ", as owner" : "") + inPlaceOf(terms.replaces());
+            }
+            case TERMS_MET -> {
+                TermsMet met = (TermsMet) event;
+                yield "accepted " + names.apply(met.guest()) + " for the invite " + Invite.nameOf(met.inviteKey())
+                        + inPlaceOf(met.replaces());
+            }
             case UNKNOWN -> "wrote an entry that this version cannot read";
         };
+    }
+
+    private String inPlaceOf(@Nullable NodeId replaced) {
+        return replaced == null ? "" : ", in place of " + names.apply(replaced) + " (" + replaced.shortText() + ")";
     }
 
     private String joined(Invite invite) {

@@ -2,6 +2,7 @@ package dev.weft.controlplane.ledger.event;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.EntryRef;
@@ -11,6 +12,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The content of an entry. The author, time and signature belong to the enclosing entry. */
 public sealed interface Event {
@@ -18,6 +20,9 @@ public sealed interface Event {
 
     /** Says something about its author, and so raises the author's incarnation. */
     sealed interface AboutSelf extends Event {}
+
+    /** Changes who is a member or who may decide. Its author cannot release it. */
+    sealed interface Decision extends Event {}
 
     /** Doubts that another node is alive. */
     sealed interface Accusation extends Event {
@@ -165,7 +170,7 @@ public sealed interface Event {
      * @param parts how many there are, at most {@link #MAX_PARTS}
      * @param admitted the nodes that joined with it and remain members; at most {@link #MAX_ADMITTED}
      */
-    record InviteWithdrawn(PublicKey32 inviteKey, int part, int parts, List<NodeId> admitted) implements Event {
+    record InviteWithdrawn(PublicKey32 inviteKey, int part, int parts, List<NodeId> admitted) implements Decision {
         public static final int MAX_ADMITTED = 40;
         public static final int MAX_PARTS = Invite.MAX_USES / MAX_ADMITTED;
 
@@ -189,8 +194,9 @@ public sealed interface Event {
     }
 
     /**
-     * Expels the target. Counts if its author directly or indirectly invited the target. A cut too large for one entry
-     * takes several. Until all have arrived, each gives only the number up to which the target's entries count.
+     * Expels the target. Counts if its author is an owner, or directly or indirectly invited the target. A cut too
+     * large for one entry takes several. Until all have arrived, each gives only the number up to which the target's
+     * entries count.
      *
      * @param target the revoked node
      * @param end which of the target's entries count; the last number is at least 1. All parts name the same chain but
@@ -198,7 +204,7 @@ public sealed interface Event {
      * @param part which of the entries this is, from 1
      * @param parts how many there are, at most {@link Cut#MAX_PARTS}
      */
-    record Revoked(NodeId target, Cut end, int part, int parts) implements Event {
+    record Revoked(NodeId target, Cut end, int part, int parts) implements Decision {
         /** A revocation that fits into one entry. */
         public Revoked(NodeId target, Cut end) {
             this(target, end, 1, 1);
@@ -273,6 +279,70 @@ public sealed interface Event {
         @Override
         public EventType type() {
             return EventType.ACCESS_RULES;
+        }
+    }
+
+    /**
+     * Promotes or demotes a member. Counts if its author is an owner.
+     *
+     * @param version higher than that of every change for this target that the author knew
+     * @param upheld identifies the target's earlier decisions that need more than the new role, and stay in force: the
+     *     first 8 bytes of an entry's hash, or of the SHA-256 of an invite's signature
+     */
+    record RoleSet(NodeId target, Role role, int version, List<Long> upheld) implements Decision {
+        public static final int MAX_VERSION = 1_000_000;
+        public static final int MAX_UPHELD = 100;
+
+        @Override
+        public EventType type() {
+            return EventType.ROLE_SET;
+        }
+    }
+
+    /** The founder names the recovery key of a network whose genesis commits to none. */
+    record RecoveryKey(PublicKey32 key) implements Decision {
+        @Override
+        public EventType type() {
+            return EventType.RECOVERY_KEY;
+        }
+    }
+
+    /**
+     * The first entry of the recovery key's own feed, whose later entries outrank every owner.
+     *
+     * @param designation the founder's {@link RecoveryKey} entry; empty if the genesis commits to the key
+     */
+    record RecoveryBegun(byte[] designation) implements Event {
+        @Override
+        public EventType type() {
+            return EventType.RECOVERY_BEGUN;
+        }
+    }
+
+    /**
+     * What the author will decide about the machine that joins with its invite. It grants nothing by itself.
+     *
+     * @param owner whether that machine is to become an owner
+     * @param replaces the member whose place it is to take, if any
+     */
+    record InviteTerms(
+            PublicKey32 inviteKey, boolean owner, @Nullable NodeId replaces) implements Event {
+        @Override
+        public EventType type() {
+            return EventType.INVITE_TERMS;
+        }
+    }
+
+    /**
+     * Names the machine for which an invite's terms hold. Counts if its author is an owner.
+     *
+     * @param replaces the revoked member whose place the guest takes, if any
+     */
+    record TermsMet(
+            PublicKey32 inviteKey, NodeId guest, @Nullable NodeId replaces) implements Decision {
+        @Override
+        public EventType type() {
+            return EventType.TERMS_MET;
         }
     }
 

@@ -51,6 +51,11 @@ public final class EventCodec {
     public static final int CHECKPOINT = 10;
     public static final int CLOCK_WAS_AHEAD = 11;
     public static final int ACCESS_RULES = 12;
+    public static final int ROLE_SET = 13;
+    public static final int RECOVERY_KEY = 14;
+    public static final int RECOVERY_BEGUN = 15;
+    static final int INVITE_TERMS = 16;
+    public static final int TERMS_MET = 17;
 
     private EventCodec() {}
 
@@ -86,6 +91,8 @@ public final class EventCodec {
             case CLOCK_WAS_AHEAD ->
                 writer.array(1).number(((ClockWasAhead) event).aheadMillis()).end();
             case ACCESS_RULES -> encodeAccessRules(writer, (AccessRules) event);
+            case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET ->
+                GovernanceCodec.encode(writer, event);
             case UNKNOWN -> throw new IllegalArgumentException("an unknown event has no body of ours");
         }
     }
@@ -133,6 +140,8 @@ public final class EventCodec {
             case CHECKPOINT -> decodeCheckpoint(reader);
             case CLOCK_WAS_AHEAD -> decodeClockWasAhead(reader);
             case ACCESS_RULES -> decodeAccessRules(reader);
+            case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET ->
+                GovernanceCodec.decode(kind, reader);
             case UNKNOWN -> throw new MalformedException("kind " + kind);
         };
     }
@@ -394,7 +403,7 @@ public final class EventCodec {
         return ByteBuffer.allocate(Long.BYTES).putLong(hash).array();
     }
 
-    private static PublicKey32 key(CborReader reader) throws MalformedException {
+    static PublicKey32 key(CborReader reader) throws MalformedException {
         return PublicKey32.fromBytes(reader.bytes(PublicKey32.BYTES));
     }
 }

@@ -16,6 +16,11 @@ public enum EventType {
     CHECKPOINT(EventCodec.CHECKPOINT, "checkpoint"),
     CLOCK_WAS_AHEAD(EventCodec.CLOCK_WAS_AHEAD, "clock-was-ahead"),
     ACCESS_RULES(EventCodec.ACCESS_RULES, "access-rules"),
+    ROLE_SET(EventCodec.ROLE_SET, "role-set"),
+    RECOVERY_KEY(EventCodec.RECOVERY_KEY, "recovery-key"),
+    RECOVERY_BEGUN(EventCodec.RECOVERY_BEGUN, "recovery-begun"),
+    INVITE_TERMS(EventCodec.INVITE_TERMS, "invite-terms"),
+    TERMS_MET(EventCodec.TERMS_MET, "terms-met"),
     /** Any other kind, or an unreadable body. */
     UNKNOWN(-1, "unknown");
 

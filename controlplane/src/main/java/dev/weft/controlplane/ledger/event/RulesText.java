@@ -10,6 +10,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
@@ -36,7 +39,45 @@ public final class RulesText {
      */
     private static final String REPLACES = "#weft: replaces";
 
+    /** Begins the line that makes an owner's text the network's rules. */
+    private static final String NETWORK = "#weft: network";
+
+    private static final Pattern NETWORK_LINE = Pattern.compile("\n" + NETWORK + " ([0-9]{1,9})([ 0-9a-f]*)\n");
+    private static final int HASH_DIGITS = 16;
+
+    /**
+     * The place of a text among the network's rules.
+     *
+     * @param version higher than that of every text that its signer knew
+     * @param replaces the first 8 bytes of the hash of the last entry of each text by another owner that it replaces
+     */
+    public record Edition(int version, Set<Long> replaces) {
+        /** The founder's texts need no such line while no other owner has signed any. */
+        public static final Edition FIRST = new Edition(0, Set.of());
+    }
+
     private RulesText() {}
+
+    /** Adds the line that makes the text the network's rules. */
+    public static String withEdition(String text, Edition edition) {
+        return edition.replaces().stream()
+                .sorted()
+                .map(hash -> " " + HexFormat.of().toHexDigits(hash))
+                .collect(Collectors.joining("", text + "\n" + NETWORK + " " + edition.version(), "\n"));
+    }
+
+    /** What {@link #withEdition} added to the text. */
+    public static Optional<Edition> edition(String text) {
+        Matcher line = NETWORK_LINE.matcher(text);
+        return line.find()
+                ? Optional.of(new Edition(
+                        Integer.parseInt(line.group(1)),
+                        Arrays.stream(line.group(2).split(" "))
+                                .filter(word -> word.length() == HASH_DIGITS)
+                                .map(HexFormat::fromHexDigitsToLong)
+                                .collect(Collectors.toSet())))
+                : Optional.empty();
+    }
 
     /** Adds a line that names the texts that this one replaces, by their digests, unless there are none. */
     public static String replacing(String text, List<Long> digests) {

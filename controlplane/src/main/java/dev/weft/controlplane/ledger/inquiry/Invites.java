@@ -101,9 +101,7 @@ public final class Invites {
     }
 
     private static State state(Ledger ledger, Invite invite, int joined, Instant now) {
-        boolean byAdmin =
-                ledger.record(invite.inviterId()).filter(NodeRecord::isAdmin).isPresent();
-        if (!byAdmin) {
+        if (!ledger.isIssuedWithRight(invite)) {
             return State.VOID;
         }
         if (ledger.withdrawal(invite).isPresent()) {

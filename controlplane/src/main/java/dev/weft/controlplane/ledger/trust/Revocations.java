@@ -8,12 +8,14 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.trust.Trust.Fate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -23,22 +25,27 @@ final class Revocations {
             .thenComparing(fate -> !fate.end().isExact());
 
     private final Map<NodeId, List<Entry>> byTarget = new HashMap<>();
+    private final Map<NodeId, SortedSet<NodeId>> targetsByAuthor = new HashMap<>();
 
     /** What the parts of one revocation have in common. Single-part revocations are not grouped. */
     private record Group(NodeId author, Cut chain, int parts) {}
 
     void add(Entry entry, Revoked revoked) {
         byTarget.computeIfAbsent(revoked.target(), node -> new ArrayList<>()).add(entry);
+        targetsByAuthor
+                .computeIfAbsent(entry.author(), author -> new TreeSet<>())
+                .add(revoked.target());
+    }
+
+    /** The nodes that the author has tried to revoke, ordered by id. */
+    Set<NodeId> targetsOf(NodeId author) {
+        return targetsByAuthor.getOrDefault(author, Collections.emptySortedSet());
     }
 
     void forget(NodeId author) {
+        targetsByAuthor.remove(author);
         byTarget.values()
                 .forEach(entries -> entries.removeIf(entry -> entry.author().equals(author)));
-    }
-
-    /** Whether any revocation targets the node, even an ineffective one. */
-    boolean concern(NodeId target) {
-        return byTarget.containsKey(target);
     }
 
     /**

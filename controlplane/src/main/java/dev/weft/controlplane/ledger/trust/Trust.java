@@ -23,12 +23,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which nodes count, and up to which entry. Admissions form a tree with the founder at its root, and authority
  * flows down it: an ancestor can revoke a node, but not the reverse. So fates are settled from the root downwards, and
  * the order in which entries arrive does not matter.
+ *
+ * <p>Owners stand above the tree: they count as ancestors of everybody, and {@link Ownership} settles their own fates
+ * first.
  *
  * <pre>
  *   fate of a node, from the fates of its ancestors           its entries count     it is
@@ -55,6 +59,8 @@ public final class Trust {
 
     private final Revocations revocations;
     private final Withdrawals withdrawals;
+    private final Ownership ownership;
+    private Appointments appointments;
     /** Revocations that nobody has signed yet, see {@link #supposing}. */
     private final Map<NodeId, Cut> supposed;
 
@@ -112,6 +118,8 @@ public final class Trust {
         this.admittedTwice = new HashMap<>();
         this.revocations = new Revocations();
         this.withdrawals = new Withdrawals();
+        this.ownership = new Ownership(feeds, revocations, admittedTwice::containsKey);
+        this.appointments = ownership.settle(Map.of());
         this.supposed = Map.of();
     }
 
@@ -124,6 +132,8 @@ public final class Trust {
         this.admittedTwice = real.admittedTwice;
         this.revocations = real.revocations;
         this.withdrawals = real.withdrawals;
+        this.ownership = real.ownership;
+        this.appointments = real.appointments;
         this.supposed = Map.copyOf(supposed);
         this.active = true;
     }
@@ -137,6 +147,21 @@ public final class Trust {
         Set<NodeId> unused = then.settle();
         inviteUses.forgetWhoCounts();
         return then;
+    }
+
+    public Rights rights() {
+        return new Rights(this, appointments, feeds);
+    }
+
+    public RecoveryKeys recoveryKeys() {
+        return ownership.recovery();
+    }
+
+    /** Whether the node founded the network, or joined with an invite for admins. */
+    public boolean joinedAsAdmin(NodeId node) {
+        Admitted admitted = tree.get(node);
+        return admitted != null
+                && (admitted.invite() == null || admitted.invite().admin());
     }
 
     /** Every node whose admission is held, void or not. */
@@ -188,6 +213,10 @@ public final class Trust {
      * @return whether fates may have changed, so that {@link #settle} is due
      */
     public boolean taken(Entry entry, Event event) {
+        ownership.taken(entry, event);
+        if (event instanceof Event.Genesis && entry.sequence() == 1) {
+            appointments = ownership.settle(Map.of());
+        }
         if (event instanceof Revoked revoked) {
             revocations.add(entry, revoked);
             active = true;
@@ -196,9 +225,13 @@ public final class Trust {
             withdrawals.add(entry, withdrawn);
             active = true;
         }
+        if (event instanceof Event.Decision && appointments.deciders().contains(entry.author())) {
+            active = true;
+            return true;
+        }
         boolean overrules = event instanceof Revoked || event instanceof InviteWithdrawn;
         if (overrules && !children.getOrDefault(entry.author(), Set.of()).isEmpty()) {
-            // Only inviters are ancestors, so such entries from other nodes cost nothing.
+            // Only inviters are ancestors, so such entries from other nodes that are no owners cost nothing.
             return true;
         }
         active |= feeds.isFullOfForks(entry.author());
@@ -247,23 +280,43 @@ public final class Trust {
     /**
      * Recomputes all fates.
      *
-     * @return the nodes whose fate changed
+     * @return the nodes whose fate or role changed
      */
     public Set<NodeId> settle() {
+        Appointments before = appointments;
+        appointments = ownership.settle(supposed);
         Map<NodeId, Fate> settled = new HashMap<>();
         inviteUses.forgetWhoCounts();
         for (NodeId node : admittedTwice.keySet()) {
-            settled.put(node, Fate.cutAt(Cut.at(0), feeds.first(node).orElse(null)));
+            if (!appointments.wasAppointed(node)) {
+                settled.put(node, Fate.cutAt(Cut.at(0), feeds.first(node).orElse(null)));
+            }
         }
-        Deque<NodeId> open = new ArrayDeque<>();
-        tree.values().stream().filter(node -> node.invite() == null).forEach(founder -> open.add(founder.node()));
-        Set<NodeId> seen = new HashSet<>(open);
+        Set<NodeId> seen = new HashSet<>();
+        Stream.concat(
+                        Stream.ofNullable(recoveryKeys().founder()),
+                        // An owner stays even if the admissions above it are gone.
+                        appointments.deciders().stream().filter(tree::containsKey))
+                .filter(seen::add)
+                .forEach(root -> settleFrom(root, settled, seen));
+        Set<NodeId> changed = new HashSet<>(settled.keySet());
+        changed.addAll(fates.keySet());
+        changed.removeIf(node -> settled.getOrDefault(node, Fate.MEMBER).equals(fate(node)));
+        changed.addAll(appointments.differingFrom(before));
+        fates = settled;
+        return changed;
+    }
+
+    private void settleFrom(NodeId root, Map<NodeId, Fate> settled, Set<NodeId> seen) {
+        Deque<NodeId> open = new ArrayDeque<>(List.of(root));
         while (!open.isEmpty()) {
             NodeId node = open.poll();
             Admitted admitted = tree.get(node);
-            Fate fate = admitted == null || admittedTwice.containsKey(node)
-                    ? Fate.MEMBER
-                    : fateBelow(node, admitted.invite(), settled);
+            Fate fate = appointments.wasAppointed(node)
+                    ? appointments.fate(node)
+                    : admitted == null || admittedTwice.containsKey(node)
+                            ? Fate.MEMBER
+                            : fateBelow(node, admitted.invite(), settled);
             if (fate.isCut()) {
                 settled.put(node, fate);
             }
@@ -271,7 +324,7 @@ public final class Trust {
                 boolean isShown = admittedTwice.getOrDefault(child, Set.of()).stream()
                         .anyMatch(invite -> invite.inviterId().equals(node)
                                 && voidWith(child, invite, settled).isEmpty());
-                if (isShown) {
+                if (isShown && !appointments.wasAppointed(child)) {
                     // Its invitees are void in any case.
                     settled.put(child, new Fate(1, Cut.NONE, feeds.first(child).orElse(null)));
                 }
@@ -280,11 +333,6 @@ public final class Trust {
                 }
             }
         }
-        Set<NodeId> changed = new HashSet<>(settled.keySet());
-        changed.addAll(fates.keySet());
-        changed.removeIf(node -> settled.getOrDefault(node, Fate.MEMBER).equals(fate(node)));
-        fates = settled;
-        return changed;
     }
 
     /**
@@ -317,6 +365,7 @@ public final class Trust {
         tree.remove(node);
         fates.remove(node);
         withdrawals.forget(node);
+        ownership.forget(node);
         revocations.forget(node);
     }
 
@@ -326,8 +375,7 @@ public final class Trust {
     }
 
     private Fate revokedBelow(NodeId node, Map<NodeId, Fate> above) {
-        Set<NodeId> ancestors = revocations.concern(node) ? Set.copyOf(ancestors(node)) : Set.of();
-        Fate revoked = revocations.against(node, entry -> ancestors.contains(entry.author()) && counts(entry, above));
+        Fate revoked = revocations.against(node, entry -> rights().mayOverrule(entry, node) && counts(entry, above));
         Cut cut = supposed.get(node);
         if (cut != null && Revocations.STRICTEST.compare(Fate.cutAt(cut, null), revoked) < 0) {
             revoked = Fate.cutAt(cut, null);
@@ -342,9 +390,24 @@ public final class Trust {
     /** The void fate of a known node, if its admission with that invite does not count. */
     private Optional<Fate> voidWith(NodeId node, Invite invite, Map<NodeId, Fate> above) {
         return voidBelow(node, invite, above)
+                .or(() -> voidByRole(node, invite))
                 .or(() -> inviteUses
                         .before(node, invite, takesUse(invite, above))
                         .map(last -> Fate.cutAt(Cut.at(0), last)));
+    }
+
+    /** A newcomer may not have its inviter's promotion yet, so it never judges itself by this. */
+    private Optional<Fate> voidByRole(NodeId node, Invite invite) {
+        NodeId inviter = invite.inviterId();
+        return node.equals(self) || rights().mayInvite(invite, joinedAsAdmin(inviter))
+                ? Optional.empty()
+                : Optional.of(Fate.cutAt(
+                        Cut.at(0),
+                        appointments
+                                .lesserRole(inviter)
+                                .map(RoleChange::entry)
+                                .or(() -> feeds.first(inviter))
+                                .orElse(null)));
     }
 
     /** Like {@link #voidWith}, but ignores how many nodes have used the invite. */
@@ -366,23 +429,19 @@ public final class Trust {
      */
     private boolean wasIssuedBefore(Invite invite, Cut cut) {
         NodeId inviter = invite.inviterId();
-        return feeds.counting(inviter, cut).stream().anyMatch(entry -> isIssueOf(entry, invite))
+        return feeds.counting(inviter, cut).stream().anyMatch(entry -> isIssueOf(entry, invite.inviteKey()))
                 || !feeds.isWhole(inviter, cut);
     }
 
-    private static boolean isIssueOf(Entry entry, Invite invite) {
+    static boolean isIssueOf(Entry entry, PublicKey32 inviteKey) {
         return entry.kind() == EventCodec.INVITE_ISSUED
                 && EventCodec.decode(entry) instanceof InviteIssued issued
-                && issued.invite().inviteKey().equals(invite.inviteKey());
+                && issued.invite().inviteKey().equals(inviteKey);
     }
 
     private Optional<Entry> withdrawalAgainst(NodeId node, Invite invite, Map<NodeId, Fate> above) {
         NodeId inviter = invite.inviterId();
-        return withdrawals.against(
-                node,
-                invite,
-                entry -> (entry.author().equals(inviter) || isAncestor(entry.author(), inviter))
-                        && counts(entry, above));
+        return withdrawals.against(node, invite, entry -> rights().mayWithdraw(entry, inviter) && counts(entry, above));
     }
 
     private boolean counts(Entry entry, Map<NodeId, Fate> above) {
@@ -392,14 +451,21 @@ public final class Trust {
 
     /** Whether the entry alone, which need not be held here, is enough to expel the node. */
     public boolean wouldThrowOut(NodeId node, Entry entry, Event event) {
-        NodeId author = entry.author();
         if (!counts(entry, fates)) {
             return false;
         }
         boolean revokesIt = event instanceof Revoked revoked && revoked.target().equals(node);
+        if (rights().wasOwner(node)) {
+
+            return revokesIt && rights().mayOverrule(entry, node);
+        }
         Admitted at = tree.get(node);
         Set<NodeId> seen = new HashSet<>();
-        while (at != null && at.invite() != null && seen.add(at.node()) && isAncestor(author, at.node())) {
+        while (at != null
+                && at.invite() != null
+                && seen.add(at.node())
+                && !rights().wasOwner(at.node())
+                && rights().mayOverrule(entry, at.node())) {
             if (revokesIt || makesVoid(at.node(), at.invite(), entry, event)) {
                 return true;
             }
@@ -414,7 +480,7 @@ public final class Trust {
         }
         return event instanceof Revoked revoked
                 && revoked.target().equals(invite.inviterId())
-                && isAncestor(entry.author(), invite.inviterId())
+                && rights().mayOverrule(entry, invite.inviterId())
                 && !wasIssuedBefore(invite, revoked.alone());
     }
 

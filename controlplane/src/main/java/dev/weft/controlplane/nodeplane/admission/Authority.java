@@ -60,9 +60,13 @@ public final class Authority {
         }
         List<NodeId> allowed = ledger.mayRevoke(target);
         if (!allowed.contains(self)) {
-            throw new ControlPlaneException(
-                    record.name() + " can only be revoked by whoever invited it, directly or indirectly: "
-                            + (allowed.isEmpty() ? "nobody, it founded the network" : names(allowed)));
+            throw new ControlPlaneException(record.name()
+                    + (ledger.rights().wasOwner(target)
+                            ? " can only be revoked by an owner: "
+                            : " can only be revoked by an owner, or by whoever invited it, directly or indirectly: ")
+                    + (allowed.isEmpty()
+                            ? "there is no other; 'weft recover' can revoke it with the recovery phrase"
+                            : names(allowed)));
         }
         long head = ledger.feeds().headSequence(target);
         long last = cut.orElse(head);
@@ -94,7 +98,7 @@ public final class Authority {
         Invite invite = find(name.toLowerCase(Locale.ROOT));
         if (!mayWithdraw(invite)) {
             throw new ControlPlaneException("this invite can only be withdrawn by " + names(List.of(invite.inviterId()))
-                    + ", who issued it, or by whoever invited the issuer");
+                    + ", who issued it, by whoever invited the issuer, or by an owner");
         }
         if (ledger.withdrawal(invite).isPresent()) {
             throw new ControlPlaneException("this invite has already been withdrawn");
@@ -130,17 +134,19 @@ public final class Authority {
 
     private boolean mayWithdraw(Invite invite) {
         NodeId issuer = invite.inviterId();
-        return issuer.equals(self) || ledger.mayRevoke(issuer).contains(self);
+        return (issuer.equals(self)
+                        && ledger.record(self).filter(NodeRecord::isAdmin).isPresent())
+                || ledger.mayRevoke(issuer).contains(self);
     }
 
     /** Any member can publish another member's invite, or one of its own with the same key. */
     private boolean isIssuedByAnAdmin(Entry entry) {
         return EventCodec.decode(entry) instanceof InviteIssued issued
                 && issued.invite().inviterId().equals(entry.author())
-                && ledger.record(entry.author()).filter(NodeRecord::isAdmin).isPresent();
+                && ledger.isIssuedWithRight(issued.invite());
     }
 
-    private String names(List<NodeId> nodes) {
+    String names(List<NodeId> nodes) {
         return nodes.stream()
                 .map(node -> ledger.record(node).map(NodeRecord::name).orElse(node.shortText()))
                 .collect(Collectors.joining(", "));

@@ -25,6 +25,13 @@ public final class Expulsion {
         told = entry;
     }
 
+    /** Forgets that entry if a recovery has voided it. */
+    public void recheck() {
+        if (told != null && !ledger.isRevocationOf(self, told)) {
+            told = null;
+        }
+    }
+
     Optional<Entry> cause() {
         Optional<Entry> inLedger = ledger.overruledBy(self);
         return inLedger.isPresent() ? inLedger : Optional.ofNullable(told);
@@ -54,9 +61,14 @@ public final class Expulsion {
                         + ledger.record(entry.author())
                                 .map(record ->
                                         record.name() + " (" + entry.ref().shortText() + ")")
-                                .orElse(entry.ref().shortText())
+                                .orElse(
+                                        entry.author()
+                                                        .equals(ledger.recoveryKeys()
+                                                                .signer())
+                                                ? "the recovery key"
+                                                : entry.ref().shortText())
                         + ". To come back: 'weft down', move its state folder away, and join with a new invite: weft"
-                        + " join")
+                        + " join" + (ledger.recoveryKeys().exists() ? ". If a thief has done this: weft recover" : ""))
                 .orElse("");
     }
 }

@@ -182,6 +182,11 @@ public final class IntroductionHandler {
             sync.answer(new Want(0, List.of(new Range(node, theirHead, held))), MAX_ANSWER_PACKETS)
                     .forEach(packet -> transmitter.reply(node, from, packet));
         }
+        if (ledger.recoveryKeys().signer() != null
+                && ledger.record(node).filter(RecoverySpread::isSilent).isPresent()
+                && answersTo(node)) {
+            RecoverySpread.packets(ledger, clock.millis()).forEach(packet -> transmitter.reply(node, from, packet));
+        }
     }
 
     /**

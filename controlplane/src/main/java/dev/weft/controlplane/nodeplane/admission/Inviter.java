@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.admission;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.InviteRequest;
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.detector.Shuffle;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
@@ -58,8 +59,8 @@ public final class Inviter {
         this.random = random;
     }
 
-    /** Appends the invite to this node's feed, and returns the token's text. */
-    public String issue(InviteRequest request) {
+    /** Appends the invite to this node's feed. */
+    public InviteToken issue(InviteRequest request) {
         NodeRecord own = ledger.record(self)
                 .orElseThrow(() -> new ControlPlaneException("this node has not joined yet, so it cannot invite"));
         if (!own.isAdmin()) {
@@ -78,7 +79,7 @@ public final class Inviter {
                 clock.wallMillis() + request.validity().toMillis(),
                 request.uses());
         intake.publish(new InviteIssued(invite));
-        return new InviteToken(invite, inviteKey, contacts(own)).toText();
+        return new InviteToken(invite, inviteKey, contacts(own));
     }
 
     /** This node first, then random others, so that a joining node reaches a member even if some are down. */
@@ -112,7 +113,9 @@ public final class Inviter {
 
     private String admins() {
         return ledger.records().stream()
-                .filter(NodeRecord::isAdmin)
+                .filter(record -> record.isAdmin()
+                        && record.status() != MemberStatus.REVOKED
+                        && record.status() != MemberStatus.LEFT)
                 .map(NodeRecord::name)
                 .collect(Collectors.joining(", "));
     }

@@ -16,6 +16,8 @@ import dev.weft.controlplane.nodeplane.admission.Inviter;
 import dev.weft.controlplane.nodeplane.admission.Joining;
 import dev.weft.controlplane.nodeplane.admission.LeaveAnnouncement;
 import dev.weft.controlplane.nodeplane.admission.OwnStanding;
+import dev.weft.controlplane.nodeplane.admission.OwnerDecisions;
+import dev.weft.controlplane.nodeplane.admission.RecoverySpread;
 import dev.weft.controlplane.nodeplane.admission.RulesWriter;
 import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
 import dev.weft.controlplane.nodeplane.delivery.AddressBook;
@@ -67,6 +69,8 @@ final class CoreParts {
     final Inviter inviter;
     final Authority authority;
     final RulesWriter rulesWriter;
+    final OwnerDecisions ownerDecisions;
+    final RecoverySpread recoverySpread;
     final GossipRounds gossip;
     final OwnFeed ownFeed;
     final Announcer announcer;
@@ -125,6 +129,8 @@ final class CoreParts {
         this.gossip = new GossipRounds(config, activeRole, ledger, members, news, transmitter, random);
         this.announcer = new Announcer(self, clock, ledger, ownFeed, intake, gossip, outbox);
         this.inviter = new Inviter(self, clock, crypto, keys, ledger, members, intake, announcer, random);
+        this.ownerDecisions = new OwnerDecisions(self, ledger, intake, inviter, authority);
+        this.recoverySpread = new RecoverySpread(self, ledger, transmitter, random);
         this.leaveAnnouncement = new LeaveAnnouncement(self, ledger, members, this.contacts.keySet(), gossip, random);
         this.detector = new FailureDetector(
                 self,
@@ -235,7 +241,7 @@ final class CoreParts {
     long nextWakeMillis(boolean running) {
         long always = Math.min(
                 Math.min(
-                        gossip.nextWakeMillis(),
+                        Math.min(gossip.nextWakeMillis(), recoverySpread.nextWakeMillis()),
                         Math.min(joining.nextWakeMillis(), leaveAnnouncement.nextWakeMillis())),
                 Math.min(inbox.nextWakeMillis(), Math.min(detector.nextWakeMillis(), reachability.nextWakeMillis())));
         return running
@@ -253,6 +259,7 @@ final class CoreParts {
                 () -> EveryPart.run(() -> announcer.wake(now), () -> retention.wake(now), () -> ownTimes.wake(now));
         EveryPart.run(
                 () -> joining.wake(now),
+                () -> recoverySpread.wake(now),
                 () -> inbox.wake(now),
                 () -> reachability.wake(now),
                 running ? atWork : () -> {});

@@ -129,8 +129,30 @@ final class Inbox {
         }
     }
 
+    /** An expelled node answers nothing, and listens only for a recovery. */
+    void receiveExpelled(byte[] datagram, InetSocketAddress from) {
+        boolean isSealed = datagram.length >= 2
+                && datagram.length <= SealedDatagrams.MAX_DATAGRAM_BYTES
+                && datagram[0] == SealedDatagrams.VERSION
+                && datagram[1] == SealedDatagrams.SEALED;
+        if (isSealed && ledger.recoveryKeys().exists() && sources.allows(from, clock.millis())) {
+            SealedDatagrams.Opened opened = sealed.open(datagram, directory::controlKeyOfSender);
+            if (opened.dropReason() == null) {
+                hearReversal(opened.plaintext());
+            }
+        }
+    }
+
+    private void hearReversal(byte[] plaintext) {
+        try {
+            intake.takeReversing(PacketCodec.decode(plaintext).entries());
+        } catch (MalformedException | IllegalArgumentException e) {
+            // Whoever goes on with the datagram counts it.
+        }
+    }
+
     private void receiveSealed(byte[] datagram, InetSocketAddress from) {
-        SealedDatagrams.Opened opened = sealed.open(datagram, directory::controlKeyOf);
+        SealedDatagrams.Opened opened = sealed.open(datagram, directory::controlKeyOfSender);
         if (opened.dropReason() != null) {
             drop(opened.dropReason());
             if (opened.dropReason() == DropReason.STALE_SESSION) {
@@ -138,6 +160,9 @@ final class Inbox {
                 introductionHandler.remind(opened.sender(), from);
             }
             return;
+        }
+        if (ledger.overruledBy(opened.sender()).isPresent()) {
+            hearReversal(opened.plaintext());
         }
         if (isOverruled(opened, from, () -> hearStale(opened.plaintext(), false, opened.sender()))) {
             return;

@@ -1,6 +1,7 @@
 package dev.weft.controlplane.nodeplane.core;
 
 import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Readmissions;
@@ -11,11 +12,14 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.RecoveryPlan;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.Left;
 import dev.weft.controlplane.nodeplane.admission.LeaveAnnouncement;
+import dev.weft.controlplane.nodeplane.admission.OwnerDecisions;
 import dev.weft.controlplane.nodeplane.reach.Reachability;
 import dev.weft.controlplane.nodeplane.replication.CloneWarning;
 import dev.weft.controlplane.nodeplane.replication.EntryIntake;
@@ -48,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  *   RECOVERING   start, when there are peers       asks them for the own last entry          see {@link Startup}
  *   RUNNING      announcement stored               probes, gossips, syncs                    leave
  *   LEAVING      Left stored                       tells everybody                           see {@link LeaveAnnouncement}
- *   GONE         –                                 nothing
+ *   GONE         –                                 nothing                                   a recovery, if expelled
  * </pre>
  */
 public final class NodeCore {
@@ -66,6 +70,7 @@ public final class NodeCore {
     private final CloneWarning cloneWarning;
     private Phase phase = Phase.IDLE;
     private @Nullable Startup startup;
+    private boolean isExpelled;
 
     /**
      * A node with the entries that its store holds.
@@ -138,6 +143,10 @@ public final class NodeCore {
         clock.set(at);
         parts.setFacts(localFacts);
         ledger.feeds().entries().forEach(entry -> parts.ownFeed.witness(entry, at.wallMillis()));
+        resume();
+    }
+
+    private void resume() {
         if (standing() == Standing.REVOKED) {
             expel();
             return;
@@ -147,12 +156,12 @@ public final class NodeCore {
             return;
         }
         List<NodeId> peers = peersToAsk();
-        startup = new Startup(at.millis(), config.recoveryMillis(), peers.size(), !ledger.isFounded());
+        startup = new Startup(clock.millis(), config.recoveryMillis(), peers.size(), !ledger.isFounded());
         phase = Phase.RECOVERING;
         if (peers.isEmpty()) {
             begin();
         } else {
-            wake(at);
+            wake(new Moment(clock.millis(), clock.wallMillis()));
         }
     }
 
@@ -209,7 +218,7 @@ public final class NodeCore {
     public String invite(InviteRequest request, Moment at) {
         clock.set(at);
         parts.standing.require(phase == Phase.RUNNING, "it cannot invite");
-        return parts.inviter.issue(request);
+        return parts.inviter.issue(request).toText();
     }
 
     /** Revokes a node and restores nothing. */
@@ -241,7 +250,38 @@ public final class NodeCore {
     public void signRules(String text, long trialMillis, Moment at) {
         clock.set(at);
         parts.standing.require(phase == Phase.RUNNING, "it cannot sign access rules");
-        parts.rulesWriter.sign(text, trialMillis);
+        parts.rulesWriter.sign(text, trialMillis, false);
+    }
+
+    /** Like {@link #signRules}, but never the network's rules. */
+    public void signOwnRules(String text, long trialMillis, Moment at) {
+        clock.set(at);
+        parts.standing.require(phase == Phase.RUNNING, "it cannot sign access rules");
+        parts.rulesWriter.sign(text, trialMillis, true);
+    }
+
+    /** For one decision, which checks this node's role itself. */
+    public OwnerDecisions asOwner(Moment at) {
+        clock.set(at);
+        parts.standing.require(phase == Phase.RUNNING, "it cannot decide anything");
+        return parts.ownerDecisions;
+    }
+
+    /** See {@link Governance#recover}. */
+    public View recover(RecoveryPhrase phrase, List<Governance.Loss> losses, boolean dryRun, Moment at) {
+        clock.set(at);
+        if (!isExpelled) {
+            parts.standing.require(phase == Phase.RUNNING, "it cannot recover the network");
+        }
+        RecoveryPlan plan = new RecoveryPlan(ledger, crypto, phrase, self, losses, at.wallMillis());
+        if (dryRun) {
+            return plan.outcome();
+        }
+        Map<Entry, Verdict> refused = intake.takeFound(plan.entries());
+        if (!refused.isEmpty()) {
+            throw new IllegalStateException("a recovery that was tried is refused: " + refused);
+        }
+        return ledger.view();
     }
 
     /** Leaves permanently; {@link Phase#GONE} is reached a moment later. */
@@ -274,7 +314,7 @@ public final class NodeCore {
         clock.set(at);
         long millis = at.millis();
         EveryPart.run(
-                phase == Phase.RECOVERING ? this::recover : () -> {},
+                phase == Phase.RECOVERING ? this::recoverOwnFeed : () -> {},
                 () -> parts.wake(millis, phase == Phase.RUNNING),
                 () -> detector.wake(millis, at.wallMillis()),
                 () -> gossip.wake(millis),
@@ -282,6 +322,7 @@ public final class NodeCore {
         if (phase == Phase.LEAVING && parts.leaveAnnouncement.isOver()) {
             gossip.stop();
             parts.joining.stop();
+            parts.recoverySpread.stop();
             phase = Phase.GONE;
         }
     }
@@ -300,10 +341,12 @@ public final class NodeCore {
         outbox.count("bytes.received", datagram.length);
         if (phase != Phase.IDLE && phase != Phase.GONE) {
             parts.inbox.receive(datagram, from);
+        } else if (isExpelled) {
+            parts.inbox.receiveExpelled(datagram, from);
         }
     }
 
-    private void recover() {
+    private void recoverOwnFeed() {
         Startup current = startup;
         if (current == null) {
             return;
@@ -327,8 +370,16 @@ public final class NodeCore {
         EveryPart.run(
                 parts.announcer::announce,
                 parts.activeRole.isPassive() ? () -> {} : () -> detector.start(clock.millis(), clock.wallMillis()),
-                parts::begin);
+                parts::begin,
+                this::govern);
         outbox.log("node.started", "node", self.shortText(), "incarnation", ownHead());
+    }
+
+    private void govern() {
+        parts.recoverySpread.running(clock.millis());
+        if (parts.members.isSynced()) {
+            parts.ownerDecisions.carryOutTerms();
+        }
     }
 
     private List<NodeId> peersToAsk() {
@@ -340,6 +391,8 @@ public final class NodeCore {
         if (phase == Phase.GONE) {
             return;
         }
+        parts.recoverySpread.expelled(clock.millis(), phase == Phase.IDLE);
+        isExpelled = true;
         phase = Phase.GONE;
         detector.stop();
         gossip.stop();
@@ -353,8 +406,15 @@ public final class NodeCore {
         @Override
         public void changed(List<NodeId> about) {
             parts.ledgerChanged();
+            parts.expulsion.recheck();
             if (parts.expulsion.isExpelled()) {
                 expel();
+                return;
+            }
+            if (isExpelled) {
+                isExpelled = false;
+                outbox.log("node.restored", "node", self.shortText());
+                resume();
                 return;
             }
             about.forEach(node -> detector.review(node, clock.millis()));
@@ -363,6 +423,7 @@ public final class NodeCore {
                 sayThatItHadLeft();
             } else if (phase == Phase.RUNNING) {
                 parts.announcer.refuteIfAccused();
+                govern();
             }
             if (phase == Phase.RUNNING || phase == Phase.LEAVING) {
                 gossip.soon(clock.millis());
@@ -412,7 +473,7 @@ public final class NodeCore {
         public void introduced(NodeId sender, InetSocketAddress from, Introduced introduced) {
             if (startup != null && phase == Phase.RECOVERING) {
                 startup.told(sender, introduced.headSequence(), clock.millis());
-                recover();
+                recoverOwnFeed();
             }
             parts.transmitter.isWelcome(clock.millis());
             if (phase == Phase.RUNNING && introduced.digest() != ledger.digest() && parts.joining.asksAtOnce()) {

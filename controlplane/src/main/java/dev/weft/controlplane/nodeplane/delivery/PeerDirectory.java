@@ -6,6 +6,8 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,17 @@ public record PeerDirectory(Ledger ledger, Map<NodeId, Contact> contacts) {
         return known.isPresent()
                 ? known
                 : Optional.ofNullable(contacts.get(node)).map(Contact::controlKey);
+    }
+
+    /** Includes void nodes where there is a recovery key, since one of them may bring a recovery. */
+    public Optional<PublicKey32> controlKeyOfSender(NodeId node) {
+        return controlKeyOf(node)
+                .or(() -> ledger.feeds()
+                        .first(node)
+                        .filter(first -> ledger.recoveryKeys().exists())
+                        .flatMap(first -> EventCodec.decode(first) instanceof Event.Admission admission
+                                ? Optional.of(admission.controlKey())
+                                : Optional.empty()));
     }
 
     /** The control endpoints that the node has advertised. */

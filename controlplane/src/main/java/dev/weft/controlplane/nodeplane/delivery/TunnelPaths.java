@@ -68,7 +68,8 @@ public final class TunnelPaths {
 
     /** Like {@link #to}, but always over IPv6. */
     public Optional<InetSocketAddress> toByIpv6(NodeId peer) {
-        return to(peer).map(place -> new InetSocketAddress(ipv6Range.addressOf(peer), place.getPort()));
+        return to(peer).flatMap(place ->
+                ledger.view().member(peer).map(member -> new InetSocketAddress(member.meshIp6(), place.getPort())));
     }
 
     private static InetAddress address(Member member) {

@@ -29,8 +29,14 @@ import org.jspecify.annotations.Nullable;
 /** Adds local and remote entries to the ledger, and reports which nodes they affect. */
 public final class EntryIntake {
     /** The kinds of entries that may forbid traffic. */
-    private static final Set<Integer> CLOSING_KINDS =
-            Set.of(EventCodec.REVOKED, EventCodec.INVITE_WITHDRAWN, EventCodec.ACCESS_RULES);
+    private static final Set<Integer> CLOSING_KINDS = Set.of(
+            EventCodec.REVOKED,
+            EventCodec.INVITE_WITHDRAWN,
+            EventCodec.ACCESS_RULES,
+            EventCodec.ROLE_SET,
+            EventCodec.RECOVERY_KEY,
+            EventCodec.RECOVERY_BEGUN,
+            EventCodec.TERMS_MET);
 
     private final CoreClock clock;
     private final Ledger ledger;
@@ -174,6 +180,21 @@ public final class EntryIntake {
         return left;
     }
 
+    /** Takes, from a packet that is otherwise ignored, the entries that can reverse an expulsion. */
+    public void takeReversing(List<byte[]> wires) {
+        for (byte[] wire : wires) {
+            try {
+                Entry entry = Entry.decode(wire, LedgerLimits.MAX_ENTRY_BYTES);
+                if (ledger.mayReverseExpulsion(entry)) {
+                    takeOne(entry, null, null);
+                }
+            } catch (MalformedException | IllegalArgumentException e) {
+                outbox.count(DropReason.MALFORMED_ENTRY.counter());
+            }
+        }
+        finish();
+    }
+
     private Verdict takeOne(Entry entry, @Nullable NodeId sender, @Nullable InetSocketAddress from) {
         boolean knowsAuthor =
                 ledger.record(entry.author()).flatMap(NodeRecord::announced).isPresent();
@@ -213,7 +234,13 @@ public final class EntryIntake {
                 missing(joining.invite().inviterId(), 1, sender, from);
             }
         } else if (verdict.isOverruled()) {
-            // The sender has not heard of the revocation yet, but will.
+            // The sender has not heard of the revocation yet, but will. If the author was an owner, the sender may have
+            // the revoker cut instead, and would not fetch the revocation by itself.
+            if (ledger.rights().wasOwner(entry.author())) {
+                ledger.overruledBy(entry.author())
+                        .filter(cause -> cause.kind() == EventCodec.REVOKED)
+                        .ifPresent(cause -> news.add(cause, true));
+            }
             return verdict;
         } else if (!verdict.isHarmless()) {
             outbox.warn("entry.refused", "entry", entry.ref().shortText(), "reason", verdict.word());

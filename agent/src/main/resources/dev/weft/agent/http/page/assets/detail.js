@@ -130,7 +130,7 @@ function whereabouts(member) {
     ['Addresses', [member.meshIp4, member.meshIp6], true],
     ['Endpoints', member.endpoints, true],
     ['Services', words.offered(member).map((service) => `${service.name} (port ${service.port})`)],
-    ['Role', [member.admin ? 'Admin' : 'Member']],
+    ['Role', [{ owner: 'Owner', admin: 'Admin', member: 'Member' }[member.role]]],
     ['Version', [member.version]],
     ['Access rules', [member.access]],
     ['ID', [member.id], true],

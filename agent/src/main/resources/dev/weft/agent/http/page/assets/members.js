@@ -153,7 +153,7 @@ class Row {
     const { level: judged } = words.judge(member);
     const traffic = member.tunnel && member.tunnel.state !== 'none' ? member.tunnel : null;
     say(this.#name, member.name);
-    say(this.#tags, [member.self && 'this machine', member.admin && 'admin'].filter(Boolean).join(' · '));
+    say(this.#tags, [member.self && 'this machine', member.admin && member.role].filter(Boolean).join(' · '));
     say(this.#state, words.status(member), `mark ${member.status}`);
     say(this.#dispute, member.dispute ? `${words.statusLabel(member.dispute.status)} for ${member.dispute.by}` : '');
     this.#addresses([member.meshIp4 ?? member.meshIp6, member.hostName].filter(Boolean));

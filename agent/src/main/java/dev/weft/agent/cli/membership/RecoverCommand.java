@@ -1,0 +1,159 @@
+package dev.weft.agent.cli.membership;
+
+import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.ConfirmationPrompt;
+import dev.weft.agent.cli.text.HiddenInput;
+import dev.weft.agent.cli.text.TimeConverter;
+import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.json.RecoveryJson;
+import dev.weft.agent.http.json.RecoveryKeyRequestJson;
+import dev.weft.agent.http.json.RecoveryRequestJson;
+import dev.weft.agent.http.json.RolesJson;
+import dev.weft.agent.os.ProcessRunner;
+import dev.weft.controlplane.encoding.SavedText;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.program.command.CliException;
+import dev.weft.program.command.Terminal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** Recovers the network with its phrase, or gives it one. */
+@Command(
+        name = "recover",
+        description = "Take the network back with its recovery phrase after a loss or a theft.",
+        footer = {
+            "",
+            "Revokes the named machines, owners and the founder too, and makes this machine the most senior owner. It",
+            "works on any member, also one that a thief has revoked. For a stolen machine, say since when it is not yours:",
+            "all that it signed later is void, so those whom it revoked return, and those whom it invited are out.",
+            "",
+            "On a terminal the command asks for the phrase, and shows the outcome before it signs. Otherwise it reads the",
+            "phrase from standard input. --new-phrase, on the founder, is for a network that has none.",
+            "",
+            "Examples:",
+            "  weft recover node1",
+            "  weft recover node1 --since \"yesterday 18:00\"",
+            "  weft recover node1 --cut 12 --dry-run",
+            "  weft recover --new-phrase",
+        })
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
+public final class RecoverCommand extends WeftCommand {
+    private static final int MAX_PHRASE_BYTES = 4_096;
+
+    @Parameters(paramLabel = "NODE", arity = "0..*", description = "A lost or stolen machine: its name or id.")
+    private List<String> nodes = new ArrayList<>();
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            converter = TimeConverter.class,
+            description = "Void what they signed after this, by their own clocks: " + TimeText.EXAMPLES + ".")
+    private TimeConverter.@Nullable Moment since;
+
+    @Option(
+            names = "--cut",
+            paramLabel = "NUMBER",
+            description =
+                    "Its last entry that counts, against a thief who forges times; 'weft ledger --author NODE' lists them.")
+    private @Nullable Long cut;
+
+    @Option(names = "--dry-run", description = "Show what would happen, and sign nothing.")
+    private boolean dryRun;
+
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
+    private boolean yes;
+
+    @Option(names = "--force", description = "Go ahead although some members are too old to follow a recovery.")
+    private boolean force;
+
+    @Option(names = "--new-phrase", description = "Create the phrase of a network that has none.")
+    private boolean createsPhrase;
+
+    @Mixin
+    private NewPhrase newPhrase;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Override
+    protected void run() {
+        if (createsPhrase) {
+            createPhrase();
+            return;
+        }
+        if (newPhrase.hasFile()) {
+            throw new ParameterException(
+                    commandLine(),
+                    "--recovery-file is for --new-phrase; to read the phrase from a file: weft recover NODE < FILE");
+        }
+        boolean isTerminal = Terminal.is(Terminal.INPUT);
+        String phrase = readPhrase(isTerminal);
+        if (isTerminal && !yes && !dryRun) {
+            ConfirmationPrompt.ask(weft().input(), err(), text(recover(phrase, true)) + "This cannot be undone.");
+        }
+        RecoveryJson outcome = recover(phrase, dryRun);
+        if (json) {
+            printJson(outcome);
+        } else {
+            out().print(text(outcome));
+            out().println(
+                            dryRun
+                                    ? "Nothing was signed."
+                                    : "Signed with the recovery key. 'weft members' shows who has heard of it and is alive again.");
+        }
+    }
+
+    private String readPhrase(boolean isTerminal) {
+        if (isTerminal) {
+            return new HiddenInput(weft().input(), err(), ProcessRunner.local())
+                    .ask("Type the recovery phrase and press Enter (it is not shown): ", RecoveryPhrase::isComplete);
+        }
+        try {
+            return SavedText.decode(weft().input().readNBytes(MAX_PHRASE_BYTES));
+        } catch (IOException e) {
+            throw new CliException("cannot read the phrase from standard input: " + e.getMessage(), e);
+        }
+    }
+
+    private RecoveryJson recover(String phrase, boolean onlyTry) {
+        RecoveryRequestJson request = new RecoveryRequestJson(
+                phrase, nodes, cut, since == null ? null : since.time().toString(), onlyTry, force);
+        return ask(agent -> agent.post("/v1/recovery", request, RecoveryJson.class));
+    }
+
+    private static String text(RecoveryJson outcome) {
+        return "out         " + RoleCommand.names(outcome.out()) + "\n"
+                + "restored    " + RoleCommand.names(outcome.restored()) + "\n"
+                + "members     " + RoleCommand.names(outcome.members()) + "\n"
+                + "owners      " + RoleCommand.names(outcome.roles().owners()) + "\n";
+    }
+
+    private void createPhrase() {
+        if (!nodes.isEmpty() || since != null || cut != null || dryRun) {
+            throw new ParameterException(commandLine(), "--new-phrase recovers nothing: use it by itself");
+        }
+        RolesJson roles = ask(agent -> newPhrase.use(
+                paths(),
+                !json,
+                phrase -> agent.post(
+                        "/v1/recovery/key",
+                        new RecoveryKeyRequestJson(new BouncyCastleCrypto()
+                                .signingPublicKey(phrase.key())
+                                .toString()),
+                        RolesJson.class)));
+        if (json) {
+            printJson(roles);
+        } else {
+            out().println("This network now has a recovery phrase.");
+            newPhrase.print(out());
+        }
+    }
+}

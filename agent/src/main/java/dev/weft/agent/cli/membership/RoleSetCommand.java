@@ -1,0 +1,47 @@
+package dev.weft.agent.cli.membership;
+
+import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.http.json.RoleRequestJson;
+import dev.weft.agent.http.json.RolesJson;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Promotes or demotes a member. */
+@Command(
+        name = "set",
+        description = "Make a member an owner, an admin or a plain member.",
+        footer = {
+            "",
+            "Only an owner can do that. What a demoted member has decided so far stays in force, and so do its open",
+            "invites. Demote a machine that you still trust; revoke one that you do not.",
+            "",
+            "Examples:",
+            "  weft role set node2 owner",
+            "  weft role set node3 member",
+        })
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
+final class RoleSetCommand extends WeftCommand {
+    @Parameters(index = "0", paramLabel = "NODE", description = "Its name, its id or the first 8 characters of it.")
+    private String node;
+
+    @Parameters(index = "1", paramLabel = "ROLE", description = "owner, admin or member.")
+    private String role;
+
+    @Option(names = "--force", description = "Go ahead although some members are too old to follow roles.")
+    private boolean force;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Override
+    protected void run() {
+        RolesJson roles =
+                ask(agent -> agent.post("/v1/roles", new RoleRequestJson(node, role, force), RolesJson.class));
+        if (json) {
+            printJson(roles);
+        } else {
+            RoleCommand.print(roles, out());
+        }
+    }
+}

@@ -1,0 +1,15 @@
+package dev.weft.agent.http.json;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of {@code POST /v1/roles}.
+ *
+ * @param node a name or an id
+ * @param role {@code owner}, {@code admin} or {@code member}
+ * @param force whether to go ahead although some agents are too old to follow
+ */
+public record RoleRequestJson(
+        @Nullable String node,
+        @Nullable String role,
+        @Nullable Boolean force) {}

@@ -1,0 +1,70 @@
+package dev.weft.agent.http.view;
+
+import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Owners;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.MemberNames;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What a user should know about the way in which the network is governed. */
+public final class OwnerNotes {
+    private static final int MAX_NAMES = 10;
+
+    private OwnerNotes() {}
+
+    /** The members whose agents ignore roles, replacements and recoveries; empty if there are none. */
+    public static Optional<String> tooOld(View view, Predicate<Member> among) {
+        List<String> names = view.members().stream()
+                .filter(member -> MemberNames.isCurrent(member)
+                        && among.test(member)
+                        && FeatureLevel.of(member) < FeatureLevel.OWNERS)
+                .map(Member::name)
+                .sorted()
+                .toList();
+        int more = names.size() - MAX_NAMES;
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))
+                        + (more > 0 ? " and " + more + " more" : ""));
+    }
+
+    /** A newcomer has no level until it has announced itself, which its incarnation shows. */
+    static Optional<String> warning(View view) {
+        return tooOld(view, member -> view.owners().needsLevel() && member.incarnation() > 1)
+                .map(names -> "these members are too old to follow roles, replacements and recoveries, so they may keep"
+                        + " talking to revoked machines and enforce other rules; upgrade Weft on " + names);
+    }
+
+    /**
+     * The precautions that the network lacks.
+     *
+     * @param phraseFile where the recovery phrase still lies on this machine
+     */
+    static List<String> advice(Snapshot snapshot, Optional<Path> phraseFile) {
+        List<String> advice = new ArrayList<>();
+        phraseFile.ifPresent(file -> advice.add("the recovery phrase is still in " + file + ", where a thief of this"
+                + " machine would find it: write it down, then delete the file"));
+        Owners owners = snapshot.view().owners();
+        NodeId founder = owners.founder();
+        if (founder == null || snapshot.standing() != Snapshot.Standing.MEMBER) {
+            return advice;
+        }
+        if (owners.bySeniority().isEmpty()) {
+            advice.add("this network has no owner left, so nobody can change its rules or roles"
+                    + (owners.isRecoverable() ? ": 'weft recover' makes one" : ""));
+        } else if (!owners.isRecoverable() && owners.contains(snapshot.self())) {
+            advice.add("this network has no recovery phrase, so the "
+                    + (owners.bySeniority().size() == 1 ? "loss or theft of this machine" : "theft of an owner")
+                    + " would be final"
+                    + (owners.contains(founder) ? ": on the founder, run 'weft recover --new-phrase'" : ""));
+        }
+        return advice;
+    }
+}

@@ -1,0 +1,44 @@
+package dev.weft.controlplane;
+
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.identity.RecoveryPhrase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The decisions of owners and of the recovery key. Each call completes with the ledger's view once the decision is
+ * stored durably, or fails with {@link ControlPlaneException}.
+ */
+public interface Governance {
+    /** Promotes or demotes a member. What a demoted member has decided so far stays in force. */
+    CompletableFuture<View> setRole(NodeId member, Role role);
+
+    /** Issues an invite for one machine that becomes an owner, replaces a member, or both; returns the token. */
+    CompletableFuture<String> invite(Duration validity, Role role, @Nullable NodeId replaces);
+
+    /** Gives a network that has no recovery key this one. Only its founder can. */
+    CompletableFuture<View> setRecoveryKey(PublicKey32 key);
+
+    /**
+     * Revokes machines with the recovery key, and makes this one the most senior owner. Works on a revoked machine too.
+     *
+     * @param dryRun whether to return the resulting view without signing anything
+     */
+    CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun);
+
+    /** Like {@link ControlPlane#signRules}, but an owner's rules bind only it and those who joined through it. */
+    CompletableFuture<View> signOwnRules(String text, long trialMillis);
+
+    /**
+     * A machine to revoke. What it signed counts up to both limits.
+     *
+     * @param cut the number of its last entry that counts; null for no such limit
+     * @param since when it was stolen; null for no such limit
+     */
+    record Loss(
+            NodeId machine, @Nullable Long cut, @Nullable Instant since) {}
+}

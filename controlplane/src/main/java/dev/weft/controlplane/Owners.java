@@ -1,0 +1,35 @@
+package dev.weft.controlplane;
+
+import dev.weft.controlplane.identity.NodeId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who governs a network.
+ *
+ * @param founder null until the genesis is known
+ * @param bySeniority the owners that have neither left nor been revoked, the most senior first
+ * @param recoveryKey the id under which the recovery key signs, once it has; it is no member
+ * @param isRecoverable whether the network has a recovery phrase
+ * @param needsLevel whether the ledger holds decisions that agents below {@link FeatureLevel#OWNERS} ignore
+ */
+public record Owners(
+        @Nullable NodeId founder,
+        List<NodeId> bySeniority,
+        @Nullable NodeId recoveryKey,
+        boolean isRecoverable,
+        boolean needsLevel) {
+    public static final Owners UNKNOWN = new Owners(null, List.of(), null, false, false);
+
+    public Owners {
+        bySeniority = List.copyOf(bySeniority);
+    }
+
+    public boolean contains(NodeId node) {
+        return bySeniority.contains(node);
+    }
+
+    public Role roleOf(Member member) {
+        return contains(member.id()) ? Role.OWNER : member.admin() ? Role.ADMIN : Role.MEMBER;
+    }
+}

@@ -1,0 +1,89 @@
+package dev.weft.controlplane.ledger;
+
+import dev.weft.controlplane.SignedRules;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.PublishedRules.Text;
+import dev.weft.controlplane.ledger.event.EntryTimes;
+import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.ledger.event.RulesText.Edition;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Decides which owners' texts make up the network's rules. A text replaces its signer's earlier ones, and those of
+ * other owners that it names. Texts that were signed without knowledge of each other all apply.
+ */
+final class NetworkRules {
+    private final Map<NodeId, RulesSuccession> byOwner;
+    private final IdentityHashMap<Text, Edition> editions = new IdentityHashMap<>();
+
+    /** Every owner's standing texts, oldest first. */
+    private final List<Text> texts;
+
+    /** @param byOwner in the order of ids */
+    NetworkRules(Map<NodeId, RulesSuccession> byOwner) {
+        this.byOwner = byOwner;
+        List<Text> all = byOwner.values().stream()
+                .flatMap(succession -> succession.standing().stream())
+                .toList();
+        all.forEach(text -> editions.put(text, RulesText.edition(text.text()).orElse(Edition.FIRST)));
+        this.texts = all.stream()
+                .sorted(Comparator.comparingInt(text -> edition(text).version()))
+                .toList();
+    }
+
+    private Edition edition(Text text) {
+        return Objects.requireNonNull(editions.get(text));
+    }
+
+    /** The texts that no permanent one replaces, oldest first, in the name of the founder, who is above everybody. */
+    List<SignedRules> inForce(NodeId founder, EntryTimes times) {
+        List<Text> standing = texts.stream()
+                .filter(text -> texts.stream().noneMatch(later -> later.trialMillis() == 0 && names(later, text)))
+                .toList();
+        return IntStream.range(0, standing.size())
+                .mapToObj(position -> standing.get(position)
+                        .signed(
+                                founder,
+                                times,
+                                IntStream.range(0, position)
+                                        .filter(earlier -> !replaces(standing.get(position), standing.get(earlier)))
+                                        .boxed()
+                                        .collect(Collectors.toSet())))
+                .toList();
+    }
+
+    private boolean names(Text later, Text earlier) {
+        return edition(later).replaces().contains(earlier.last().shortHash());
+    }
+
+    private boolean replaces(Text text, Text earlier) {
+        NodeId signer = text.last().author();
+        if (!signer.equals(earlier.last().author())) {
+            return names(text, earlier);
+        }
+        RulesSuccession own = Objects.requireNonNull(byOwner.get(signer));
+        return !own.concurrentWith(text).contains(own.standing().indexOf(earlier));
+    }
+
+    /** The edition of a text that this owner signs now. */
+    Edition next(NodeId owner) {
+        return new Edition(
+                1
+                        + texts.stream()
+                                .mapToInt(text -> edition(text).version())
+                                .max()
+                                .orElse(0),
+                texts.stream()
+                        .map(Text::last)
+                        .filter(last -> !last.author().equals(owner))
+                        .map(Entry::shortHash)
+                        .collect(Collectors.toSet()));
+    }
+}

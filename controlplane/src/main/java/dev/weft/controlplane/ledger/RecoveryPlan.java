@@ -1,0 +1,118 @@
+package dev.weft.controlplane.ledger;
+
+import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Governance.Loss;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.Cut;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.HybridTime;
+import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.RoleSet;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.trust.RecoveryKeys;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes the entries with which the recovery key revokes machines and makes a new owner. Changes no ledger. */
+public final class RecoveryPlan {
+    private final Ledger trial;
+    private final Crypto crypto;
+    private final PrivateKey32 key;
+    private final PublicKey32 publicKey;
+    private final long wallMillis;
+    private final List<Entry> entries = new ArrayList<>();
+
+    /**
+     * Signs the entries, and tries them on a copy of the ledger.
+     *
+     * @throws ControlPlaneException if the phrase is not this network's, or the heir would not be an owner afterwards
+     */
+    public RecoveryPlan(
+            Ledger ledger, Crypto crypto, RecoveryPhrase phrase, NodeId heir, List<Loss> losses, long wallMillis) {
+        this.crypto = crypto;
+        this.key = phrase.key();
+        this.publicKey = crypto.signingPublicKey(key);
+        this.wallMillis = wallMillis;
+        RecoveryKeys known = ledger.recoveryKeys();
+        if (!known.matches(publicKey)) {
+            throw new ControlPlaneException(
+                    known.exists()
+                            ? "this is the recovery phrase of another network"
+                            : "this machine knows no recovery key for its network; the founder can create one:"
+                                    + " weft recover --new-phrase");
+        }
+        this.trial =
+                Replay.ofHeld(ledger.network(), crypto, heir, ledger.feeds().held());
+        if (known.signer() == null) {
+            sign(known.beginning());
+        }
+        for (Loss loss : losses) {
+            if (loss.machine().equals(heir)) {
+                throw new ControlPlaneException("this machine cannot be both lost and the new owner");
+            }
+            Revocation.parts(loss.machine(), cut(ledger, loss)).forEach(this::sign);
+        }
+        sign(new RoleSet(heir, Role.OWNER, trial.rights().nextVersion(heir), List.of()));
+        if (!trial.view().owners().contains(heir)) {
+            throw new ControlPlaneException("this machine would still be out"
+                    + trial.overruledBy(heir)
+                            .map(cause -> ", by entry " + cause.sequence() + " of "
+                                    + cause.author().shortText()
+                                    + ". If a thief signed that, revoke that machine with an earlier --since or --cut")
+                            .orElse("")
+                    + ": nothing was signed");
+        }
+    }
+
+    /** Chooses among all held entries, since a thief may have hidden them by a revocation or by forks. */
+    private static Cut cut(Ledger ledger, Loss loss) {
+        Long cut = loss.cut();
+        Instant since = loss.since();
+        if (cut != null && cut < 1) {
+            throw new ControlPlaneException("the number of the last entry that counts must be at least 1, not " + cut);
+        }
+        return ledger.feeds()
+                .exactCutOfHeld(
+                        loss.machine(),
+                        entry -> (cut == null || entry.sequence() <= cut)
+                                && (since == null || ledger.times().isUntil(entry, since)),
+                        Revocation::isWorthNaming)
+                .orElseThrow(() -> new ControlPlaneException(
+                        loss.machine().shortText() + " had not joined by then; --cut 1 voids all that it signed"));
+    }
+
+    private void sign(Event event) {
+        Entry head = trial.feeds().head(NodeId.of(publicKey)).orElse(null);
+        // The first entry has no time, so that it is the same on whichever machine it is written.
+        Entry entry = Entry.sign(
+                crypto,
+                key,
+                publicKey,
+                head == null ? 1 : head.sequence() + 1,
+                head == null ? Entry.noPrevious() : head.hash(),
+                head == null ? 0 : HybridTime.next(head.time(), wallMillis),
+                EventCodec.kind(event),
+                EventCodec.encode(event));
+        Verdict verdict = trial.offer(entry);
+        if (!verdict.isTaken()) {
+            throw new ControlPlaneException("the ledger refuses the recovery (" + verdict.word() + ")");
+        }
+        entries.add(entry);
+    }
+
+    public List<Entry> entries() {
+        return List.copyOf(entries);
+    }
+
+    /** The view with these entries. */
+    public View outcome() {
+        return trial.view();
+    }
+}

@@ -1,0 +1,106 @@
+package dev.weft.controlplane.ledger.event;
+
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.encoding.CborReader;
+import dev.weft.controlplane.encoding.CborWriter;
+import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event.InviteTerms;
+import dev.weft.controlplane.ledger.event.Event.RecoveryBegun;
+import dev.weft.controlplane.ledger.event.Event.RecoveryKey;
+import dev.weft.controlplane.ledger.event.Event.RoleSet;
+import dev.weft.controlplane.ledger.event.Event.TermsMet;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The bodies of the entries about roles, replacements and the recovery key. */
+final class GovernanceCodec {
+    /** The position in this list is a role's number on the wire. */
+    private static final List<Role> ROLES = List.of(Role.MEMBER, Role.ADMIN, Role.OWNER);
+
+    private GovernanceCodec() {}
+
+    static void encode(CborWriter writer, Event event) {
+        if (event instanceof RoleSet set) {
+            ByteBuffer upheld = ByteBuffer.allocate(Long.BYTES * set.upheld().size());
+            set.upheld().forEach(upheld::putLong);
+            writer.array(4)
+                    .bytes(set.target().toBytes())
+                    .number(ROLES.indexOf(set.role()))
+                    .number(set.version())
+                    .bytes(upheld.array());
+        } else if (event instanceof RecoveryKey named) {
+            writer.array(1).bytes(named.key().toBytes());
+        } else if (event instanceof RecoveryBegun begun) {
+            writer.array(1).bytes(begun.designation());
+        } else if (event instanceof InviteTerms terms) {
+            writer.array(3)
+                    .bytes(terms.inviteKey().toBytes())
+                    .bool(terms.owner())
+                    .bytes(bytes(terms.replaces()));
+        } else {
+            TermsMet met = (TermsMet) event;
+            writer.array(3)
+                    .bytes(met.inviteKey().toBytes())
+                    .bytes(met.guest().toBytes())
+                    .bytes(bytes(met.replaces()));
+        }
+        writer.end();
+    }
+
+    private static byte[] bytes(@Nullable NodeId node) {
+        return node == null ? new byte[0] : node.toBytes();
+    }
+
+    static Event decode(int kind, CborReader reader) throws MalformedException {
+        Event event = switch (kind) {
+            case EventCodec.ROLE_SET -> {
+                reader.array(4);
+                yield new RoleSet(
+                        node(reader),
+                        ROLES.get((int) reader.number(0, ROLES.size() - 1)),
+                        (int) reader.number(1, RoleSet.MAX_VERSION),
+                        hashes(reader));
+            }
+            case EventCodec.RECOVERY_KEY -> {
+                reader.array(1);
+                yield new RecoveryKey(EventCodec.key(reader));
+            }
+            case EventCodec.RECOVERY_BEGUN -> {
+                reader.array(1);
+                yield new RecoveryBegun(reader.bytes(0, LedgerLimits.MAX_ENTRY_BYTES));
+            }
+            case EventCodec.INVITE_TERMS -> {
+                reader.array(3);
+                yield new InviteTerms(EventCodec.key(reader), reader.bool(), nodeOrNone(reader));
+            }
+            default -> {
+                reader.array(3);
+                yield new TermsMet(EventCodec.key(reader), node(reader), nodeOrNone(reader));
+            }
+        };
+        reader.end();
+        return event;
+    }
+
+    private static NodeId node(CborReader reader) throws MalformedException {
+        return NodeId.fromBytes(reader.bytes(NodeId.BYTES));
+    }
+
+    /** Any other length than none or an id's fails the check that a body is encoded in only one way. */
+    private static @Nullable NodeId nodeOrNone(CborReader reader) throws MalformedException {
+        byte[] bytes = reader.bytes(0, NodeId.BYTES);
+        return bytes.length == NodeId.BYTES ? NodeId.fromBytes(bytes) : null;
+    }
+
+    private static List<Long> hashes(CborReader reader) throws MalformedException {
+        ByteBuffer bytes = ByteBuffer.wrap(reader.bytes(0, Long.BYTES * RoleSet.MAX_UPHELD));
+        List<Long> hashes = new ArrayList<>();
+        while (bytes.remaining() >= Long.BYTES) {
+            hashes.add(bytes.getLong());
+        }
+        return List.copyOf(hashes);
+    }
+}

@@ -1,0 +1,174 @@
+package dev.weft.controlplane.ledger.trust;
+
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.trust.Trust.Fate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Who holds which role, once certain owners have been revoked or demoted. Ownership spreads from the recovery key and
+ * the founder along appointments, so owners cannot keep each other in office in a circle. The order in which it reaches
+ * them is their seniority.
+ */
+final class Appointments {
+    /** Owners and former owners. Appointments beyond this many, which are the most junior, have no effect. */
+    static final int MAX_APPOINTED = 256;
+
+    private static final int NEVER = -1;
+
+    private final Ownership held;
+    private final Map<NodeId, Fate> cuts = new HashMap<>();
+    private final Map<NodeId, RoleChange> lesserRoles = new HashMap<>();
+
+    /** The version of each one's latest appointment, in the order of seniority. */
+    private final Map<NodeId, Integer> appointed = new LinkedHashMap<>();
+
+    private final Set<NodeId> promoted = new HashSet<>();
+    private final Map<NodeId, Fate> fates = new HashMap<>();
+
+    Appointments(Ownership held, Collection<Removal> removals) {
+        this.held = held;
+        for (Removal removal : removals) {
+            RoleChange demotion = removal.demotion();
+            if (demotion == null) {
+                cuts.merge(removal.target(), removal.fate(), BinaryOperator.minBy(Revocations.STRICTEST));
+            } else {
+                lower(demotion);
+            }
+        }
+        Deque<NodeId> open = new ArrayDeque<>();
+        List<RoleChange> recoveries =
+                new ArrayList<>(held.changesBy(held.recovery().signer()));
+        Collections.reverse(recoveries);
+        recoveries.forEach(change -> appoint(change, open));
+        NodeId founder = held.recovery().founder();
+        if (founder != null && appointed.putIfAbsent(founder, 0) == null) {
+            open.add(founder);
+        }
+        while (!open.isEmpty()) {
+            held.changesBy(open.poll()).forEach(change -> appoint(change, open));
+        }
+        for (RoleChange change : changes()) {
+            if (change.set().role() != Role.MEMBER) {
+                promoted.add(change.set().target());
+            }
+            if (change.set().role() != Role.OWNER && !wasAppointed(change.set().target())) {
+                lower(change);
+            }
+        }
+    }
+
+    private void lower(RoleChange change) {
+        lesserRoles.merge(change.set().target(), change, BinaryOperator.maxBy(RoleChange.PRECEDENCE));
+    }
+
+    private void appoint(RoleChange change, Deque<NodeId> open) {
+        NodeId target = change.set().target();
+        boolean isKnown = wasAppointed(target);
+        if (change.set().role() == Role.OWNER
+                && (isKnown || appointed.size() < MAX_APPOINTED)
+                && mayDecide(change.entry())) {
+            boolean wasOwner = isOwner(target);
+            appointed.merge(target, change.set().version(), Math::max);
+            if (!isKnown || isOwner(target) != wasOwner) {
+                open.add(target);
+            }
+        }
+    }
+
+    /** The changes of roles that their authors were entitled to, those of the most senior first. */
+    List<RoleChange> changes() {
+        return deciders().stream()
+                .flatMap(author -> held.changesBy(author).stream())
+                .filter(change -> mayDecide(change.entry()))
+                .toList();
+    }
+
+    /** The recovery key, then the owners and former owners by seniority. */
+    List<NodeId> deciders() {
+        return Stream.concat(Stream.ofNullable(held.recovery().signer()), appointed.keySet().stream())
+                .toList();
+    }
+
+    /** Whether the node is or was an owner. Only owners and the recovery key decide about such a node. */
+    boolean wasAppointed(NodeId node) {
+        return appointed.containsKey(node);
+    }
+
+    /** The nodes that an owner has ever made an admin or an owner. */
+    Set<NodeId> promoted() {
+        return promoted;
+    }
+
+    boolean isOwner(NodeId node) {
+        RoleChange lesser = lesserRoles.get(node);
+        return appointed.getOrDefault(node, NEVER)
+                > (lesser == null ? NEVER : lesser.set().version());
+    }
+
+    /** The role that a decision has given the node; empty if its invite decides. */
+    Optional<Role> role(NodeId node) {
+        return isOwner(node)
+                ? Optional.of(Role.OWNER)
+                : lesserRole(node).map(change -> change.set().role());
+    }
+
+    /** The latest decision that made the node an admin or a plain member. */
+    Optional<RoleChange> lesserRole(NodeId node) {
+        return Optional.ofNullable(lesserRoles.get(node));
+    }
+
+    /** The nodes whose rights differ between the two. */
+    Set<NodeId> differingFrom(Appointments other) {
+        return Stream.of(this, other)
+                .flatMap(each -> Stream.concat(each.appointed.keySet().stream(), each.lesserRoles.keySet().stream()))
+                .filter(node -> !role(node).equals(other.role(node))
+                        || !lesserRole(node).equals(other.lesserRole(node))
+                        || wasAppointed(node) != other.wasAppointed(node)
+                        || promoted.contains(node) != other.promoted.contains(node))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether the node's demotion leaves this decision of it in force. */
+    boolean upholds(NodeId node, long hash) {
+        return lesserRole(node)
+                .filter(change -> change.set().upheld().contains(hash))
+                .isPresent();
+    }
+
+    /** The fate of an owner or former owner. An exact cut keeps its key from undoing anything by contradictions. */
+    Fate fate(NodeId node) {
+        return fates.computeIfAbsent(node, this::workOutFate);
+    }
+
+    private Fate workOutFate(NodeId node) {
+        Fate revoked = cuts.getOrDefault(node, Fate.MEMBER);
+        return revoked.cut() > 1 && !revoked.end().isExact() && held.isContradicted(node, revoked.cut())
+                ? new Fate(1, revoked.visible(), held.feeds().first(node).orElse(null))
+                : revoked;
+    }
+
+    /** Whether the entry has the authority of an owner. */
+    boolean mayDecide(Entry entry) {
+        NodeId author = entry.author();
+        return author.equals(held.recovery().signer())
+                || (wasAppointed(author)
+                        && (isOwner(author) || upholds(author, entry.shortHash()))
+                        && held.feeds().mayCount(entry, fate(author).end()));
+    }
+}

@@ -1,0 +1,163 @@
+package dev.weft.controlplane.ledger.trust;
+
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.feed.Cut;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.RoleSet;
+import dev.weft.controlplane.ledger.trust.Trust.Fate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Settles who the owners are. Any owner may revoke or demote any other, so these removals can void each other. They
+ * take effect one at a time, in an order that depends only on the set of entries:
+ *
+ * <ol>
+ *   <li>those of the recovery key;
+ *   <li>one that no other pending removal would void;
+ *   <li>if each would be voided by another, that of the most senior owner.
+ * </ol>
+ *
+ * <p>A removal that would void itself, or one that has taken effect, has no effect.
+ */
+final class Ownership {
+    /** Removals of owners beyond this many have no effect, except those of the recovery key. */
+    static final int MAX_REMOVALS = 256;
+
+    /** How many pending removals, those of the most senior owners, are compared with each other at a time. */
+    private static final int MAX_COMPARED = 16;
+
+    private final FeedSet feeds;
+    private final Revocations revocations;
+    private final Predicate<NodeId> isAdmittedTwice;
+    private final RecoveryKeys recovery = new RecoveryKeys();
+    private final Map<NodeId, SortedSet<RoleChange>> changes = new HashMap<>();
+
+    Ownership(FeedSet feeds, Revocations revocations, Predicate<NodeId> isAdmittedTwice) {
+        this.feeds = feeds;
+        this.revocations = revocations;
+        this.isAdmittedTwice = isAdmittedTwice;
+    }
+
+    void taken(Entry entry, Event event) {
+        recovery.taken(entry, event);
+        if (event instanceof RoleSet set && !set.target().equals(entry.author())) {
+            changes.computeIfAbsent(
+                            entry.author(),
+                            author -> new TreeSet<>(Comparator.<RoleChange>comparingLong(
+                                            change -> change.entry().sequence())
+                                    .thenComparingLong(change -> change.entry().shortHash())))
+                    .add(new RoleChange(entry, set));
+        }
+    }
+
+    void forget(NodeId author) {
+        changes.remove(author);
+    }
+
+    FeedSet feeds() {
+        return feeds;
+    }
+
+    RecoveryKeys recovery() {
+        return recovery;
+    }
+
+    /** The author's changes of roles in the order of its feed, whether or not they count. */
+    Collection<RoleChange> changesBy(@Nullable NodeId author) {
+        return changes.getOrDefault(author, Collections.emptySortedSet());
+    }
+
+    boolean isContradicted(NodeId node, long upTo) {
+        return isAdmittedTwice.test(node) || feeds.isFullOfForks(node, upTo);
+    }
+
+    /** @param supposed revocations that nobody has signed yet */
+    Appointments settle(Map<NodeId, Cut> supposed) {
+        Set<Removal> applied = new LinkedHashSet<>();
+        supposed.forEach((node, cut) -> applied.add(new Removal(node, Fate.cutAt(cut, null), null)));
+        NodeId key = recovery.signer();
+        for (NodeId target : key == null ? Set.<NodeId>of() : revocations.targetsOf(key)) {
+            applied.add(new Removal(
+                    target, revocations.against(target, entry -> entry.author().equals(key)), null));
+        }
+        Set<Removal> decided = new HashSet<>(applied);
+        Appointments now = new Appointments(this, applied);
+        for (int round = 0; round < MAX_REMOVALS; round++) {
+            Map<Removal, Appointments> pending = new LinkedHashMap<>();
+            removals(now).stream()
+                    .filter(removal -> !decided.contains(removal))
+                    .limit(MAX_COMPARED)
+                    .forEach(removal -> pending.put(removal, new Appointments(this, with(applied, removal))));
+            if (pending.isEmpty()) {
+                break;
+            }
+            List<Removal> futile = pending.keySet().stream()
+                    .filter(removal -> !allStand(with(applied, removal), Objects.requireNonNull(pending.get(removal))))
+                    .toList();
+            decided.addAll(futile);
+            futile.forEach(pending::remove);
+            if (!pending.isEmpty()) {
+                Removal next = pending.keySet().stream()
+                        .filter(removal -> pending.values().stream().allMatch(then -> allStand(List.of(removal), then)))
+                        .findFirst()
+                        .orElse(pending.keySet().iterator().next());
+                decided.add(next);
+                applied.add(next);
+                now = Objects.requireNonNull(pending.get(next));
+            }
+        }
+        return now;
+    }
+
+    private static List<Removal> with(Collection<Removal> removals, Removal another) {
+        return Stream.concat(removals.stream(), Stream.of(another)).toList();
+    }
+
+    private static boolean allStand(List<Removal> removals, Appointments then) {
+        return removals.stream()
+                .flatMap(removal -> Stream.ofNullable(removal.entry()))
+                .allMatch(then::mayDecide);
+    }
+
+    /** The removals whose authors are entitled to them, those of the most senior first. */
+    private List<Removal> removals(Appointments now) {
+        List<Removal> found = new ArrayList<>();
+        for (NodeId author : now.deciders()) {
+            for (NodeId target : revocations.targetsOf(author)) {
+                if (now.wasAppointed(target) && !target.equals(author)) {
+                    Fate fate =
+                            revocations.against(target, entry -> entry.author().equals(author) && now.mayDecide(entry));
+                    if (fate.isCut()) {
+                        found.add(new Removal(target, fate, null));
+                    }
+                }
+            }
+            for (RoleChange change : changesBy(author)) {
+                NodeId target = change.set().target();
+                if (change.set().role() != Role.OWNER && now.wasAppointed(target) && now.mayDecide(change.entry())) {
+                    found.add(new Removal(target, Fate.MEMBER, change));
+                }
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,56 @@
+package dev.weft.controlplane.nodeplane;
+
+import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.Governance.Loss;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.nodeplane.core.NodeCore;
+import dev.weft.controlplane.time.Moment;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Hands the decisions of owners to the core's thread. */
+record CoreGovernance(NodeCore core, Loop loop) implements Governance {
+    /** Runs a command on the core's thread. */
+    interface Loop {
+        <T> CompletableFuture<T> submit(EventLoop.Command<T> command);
+    }
+
+    @Override
+    public CompletableFuture<View> setRole(NodeId member, Role role) {
+        return decide(now -> core.asOwner(now).setRole(member, role));
+    }
+
+    @Override
+    public CompletableFuture<String> invite(Duration validity, Role role, @Nullable NodeId replaces) {
+        return loop.submit(now -> core.asOwner(now).invite(validity, role, replaces));
+    }
+
+    @Override
+    public CompletableFuture<View> setRecoveryKey(PublicKey32 key) {
+        return decide(now -> core.asOwner(now).setRecoveryKey(key));
+    }
+
+    @Override
+    public CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun) {
+        return loop.submit(now -> core.recover(phrase, losses, dryRun, now));
+    }
+
+    @Override
+    public CompletableFuture<View> signOwnRules(String text, long trialMillis) {
+        return decide(now -> core.signOwnRules(text, trialMillis, now));
+    }
+
+    private CompletableFuture<View> decide(Consumer<Moment> decision) {
+        return loop.submit(now -> {
+            decision.accept(now);
+            return core.ledgerView();
+        });
+    }
+}

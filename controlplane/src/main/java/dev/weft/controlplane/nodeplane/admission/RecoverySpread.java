@@ -1,0 +1,118 @@
+package dev.weft.controlplane.nodeplane.admission;
+
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.detector.Shuffle;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
+import dev.weft.controlplane.nodeplane.delivery.Transmitter;
+import dev.weft.controlplane.nodeplane.wire.Message;
+import dev.weft.controlplane.nodeplane.wire.Packet;
+import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/**
+ * Carries a recovery to machines that a thief has revoked, which have gone silent and cannot sync. Members send the
+ * recovery key's feed to those that do not answer, and an expelled machine keeps asking in case it cannot be reached.
+ */
+public final class RecoverySpread {
+    static final long SEND_PERIOD_MILLIS = 1_000;
+    static final int MAX_SEND_ROUNDS = 30;
+    static final long ASK_PERIOD_MILLIS = 60_000;
+    private static final int MAX_PEERS_AT_ONCE = 8;
+    private static final int MAX_PACKETS_AT_ONCE = 4;
+
+    /** The space left in a packet after its message. */
+    private static final int BUDGET_BYTES = SealedDatagrams.MAX_PACKET_BYTES - 60;
+
+    private final NodeId self;
+    private final Ledger ledger;
+    private final Transmitter transmitter;
+    private final RandomGenerator random;
+    private boolean isExpelled;
+    private long sentDigest;
+    private int roundsLeft;
+    private long nextAt = Long.MAX_VALUE;
+
+    public RecoverySpread(NodeId self, Ledger ledger, Transmitter transmitter, RandomGenerator random) {
+        this.self = self;
+        this.ledger = ledger;
+        this.transmitter = transmitter;
+        this.random = random;
+    }
+
+    /** Called when this node runs and its ledger may have changed. */
+    public void running(long now) {
+        NodeId key = ledger.recoveryKeys().signer();
+        long digest = key == null ? 0 : ledger.feeds().digestOf(key);
+        if (digest != sentDigest || isExpelled) {
+            sentDigest = digest;
+            roundsLeft = MAX_SEND_ROUNDS;
+            nextAt = now;
+        }
+        isExpelled = false;
+    }
+
+    /** Called when this node has left. */
+    public void stop() {
+        nextAt = Long.MAX_VALUE;
+    }
+
+    /** @param atStart whether the node was expelled before this run, so that it may have missed a recovery */
+    public void expelled(long now, boolean atStart) {
+        isExpelled = true;
+        nextAt = ledger.recoveryKeys().exists() ? now + (atStart ? 0 : ASK_PERIOD_MILLIS) : Long.MAX_VALUE;
+    }
+
+    public long nextWakeMillis() {
+        return nextAt;
+    }
+
+    public void wake(long now) {
+        if (now < nextAt) {
+            return;
+        }
+        if (isExpelled) {
+            some(record -> record.status() != MemberStatus.LEFT).forEach(peer -> transmitter.introduceNow(peer, now));
+            nextAt = now + ASK_PERIOD_MILLIS;
+        } else {
+            List<Packet> packets = packets(ledger, now);
+            some(RecoverySpread::isSilent)
+                    .forEach(peer -> packets.forEach(packet -> transmitter.send(peer, packet, now)));
+            nextAt = --roundsLeft > 0 ? now + SEND_PERIOD_MILLIS : Long.MAX_VALUE;
+        }
+    }
+
+    static boolean isSilent(NodeRecord record) {
+        return record.status() == MemberStatus.SUSPECT || record.status() == MemberStatus.DEAD;
+    }
+
+    private List<NodeId> some(Predicate<NodeRecord> wanted) {
+        List<NodeId> peers = ledger.records().stream()
+                .filter(wanted)
+                .map(NodeRecord::id)
+                .filter(node -> !node.equals(self))
+                .collect(Collectors.toCollection(ArrayList::new));
+        Shuffle.inPlace(peers, random);
+        return peers.subList(0, Math.min(peers.size(), MAX_PEERS_AT_ONCE));
+    }
+
+    /** The recovery key's feed; of a long one, another stretch every second. */
+    static List<Packet> packets(Ledger ledger, long now) {
+        NodeId key = ledger.recoveryKeys().signer();
+        List<List<Entry>> all =
+                key == null ? List.of() : GossipQueue.pack(ledger.feeds().counting(key), BUDGET_BYTES);
+        int stretches = Math.max(1, (all.size() + MAX_PACKETS_AT_ONCE - 1) / MAX_PACKETS_AT_ONCE);
+        return all.stream()
+                .skip((long) Math.floorMod(now / SEND_PERIOD_MILLIS, stretches) * MAX_PACKETS_AT_ONCE)
+                .limit(MAX_PACKETS_AT_ONCE)
+                .map(entries -> Packet.of(new Message.Gossip(ledger.digest()), entries))
+                .toList();
+    }
+}

@@ -1,0 +1,151 @@
+package dev.weft.simulator.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.identity.StandInCrypto;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.simulator.mesh.SimulatedNode;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Owners who disagree across partitions, and a thief, on whole protocol cores. */
+class OwnersScenarioTest {
+    private static final int SIZE = 7;
+    private static final long SETTLE_MILLIS = 120_000;
+
+    private final RecoveryPhrase phrase = RecoveryPhrase.random(new Random(1));
+    private VirtualMesh mesh = new VirtualMesh(0, 1, 0);
+
+    /** Nodes 0, 1 and 2 are the owners, by seniority. */
+    private void start(long seed) {
+        mesh = new VirtualMesh(seed, SIZE, 0);
+        mesh.bootAll();
+        mesh.run(5_000);
+        mesh.command(node(0), (core, at) -> {
+            core.asOwner(at).setRecoveryKey(new StandInCrypto().signingPublicKey(phrase.key()));
+            core.asOwner(at).setRole(node(1).id, Role.OWNER);
+            core.asOwner(at).setRole(node(2).id, Role.OWNER);
+        });
+        mesh.run(3_000);
+    }
+
+    private SimulatedNode node(int index) {
+        return mesh.nodes.get(index);
+    }
+
+    private void revoke(SimulatedNode by, SimulatedNode target, OptionalLong cut) {
+        mesh.command(by, (core, at) -> core.revoke(target.id, cut, at));
+    }
+
+    private void split(Set<SimulatedNode> side) {
+        side.forEach(one -> mesh.nodes.stream()
+                .filter(other -> !side.contains(other))
+                .forEach(other -> mesh.breakLink(one, other)));
+    }
+
+    /** Waits until exactly these nodes are alive, to each other and in one ledger. */
+    private void awaitOneView(List<SimulatedNode> members, long seed) {
+        Set<NodeId> ids = members.stream().map(node -> node.id).collect(Collectors.toSet());
+        BooleanSupplier agree = () -> members.stream()
+                .allMatch(node -> node.core().standing() == Snapshot.Standing.MEMBER
+                        && node.core().ledger().digest()
+                                == members.get(0).core().ledger().digest()
+                        && node.core().shownView().members().stream()
+                                .filter(MemberNames::isCurrent)
+                                .map(member -> member.status() == MemberStatus.ALIVE ? member.id() : new NodeId(0, 0))
+                                .collect(Collectors.toSet())
+                                .equals(ids));
+        for (long waited = 0; waited < SETTLE_MILLIS && !agree.getAsBoolean(); waited += 500) {
+            mesh.run(500);
+        }
+        assertThat(agree.getAsBoolean())
+                .as(
+                        "seed %d: %s",
+                        seed,
+                        mesh.nodes.stream()
+                                .filter(SimulatedNode::isRunning)
+                                .map(node -> node.index + " " + node.core().standing() + " "
+                                        + Long.toHexString(node.core().ledger().digest()))
+                                .toList())
+                .isTrue();
+    }
+
+    private List<SimulatedNode> allBut(SimulatedNode out) {
+        return mesh.nodes.subList(0, SIZE).stream()
+                .filter(node -> !node.equals(out))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    void twoOwnersWhoRevokeEachOtherAcrossAPartitionLeaveTheSenior(long seed) {
+        start(seed);
+        Random random = new Random(seed * 7_919);
+        SimulatedNode senior = node(random.nextInt(2));
+        SimulatedNode junior = node(2);
+        Set<SimulatedNode> side = new HashSet<>(Set.of(senior));
+        // Also with one of the two alone on its side.
+        allBut(junior).stream()
+                .filter(node -> seed % 3 == 0 ? random.nextBoolean() : seed % 3 == 1)
+                .forEach(side::add);
+        split(side);
+        mesh.run(random.nextInt(20_000));
+        revoke(junior, senior, OptionalLong.empty());
+        revoke(senior, junior, OptionalLong.empty());
+        mesh.run(random.nextInt(20_000));
+
+        mesh.heal();
+
+        awaitOneView(allBut(junior), seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void aRecoveryReachesEverybodyWhomAThiefHasRevoked(long seed) {
+        start(seed);
+        Random random = new Random(seed * 7_919);
+        SimulatedNode stolen = node(random.nextInt(2));
+        SimulatedNode heir = node(3);
+        long genuine = heir.core().ledger().feeds().headSequence(stolen.id);
+        SimulatedNode friend = mesh.admit(stolen, Duration.ofDays(1), true);
+        mesh.boot(friend);
+        mesh.run(3_000);
+        for (SimulatedNode victim : allBut(stolen)) {
+            if (victim.index > 0 && random.nextInt(4) > 0) {
+                revoke(stolen, victim, random.nextBoolean() ? OptionalLong.of(1) : OptionalLong.empty());
+            }
+        }
+        mesh.run(10_000);
+        SimulatedNode restarted = node(4);
+        mesh.losePower(restarted);
+        mesh.boot(restarted);
+        SimulatedNode away = node(5);
+        mesh.cutOff(away);
+        mesh.run(3_000);
+
+        mesh.command(
+                heir,
+                (core, at) -> core.recover(phrase, List.of(new Governance.Loss(stolen.id, genuine, null)), false, at));
+        mesh.run(45_000);
+        mesh.heal();
+
+        awaitOneView(allBut(stolen), seed);
+        assertThat(away.core().ledgerView().owners().bySeniority())
+                .startsWith(heir.id)
+                .doesNotContain(stolen.id);
+    }
+}
