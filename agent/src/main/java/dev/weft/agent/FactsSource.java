@@ -4,6 +4,7 @@ import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
@@ -27,8 +28,12 @@ final class FactsSource {
     private static final Logger LOG = LoggerFactory.getLogger(FactsSource.class);
 
     /** Attributes that must never displace a user's service, or make an announcement too large; the last goes first. */
-    private static final List<String> OPTIONAL =
-            List.of(Service.MESH_RULES, CloneWatch.ATTRIBUTE, Service.MESH_APPLIED, Service.MESH_VERSION);
+    private static final List<String> OPTIONAL = List.of(
+            FeatureLevel.ATTRIBUTE,
+            Service.MESH_RULES,
+            CloneWatch.ATTRIBUTE,
+            Service.MESH_APPLIED,
+            Service.MESH_VERSION);
 
     private final AgentConfig config;
     private volatile PublicKey32 wireguardKey;

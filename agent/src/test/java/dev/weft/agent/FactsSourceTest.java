@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
@@ -65,7 +66,13 @@ class FactsSourceTest {
     void whatItSaysOfRulesTakesNoPlaceOfAService() throws IOException {
         Files.writeString(file, "");
         FactsSource source = new FactsSource(AgentConfigReader.read(file, "node1"), Samples.key(1))
-                .with(() -> Map.of(Service.MESH_RULES, Service.RULES_ABLE, Service.MESH_VERSION, "1.2"));
+                .with(() -> Map.of(
+                        Service.MESH_RULES,
+                        Service.RULES_ABLE,
+                        Service.MESH_VERSION,
+                        "1.2",
+                        FeatureLevel.ATTRIBUTE,
+                        "3"));
         List<Service> own = IntStream.rangeClosed(1, LocalFacts.MAX_SERVICES)
                 .mapToObj(number -> new Service("x" + number, number, Map.of()))
                 .toList();

@@ -2,6 +2,7 @@ package dev.weft.simulator.planted;
 
 import dev.weft.simulator.mesh.SeedRunner;
 import dev.weft.simulator.planted.PlantedSource.Bug;
+import dev.weft.simulator.scenario.OwnersSeedRunner;
 import dev.weft.simulator.sync.SyncSeedRunner;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +15,7 @@ class PlantedBugsTest extends PlantedBugs {
     private static final int MAX_SEEDS_WITH_BUG = 240;
 
     PlantedBugsTest() {
-        super(MAX_SEEDS_WITH_BUG, SEEDS_WITHOUT_BUG, SeedRunner.class, SyncSeedRunner.class);
+        super(MAX_SEEDS_WITH_BUG, SEEDS_WITHOUT_BUG, SeedRunner.class, SyncSeedRunner.class, OwnersSeedRunner.class);
     }
 
     private static Bug bug(String name, String file, String line, String bug) {
@@ -106,7 +107,7 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "anybody's revocation counts",
                         "ledger/trust/Trust.java",
-                        "entry -> ancestors.contains(entry.author()) && counts(entry, above)",
+                        "entry -> rights().mayOverrule(entry, node) && counts(entry, above)",
                         "entry -> counts(entry, above)"),
                 bug(
                         "a revoked node is still listened to",
@@ -160,6 +161,24 @@ class PlantedBugsTest extends PlantedBugs {
                         "feeds.limit(node, fate.visible(), fate.isClosed());",
                         "feeds.limit(node, fate.isVoid() || fate.isClosed() ? fate.visible()"
                                 + " : dev.weft.controlplane.feed.Cut.NONE, fate.isClosed());"),
+                bug(
+                        "a senior's answer beyond its cut is refused",
+                        "ledger/trust/Rights.java",
+                        "if (cause == null || !isSenior(",
+                        "if (cause == null || isSenior(",
+                        OwnersSeedRunner.class),
+                bug(
+                        "of two owners who remove each other the junior stays",
+                        "ledger/trust/Ownership.java",
+                        ".orElse(pending.keySet().iterator().next());",
+                        ".orElse(List.copyOf(pending.keySet()).get(pending.size() - 1));",
+                        OwnersSeedRunner.class),
+                bug(
+                        "an expelled node does not listen for a recovery",
+                        "nodeplane/core/NodeCore.java",
+                        "} else if (isExpelled) {",
+                        "} else if (isExpelled && phase == Phase.IDLE) {",
+                        OwnersSeedRunner.class),
                 bug(
                         "one that has left finds no rest",
                         "nodeplane/core/NodeCore.java",

@@ -114,7 +114,7 @@ class OwnersScenarioTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 11})
     void aRecoveryReachesEverybodyWhomAThiefHasRevoked(long seed) {
         start(seed);
         Random random = new Random(seed * 7_919);

@@ -15,6 +15,7 @@ import dev.weft.agent.http.json.ReadmissionsJson;
 import dev.weft.agent.http.json.RevocationJson;
 import dev.weft.agent.http.json.RevocationPreviewJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
+import dev.weft.controlplane.Role;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;
 import java.time.Duration;
@@ -143,6 +144,7 @@ public final class RevokeCommand extends WeftCommand {
             }));
             err().flush();
         }
+        boolean isOwner = member().role().equals(Role.OWNER.word());
         RevocationJson done = ask(agent -> agent.post("/v1/revocations", request, RevocationJson.class));
         EnforcementReport report = EnforcementReport.await(this);
         if (json) {
@@ -158,6 +160,9 @@ public final class RevokeCommand extends WeftCommand {
                                         + done.alsoOut().stream()
                                                 .map(other -> other.name() + " (" + other.id() + ")")
                                                 .collect(Collectors.joining(", ")));
+        if (isOwner) {
+            out().println("It was an owner. If it is in the wrong hands, make this final: weft recover " + done.id());
+        }
         ReadmissionText.after(done).forEach(out()::println);
         out().print(EndingRules.notesAbout(this, done.id()));
         if (!done.openInvites().isEmpty()) {

@@ -63,6 +63,7 @@ public final class IntroductionHandler {
     private final Outbox outbox;
     private final LruMap<NodeId, Long> answeredAt = new LruMap<>(MAX_ANSWERED);
     private final LruMap<NodeId, Long> packetsAt = new LruMap<>(MAX_ANSWERED);
+    private final LruMap<NodeId, Long> recoveryAt = new LruMap<>(MAX_ANSWERED);
     private final ThrottledLog refusals;
 
     private long second;
@@ -182,9 +183,8 @@ public final class IntroductionHandler {
             sync.answer(new Want(0, List.of(new Range(node, theirHead, held))), MAX_ANSWER_PACKETS)
                     .forEach(packet -> transmitter.reply(node, from, packet));
         }
-        if (ledger.recoveryKeys().signer() != null
-                && ledger.record(node).filter(RecoverySpread::isSilent).isPresent()
-                && answersTo(node)) {
+        if (ledger.recoveryKeys().signer() != null && isDue(node, recoveryAt, ANSWER_PERIOD_MILLIS)) {
+            // It may be a machine that a thief has revoked.
             RecoverySpread.packets(ledger, clock.millis()).forEach(packet -> transmitter.reply(node, from, packet));
         }
     }

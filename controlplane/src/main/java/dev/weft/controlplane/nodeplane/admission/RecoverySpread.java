@@ -22,11 +22,17 @@ import java.util.stream.Collectors;
  * recovery key's feed to those that do not answer, and an expelled machine keeps asking in case it cannot be reached.
  */
 public final class RecoverySpread {
-    static final long SEND_PERIOD_MILLIS = 1_000;
-    static final int MAX_SEND_ROUNDS = 30;
-    static final long ASK_PERIOD_MILLIS = 60_000;
+    private static final long SEND_PERIOD_MILLIS = 1_000;
+    private static final int MAX_QUICK_ROUNDS = 30;
+
+    /** For asking, and for sending after those rounds: a member that was away may take everybody else to be revoked. */
+    private static final long SLOW_PERIOD_MILLIS = 60_000;
+
     private static final int MAX_PEERS_AT_ONCE = 8;
     private static final int MAX_PACKETS_AT_ONCE = 4;
+
+    /** The golden ratio in 64 bits. */
+    private static final long SPREAD = 0x9e3779b97f4a7c15L;
 
     /** The space left in a packet after its message. */
     private static final int BUDGET_BYTES = SealedDatagrams.MAX_PACKET_BYTES - 60;
@@ -53,7 +59,7 @@ public final class RecoverySpread {
         long digest = key == null ? 0 : ledger.feeds().digestOf(key);
         if (digest != sentDigest || isExpelled) {
             sentDigest = digest;
-            roundsLeft = MAX_SEND_ROUNDS;
+            roundsLeft = MAX_QUICK_ROUNDS;
             nextAt = now;
         }
         isExpelled = false;
@@ -67,7 +73,7 @@ public final class RecoverySpread {
     /** @param atStart whether the node was expelled before this run, so that it may have missed a recovery */
     public void expelled(long now, boolean atStart) {
         isExpelled = true;
-        nextAt = ledger.recoveryKeys().exists() ? now + (atStart ? 0 : ASK_PERIOD_MILLIS) : Long.MAX_VALUE;
+        nextAt = ledger.recoveryKeys().exists() ? now + (atStart ? 0 : SLOW_PERIOD_MILLIS) : Long.MAX_VALUE;
     }
 
     public long nextWakeMillis() {
@@ -80,16 +86,19 @@ public final class RecoverySpread {
         }
         if (isExpelled) {
             some(record -> record.status() != MemberStatus.LEFT).forEach(peer -> transmitter.introduceNow(peer, now));
-            nextAt = now + ASK_PERIOD_MILLIS;
+            nextAt = now + SLOW_PERIOD_MILLIS;
         } else {
             List<Packet> packets = packets(ledger, now);
             some(RecoverySpread::isSilent)
                     .forEach(peer -> packets.forEach(packet -> transmitter.send(peer, packet, now)));
-            nextAt = --roundsLeft > 0 ? now + SEND_PERIOD_MILLIS : Long.MAX_VALUE;
+            roundsLeft = Math.max(0, roundsLeft - 1);
+            nextAt = packets.isEmpty()
+                    ? Long.MAX_VALUE
+                    : now + (roundsLeft > 0 ? SEND_PERIOD_MILLIS : SLOW_PERIOD_MILLIS);
         }
     }
 
-    static boolean isSilent(NodeRecord record) {
+    private static boolean isSilent(NodeRecord record) {
         return record.status() == MemberStatus.SUSPECT || record.status() == MemberStatus.DEAD;
     }
 
@@ -103,14 +112,16 @@ public final class RecoverySpread {
         return peers.subList(0, Math.min(peers.size(), MAX_PEERS_AT_ONCE));
     }
 
-    /** The recovery key's feed; of a long one, another stretch every second. */
+    /**
+     * The recovery key's feed; of a long one, a stretch that varies with the time, whatever the period of the calls.
+     */
     static List<Packet> packets(Ledger ledger, long now) {
         NodeId key = ledger.recoveryKeys().signer();
         List<List<Entry>> all =
                 key == null ? List.of() : GossipQueue.pack(ledger.feeds().counting(key), BUDGET_BYTES);
         int stretches = Math.max(1, (all.size() + MAX_PACKETS_AT_ONCE - 1) / MAX_PACKETS_AT_ONCE);
         return all.stream()
-                .skip((long) Math.floorMod(now / SEND_PERIOD_MILLIS, stretches) * MAX_PACKETS_AT_ONCE)
+                .skip((long) Math.floorMod(Long.hashCode(now * SPREAD), stretches) * MAX_PACKETS_AT_ONCE)
                 .limit(MAX_PACKETS_AT_ONCE)
                 .map(entries -> Packet.of(new Message.Gossip(ledger.digest()), entries))
                 .toList();
