@@ -218,7 +218,8 @@ public final class AgentLauncher {
                 config.mtu(),
                 plane.wireguardPublicKey(),
                 config.keepaliveSeconds(),
-                config.relay());
+                config.relay(),
+                config.readableRelays());
     }
 
     /** A revoked node, by contrast, may run: it removes its peers and reports why. */

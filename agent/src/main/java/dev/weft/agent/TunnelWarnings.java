@@ -2,6 +2,7 @@ package dev.weft.agent;
 
 import dev.weft.agent.http.json.StatusJson.WarningJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -112,10 +113,14 @@ final class TunnelWarnings {
         String tried = member.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
         return "its WireGuard does not answer" + (tried.isEmpty() ? "" : " (tried: " + tried + ")")
                 + ": a firewall may block that UDP port, or both machines are behind NATs that allow no direct path"
-                + relayAdvice();
+                + relayAdvice(member);
     }
 
-    private String relayAdvice() {
+    private String relayAdvice(Member peer) {
+        NodeId relay = snapshot.reach().relays().get(peer.id());
+        if (relay != null && !RelayPorts.canNest(snapshot.view(), snapshot.self(), peer.id(), relay)) {
+            return "; their relay could read the traffic, and is used only with the setting 'readableRelays = true': upgrade Weft on the relay and on both ends";
+        }
         boolean hasRelay = snapshot.view().members().stream()
                 .anyMatch(member -> member.status().isPresent()
                         && member.services().stream()

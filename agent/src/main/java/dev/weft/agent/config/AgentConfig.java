@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param metricsPort TCP port on the mesh addresses for metrics; 0: none
  * @param hostsFile receives the members' names; null when names are disabled
  * @param relay whether this machine carries the traffic of members that cannot reach each other
+ * @param readableRelays whether its own traffic may pass a relay that can read it
  * @param planes which control plane leads, and where each finds the members
  * @param hook the program that is run on events
  * @param rules the inbound access that this machine allows from the mesh
@@ -46,6 +47,7 @@ public record AgentConfig(
         int metricsPort,
         @Nullable Path hostsFile,
         boolean relay,
+        boolean readableRelays,
         PlaneSettings planes,
         HookSettings hook,
         OwnRules rules,

@@ -100,6 +100,7 @@ public final class AgentConfigReader {
                 toml.numberOrZero(ConfigKey.METRICS_PORT, 0, 1, MAX_PORT),
                 toml.fileOrOff(ConfigKey.HOSTS_FILE, AgentConfig.DEFAULT_HOSTS_FILE),
                 toml.flag(ConfigKey.RELAY, false),
+                toml.flag(ConfigKey.READABLE_RELAYS, true),
                 planes(toml),
                 hook(toml),
                 toml.rules(ConfigKey.RULES),

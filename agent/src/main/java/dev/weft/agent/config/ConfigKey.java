@@ -32,6 +32,9 @@ public enum ConfigKey {
             "hostsFile",
             "the hosts file that gets the members' names, NAME.weft: an absolute path, or \"off\" for no names"),
     RELAY("relay", "whether this machine carries the traffic of members that cannot reach each other: true or false"),
+    READABLE_RELAYS(
+            "readableRelays",
+            "whether its traffic may pass a relay that can read it, as version 0.2 needs: true or false"),
     PLANE(
             "plane",
             "who tells this machine who the members are: \"gossip\" (they themselves), \"coordinator\" (one service) or"

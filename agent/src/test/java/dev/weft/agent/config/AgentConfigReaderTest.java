@@ -38,6 +38,7 @@ class AgentConfigReaderTest {
             0,
             Path.of("/etc/hosts"),
             false,
+            true,
             PlaneSettings.DEFAULT,
             HookSettings.NONE,
             OwnRules.NONE,
@@ -88,6 +89,7 @@ class AgentConfigReaderTest {
                         metricsPort = 9586
                         hostsFile = "/etc/hosts.mesh"
                         relay = true
+                        readableRelays = true
                         plane = "static"
                         coordinator = "hub.example.org"
                         coordinatorKey = "%s"
@@ -113,6 +115,11 @@ class AgentConfigReaderTest {
                 .isEqualTo(new PublicEndpoint("2001:db8::7", 0));
     }
 
+    @Test
+    void readableRelaysCanBeForbidden() throws IOException {
+        assertThat(read("readableRelays = false").readableRelays()).isFalse();
+    }
+
     private static AgentConfig everySetting(PlaneSettings plane, HookSettings hook) {
         return new AgentConfig(
                 "gate",
@@ -128,6 +135,7 @@ class AgentConfigReaderTest {
                 Endpoint.parse("[::1]:7"),
                 9586,
                 Path.of("/etc/hosts.mesh"),
+                true,
                 true,
                 plane,
                 hook,

@@ -106,11 +106,28 @@ class NestedRelayLabTest {
                 .isPositive();
     }
 
-    private void connectWithVersion02On(int node) throws IOException {
+    @Test
+    void aRelayThatCouldReadIsRefusedWhereTheSettingsSaySo() {
+        useVersion02On(OPEN);
+        nat.found(RELAY);
+        nat.join(BEHIND_A, "readableRelays = false\n");
+        nat.join(BEHIND_B, "readableRelays = false\n");
+        await("status names the setting", () -> nat.weft(BEHIND_A, "status").contains("readableRelays"));
+        watchRelay();
+
+        assertThat(nat.pings(BEHIND_A, BEHIND_B)).isFalse();
+        assertThat(counted(OPEN, "plaintext")).isZero();
+    }
+
+    private void useVersion02On(int node) {
         assumeTrue(
                 Files.isExecutable(VERSION_02),
                 "version 0.2 is not built: './run test' does that, except in a clone without its history");
         nat.use(node, VERSION_02);
+    }
+
+    private void connectWithVersion02On(int node) throws IOException {
+        useVersion02On(node);
         connect();
         await("it is shown as readable", () -> nat.line(BEHIND_A, BEHIND_B).contains("relayed (node1, readable)"));
         watchRelay();

@@ -90,7 +90,7 @@ public final class DesiredBuilder {
             paths.ports()
                     .endpoint(relay, member)
                     .ifPresent(port -> peers.computeIfPresent(key, (same, peer) -> peer.withFirstEndpoint(port)));
-        } else {
+        } else if (config.readableRelays()) {
             relayReadably(key, relayKey);
         }
     }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
  * @param ownKey the public half of that key
  * @param keepaliveSeconds the keepalive interval of an idle tunnel; 0 = never, or {@link #KEEPALIVE_WHERE_NEEDED}
  * @param relay whether it relays traffic between members
+ * @param readableRelays whether its own traffic may pass a relay that can read it
  */
 public record InterfaceConfig(
         String name,
@@ -21,7 +22,8 @@ public record InterfaceConfig(
         int mtu,
         PublicKey32 ownKey,
         int keepaliveSeconds,
-        boolean relay) {
+        boolean relay,
+        boolean readableRelays) {
     public static final int MTU_OF_UNDERLAY = 0;
     public static final String DEFAULT_NAME = "wg0";
     public static final int DEFAULT_LISTEN_PORT = 51820;
@@ -30,11 +32,25 @@ public record InterfaceConfig(
 
     static final int NEEDED_KEEPALIVE_SECONDS = 25;
 
+    /** Accepts readable relays, as the default settings do. */
+    public InterfaceConfig(
+            String name,
+            int listenPort,
+            Path privateKeyFile,
+            int mtu,
+            PublicKey32 ownKey,
+            int keepaliveSeconds,
+            boolean relay) {
+        this(name, listenPort, privateKeyFile, mtu, ownKey, keepaliveSeconds, relay, true);
+    }
+
     public InterfaceConfig withOwnKey(PublicKey32 newKey) {
-        return new InterfaceConfig(name, listenPort, privateKeyFile, mtu, newKey, keepaliveSeconds, relay);
+        return new InterfaceConfig(
+                name, listenPort, privateKeyFile, mtu, newKey, keepaliveSeconds, relay, readableRelays);
     }
 
     public InterfaceConfig withMtu(int newMtu) {
-        return new InterfaceConfig(name, listenPort, privateKeyFile, newMtu, ownKey, keepaliveSeconds, relay);
+        return new InterfaceConfig(
+                name, listenPort, privateKeyFile, newMtu, ownKey, keepaliveSeconds, relay, readableRelays);
     }
 }
