@@ -10,8 +10,10 @@ import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.controlplane.Service;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
@@ -50,8 +52,18 @@ final class MembersCommand extends PageCommand<MembersJson> {
 
     /** Prints one line per member; tunnel state is known only for the present. */
     static void print(List<MemberJson> members, boolean withTunnels, Screen screen) {
-        Table table = new Table("NAME", "STATUS", "TUNNEL", "RTT", "MESH IPV4", "MESH IPV6", "ENDPOINT", "ROLE", "ID")
-                .leavingOut("MESH IPV6", "ENDPOINT", "ID", "ROLE", "RTT", "MESH IPV4");
+        Table table = new Table(
+                        "NAME",
+                        "STATUS",
+                        "TUNNEL",
+                        "RTT",
+                        "MESH IPV4",
+                        "MESH IPV6",
+                        "ENDPOINT",
+                        "ROLE",
+                        "VERSION",
+                        "ID")
+                .leavingOut("VERSION", "MESH IPV6", "ENDPOINT", "ID", "ROLE", "RTT", "MESH IPV4");
         members.stream().sorted(BY_NAME).forEach(member -> add(table, member, withTunnels));
         table.print(screen);
     }
@@ -74,7 +86,18 @@ final class MembersCommand extends PageCommand<MembersJson> {
                 Table.Cell.of(
                         member.endpoints().isEmpty() ? "-" : member.endpoints().get(0)),
                 Table.Cell.of(member.role()),
+                Table.Cell.of(version(member)),
                 Table.Cell.of(member.id().substring(0, SHORT_ID_LENGTH)));
+    }
+
+    /** Agents before 0.3 announce none. The text is the member's own, so it may be anything. */
+    private static String version(MemberJson member) {
+        return member.services().stream()
+                .filter(service -> service.name().equals(Service.MESH))
+                .flatMap(service -> Stream.ofNullable(service.attributes().get(Service.MESH_VERSION)))
+                .filter(version -> version.matches("[0-9][0-9A-Za-z.~+-]{0,31}"))
+                .findFirst()
+                .orElse("-");
     }
 
     private static String word(TunnelJson tunnel) {

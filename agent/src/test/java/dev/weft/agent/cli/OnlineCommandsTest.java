@@ -88,7 +88,9 @@ class OnlineCommandsTest {
         List<String> lines = succeeds("members").out().lines().toList();
 
         assertThat(lines).hasSize(4);
-        assertThat(lines.get(0)).startsWith("NAME   STATUS  TUNNEL  RTT   MESH IPV4   ");
+        assertThat(lines.get(0))
+                .startsWith("NAME   STATUS  TUNNEL  RTT   MESH IPV4   ")
+                .endsWith("ROLE    VERSION  ID");
         assertThat(lines.get(1)).startsWith("node1  alive   (self)  -     10.86.0.17  ");
         assertThat(lines.get(2)).startsWith("node2  alive   up      3 ms  10.86.0.18  ");
         assertThat(lines.get(3))
