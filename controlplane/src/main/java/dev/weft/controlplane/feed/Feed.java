@@ -240,14 +240,14 @@ final class Feed {
 
     /** Returns the exact cut that keeps only the visible entries that would count with a cut at that number. */
     Optional<Cut> exactCut(long number, Predicate<Entry> matters) {
-        return exactCut(range(1, number), number, matters);
+        return exactCut(range(1, number), number, matters, false);
     }
 
     /** The same among all held entries, up to the last one that is wanted. */
     Optional<Cut> exactCutOfHeld(Predicate<Entry> wanted, Predicate<Entry> matters) {
         List<Entry> entries = held().stream().filter(wanted).toList();
         return exactCut(
-                entries, entries.isEmpty() ? 0 : entries.get(entries.size() - 1).sequence(), matters);
+                entries, entries.isEmpty() ? 0 : entries.get(entries.size() - 1).sequence(), matters, true);
     }
 
     /** All held entries, visible or not, in {@link #ORDER}. */
@@ -255,12 +255,15 @@ final class Feed {
         return held.values().stream().flatMap(Collection::stream).toList();
     }
 
-    private Optional<Cut> exactCut(List<Entry> entries, long number, Predicate<Entry> matters) {
+    /** @param namesAll whether to name every entry that matters, since the checkpoint that kept them may be gone */
+    private Optional<Cut> exactCut(List<Entry> entries, long number, Predicate<Entry> matters, boolean namesAll) {
         NavigableMap<Long, List<Entry>> visible = new TreeMap<>();
         entries.forEach(entry -> visible.computeIfAbsent(entry.sequence(), same -> new ArrayList<>())
                 .add(entry));
         Extent then = Extent.of(visible, rules, Cut.at(number));
-        return visible.isEmpty() ? Optional.empty() : Optional.of(Cut.of(then.counting(), then::isKept, matters));
+        return visible.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Cut.of(then.counting(), sequence -> namesAll || then.isKept(sequence), matters));
     }
 
     /** The number of the last visible entry; 0 when there is none. */

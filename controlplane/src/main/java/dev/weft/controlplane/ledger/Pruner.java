@@ -5,10 +5,13 @@ import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.feed.Pruning;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
+import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.trust.Trust;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Drops entries that their authors have released, to keep the ledger bounded. Feeds that were cut are never pruned. */
 final class Pruner {
     private static final long SHORTEST_PAST_MILLIS = 600_000;
+
+    /** The earliest ones are kept, so that a thief cannot push them out by signing more. */
+    private static final int MAX_RULE_ENTRIES_FOR_RECOVERY = 1_000;
 
     private final FeedSet feeds;
     private final Trust trust;
@@ -90,8 +96,30 @@ final class Pruner {
         if (base != null
                 && !trust.fate(author).isCut()
                 && EventCodec.decode(base) instanceof Checkpoint checkpoint
-                && feeds.prune(author, base.sequence(), Set.copyOf(checkpoint.kept()))) {
+                && feeds.prune(author, base.sequence(), keep(author, checkpoint))) {
             dropped.put(author, feeds.remains(author, base.sequence()));
         }
+    }
+
+    /**
+     * Whoever steals an owner's key can release its invites and rules by a checkpoint that seems old. A recovery that
+     * voids the checkpoint needs them, so they are held although they do not count.
+     */
+    private Set<Long> keep(NodeId author, Checkpoint checkpoint) {
+        Set<Long> keep = new HashSet<>(checkpoint.kept());
+        if (trust.recoveryKeys().exists() && trust.rights().wasOwner(author)) {
+            Set<PublicKey32> used = trust.usedInviteKeys();
+            int ruleEntries = 0;
+            for (Entry entry : feeds.range(author, 2, Long.MAX_VALUE)) {
+                if (entry.kind() == EventCodec.ACCESS_RULES
+                        ? ++ruleEntries <= MAX_RULE_ENTRIES_FOR_RECOVERY
+                        : entry.kind() == EventCodec.INVITE_ISSUED
+                                && EventCodec.decode(entry) instanceof InviteIssued issued
+                                && used.remove(issued.invite().inviteKey())) {
+                    keep.add(entry.sequence());
+                }
+            }
+        }
+        return keep;
     }
 }

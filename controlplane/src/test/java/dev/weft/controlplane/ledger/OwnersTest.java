@@ -7,6 +7,7 @@ import dev.weft.controlplane.Governance.Loss;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Roles, the network's rules, replacements and recoveries. Each story is also replayed in many orders of arrival. */
@@ -383,6 +385,39 @@ class OwnersTest {
         recover(anna, founder, stolenAt);
 
         assertThat(owners(view())).containsExactly("anna");
+    }
+
+    @Test
+    void aThiefCannotMakeMembersDropWhatTheRecoveryNeeds() {
+        found(true);
+        List<Author> guests = IntStream.range(0, Cut.MAX_OLDER + 5)
+                .mapToObj(number -> {
+                    all.add(founder.announce("founder"));
+                    return invite(founder, "guest" + number, false);
+                })
+                .toList();
+        signRules(ledger(), founder, "deny all to all port 22\n");
+        all.add(founder.announce("founder"));
+        int stolenAt = founder.feed.size();
+        all.add(founder.announce("thief"));
+        write(founder, new Event.Checkpoint(List.of()));
+        Ledger member = ledger();
+        assertThat(member.prune(LATER, 1)).isNotEmpty();
+        assertThat(rules(member.view())).isEmpty();
+
+        new RecoveryPlan(
+                        member,
+                        CRYPTO,
+                        phrase,
+                        guests.get(0).id,
+                        List.of(new Loss(founder.id, (long) stolenAt, null)),
+                        LATER)
+                .entries()
+                .forEach(member::offer);
+
+        assertThat(members(member.view())).hasSameSizeAs(guests);
+        assertThat(rules(member.view())).containsExactly("deny all to all port 22");
+        assertThat(ledgerOf(member.feeds().entries()).view()).isEqualTo(member.view());
     }
 
     @Test

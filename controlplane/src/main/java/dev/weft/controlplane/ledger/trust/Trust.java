@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -182,6 +183,14 @@ public final class Trust {
                 .map(Admitted::node)
                 .sorted()
                 .toList();
+    }
+
+    /** The keys of the invites with which any node has joined, in a new set. */
+    public Set<PublicKey32> usedInviteKeys() {
+        return tree.values().stream()
+                .flatMap(node -> Stream.ofNullable(node.invite()))
+                .map(Invite::inviteKey)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Records an admission. If a node has two, the one with the lower hash counts. */
