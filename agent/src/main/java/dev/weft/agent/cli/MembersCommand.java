@@ -75,6 +75,7 @@ final class MembersCommand extends PageCommand<MembersJson> {
                 && tunnel != null
                 && tunnel.state().equals(TunnelJson.UP);
         String tunnelState = withTunnels || member.self() ? live : "-";
+        boolean isOut = member.status().equals("left") || member.status().equals("revoked");
         String meshIp4 = member.meshIp4();
         table.add(
                 Table.Cell.of(member.name()),
@@ -85,7 +86,7 @@ final class MembersCommand extends PageCommand<MembersJson> {
                 Table.Cell.of(member.meshIp6()),
                 Table.Cell.of(
                         member.endpoints().isEmpty() ? "-" : member.endpoints().get(0)),
-                Table.Cell.of(member.role()),
+                Table.Cell.of(isOut ? "-" : member.role()),
                 Table.Cell.of(version(member)),
                 Table.Cell.of(member.id().substring(0, SHORT_ID_LENGTH)));
     }

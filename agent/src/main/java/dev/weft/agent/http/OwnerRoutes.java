@@ -91,7 +91,7 @@ final class OwnerRoutes {
 
     private void recover(Context context) throws IOException {
         RecoveryRequestJson request = RequestBody.read(context, RecoveryRequestJson.class, AgentServer.MAX_BODY_BYTES);
-        String words = required("phrase", request.phrase());
+        String words = Objects.requireNonNullElse(request.phrase(), "");
         RecoveryPhrase phrase = Routes.checked("phrase", () -> RecoveryPhrase.parse(words));
         Snapshot before = snapshot();
         List<Loss> losses = losses(request, before);

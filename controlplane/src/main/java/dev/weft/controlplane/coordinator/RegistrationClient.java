@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Registers this machine with the coordinator and explains any failure. */
 final class RegistrationClient {
@@ -85,7 +86,9 @@ final class RegistrationClient {
      */
     Ask request(boolean visit, Moment now) {
         lastNumber = Math.max(lastNumber + 1, now.wallMillis());
-        List<byte[]> shown = local.read(feeds -> lineage(feeds, self));
+        List<byte[]> shown = local.read(feeds -> Stream.concat(lineage(feeds, self).stream(), recovery(feeds))
+                .limit(MAX_SHOWN)
+                .toList());
         signedVisit = visit && !isEarlierVersion;
         Register signed =
                 Registration.sign(crypto, keys.signing(), network, coordinator.key(), lastNumber, signedVisit, shown);
@@ -106,6 +109,16 @@ final class RegistrationClient {
                     : Optional.empty();
         }
         return shown;
+    }
+
+    /** The recovery key's feed. The coordinator refuses a machine that a thief has revoked until it has seen that. */
+    private static Stream<byte[]> recovery(FeedSet feeds) {
+        return feeds.authors().stream()
+                .filter(author -> feeds.first(author)
+                        .filter(first -> first.kind() == EventCodec.RECOVERY_BEGUN)
+                        .isPresent())
+                .flatMap(key -> feeds.counting(key).stream())
+                .map(Entry::wire);
     }
 
     Outcome answered(Answer answer) {

@@ -4,8 +4,10 @@ import static dev.weft.controlplane.Awaited.await;
 import static dev.weft.controlplane.planes.LoopbackMesh.isAnnounced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -14,6 +16,8 @@ import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.invite.NamedCoordinator;
 import dev.weft.controlplane.planes.LoopbackMesh.Machine;
@@ -23,6 +27,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -178,6 +184,38 @@ class PlaneSwitchTest {
                     .as("it is not alive again because another plane leads")
                     .allSatisfy(snapshot ->
                             assertThat(snapshot.view().count(MemberStatus.DEAD)).isEqualTo(1));
+        }
+    }
+
+    @Test
+    void aCoordinatorLearnsOfARecoveryFromAMachineThatItTakesToBeRevoked() throws IOException {
+        RecoveryPhrase phrase = RecoveryPhrase.random(new Random(1));
+        NodeId founder = first.planes().snapshot().self();
+        try (Choices choices = new Choices(folder)) {
+            PlaneChoice coordinator = choices.of(PlaneKind.COORDINATOR, first);
+            first.planes().use(coordinator);
+            second.planes().use(coordinator);
+            LoopbackMesh.get(first.planes()
+                    .governance()
+                    .setRecoveryKey(new BouncyCastleCrypto().signingPublicKey(phrase.key())));
+            await(second.planes(), snapshot -> snapshot.view().owners().isRecoverable());
+            long genuine = LoopbackMesh.get(second.planes().ledger()).entries().stream()
+                    .filter(entry -> entry.author().equals(founder))
+                    .count();
+            LoopbackMesh.get(first.planes().revoke(second.planes().snapshot().self(), OptionalLong.empty()));
+            await(second.planes(), snapshot -> snapshot.standing() == Snapshot.Standing.REVOKED);
+            first.planes().close();
+            assertThatThrownBy(() -> second.planes().check(coordinator)).hasMessageContaining("refuses");
+
+            LoopbackMesh.get(second.planes()
+                    .governance()
+                    .recover(phrase, List.of(new Governance.Loss(founder, genuine, null)), false));
+
+            long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+            while (catchThrowable(() -> second.planes().check(coordinator)) != null && System.nanoTime() < deadline) {
+                LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+            }
+            assertThat(second.planes().check(coordinator).changes()).isEmpty();
         }
     }
 

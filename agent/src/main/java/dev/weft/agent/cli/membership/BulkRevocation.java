@@ -34,8 +34,8 @@ record BulkRevocation(WeftCommand command, boolean dryRun, boolean yes, boolean 
         // A preview fails for a member that this machine may not revoke, before anything is signed.
         members.forEach(member -> post("/v1/revocations/preview", member, RevocationPreviewJson.class));
         String list = members.stream()
-                .map(member -> "  " + member.name() + " (" + member.id() + "), " + member.status() + " since "
-                        + TimeText.local(member.since()) + "\n")
+                .map(member -> "  " + member.name() + " (" + member.id() + ")"
+                        + (deadFor == null ? "" : ", dead since " + TimeText.local(member.since())) + "\n")
                 .collect(Collectors.joining());
         String endingRules = EndingRules.of(
                 command, () -> members.stream().map(MemberJson::id).toList());

@@ -11,7 +11,7 @@ import dev.weft.controlplane.ledger.Ledger;
 
 /** Allows only members of this network to register, according to the signed entries. */
 final class RegistrationCheck {
-    /** A machine presents its admission and those of its inviters, up to the founder. */
+    /** A machine presents its admission and those of its inviters, up to the founder, and any recovery. */
     static final int MAX_SHOWN_ENTRIES = 100;
 
     private final Crypto crypto;
@@ -53,7 +53,9 @@ final class RegistrationCheck {
             requireMember(node, ledger.record(node).isPresent() ? ledger : shownBy(request));
             return node;
         }
-        if (ledger.record(node).isEmpty()) {
+        if (ledger.record(node).isEmpty()
+                || (ledger.overruledBy(node).isPresent()
+                        && ledger.recoveryKeys().exists())) {
             var unused = receiver.take(request.entries());
         }
         requireMember(node);
