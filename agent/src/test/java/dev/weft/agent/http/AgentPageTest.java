@@ -94,7 +94,7 @@ class AgentPageTest extends PageInBrowser {
         show(mesh, Map.of());
         open("");
 
-        assertThat(browser.text("#members tr:nth-child(1):has(td)")).contains("this machine · admin", "node1.weft");
+        assertThat(browser.text("#members tr:nth-child(1):has(td)")).contains("this machine · owner", "node1.weft");
         assertThat(browser.text("#members tr:nth-child(2)")).contains("node2.weft", "7.1.0", "Not enforced");
         assertThat(browser.text("#rules")).contains("Signed by node1", "allow node1 to node2 port 22");
         browser.run("navigator.clipboard.writeText = async (text) => { window.copied = text; }");
