@@ -154,7 +154,7 @@ class TrustLabTest {
                         .containsExactly(fork.entry()));
         assertThat(text(2, "weft", "status"))
                 .contains("node3 signed two entries number " + fork.entry() + " (")
-                .contains("let an admin who invited it run 'weft revoke node3', and let each machine join again");
+                .contains("let an admin who invited it run 'weft revoke node3', and let the machine join again");
         assertThat(text(3, "weft", "status")).contains("this machine signed two entries number " + fork.entry() + " (");
         assertThat(text(1, "weft", "members")).contains("alive (forked)");
         assertThat(text(1, "weft", "explain", "node3")).contains("one of 2 entries that it signed as number");
@@ -166,7 +166,7 @@ class TrustLabTest {
         LabTool.Outcome outcome = lab.attempt(2, List.of("weft", "revoke", "node3"));
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.errors())
-                .contains("only be revoked by whoever invited it")
+                .contains("only be revoked by an owner, or by whoever invited it")
                 .contains("node1");
     }
 
