@@ -102,8 +102,10 @@ class LostMachineLabTest {
                     2,
                     "node1 and node4 are dead",
                     () -> Objects.equals(network.status(2).members().get("dead"), 2L));
-            assertThat(network.weft(2, "revoke", "--dead-for", "1s", "--dry-run"))
-                    .contains("Would revoke", "node4");
+            network.await(2, "node4 has been dead for a second", () -> {
+                String preview = network.weft(2, "revoke", "--dead-for", "1s", "--dry-run");
+                return preview.contains("Would revoke") && preview.contains("node4");
+            });
             network.weft(2, "revoke", "node4");
             String replacement = token(network.weft(2, "invite", "--replace", "node1", "--owner"));
             awaitMesh(network, 2, 3);
