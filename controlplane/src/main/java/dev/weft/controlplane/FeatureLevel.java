@@ -10,7 +10,7 @@ public final class FeatureLevel {
     /** Versions 0.1 and 0.2, which announce no level. */
     public static final int UNANNOUNCED = 2;
 
-    /** From this level on, an agent follows roles, replacements and recoveries. */
+    /** From this level on, an agent follows roles, replacements, recoveries and {@link Facts}. */
     public static final int OWNERS = 3;
 
     /** The level of this version. */

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decisions of owners and of the recovery key. Each call completes with the ledger's view once the decision is
- * stored durably, or fails with {@link ControlPlaneException}.
+ * Facts, and the decisions of owners and of the recovery key. Each call completes with the ledger's view once the
+ * decision is stored durably, or fails with {@link ControlPlaneException}.
  */
 public interface Governance {
     /** Promotes or demotes a member. What a demoted member has decided so far stays in force. */
@@ -29,6 +29,9 @@ public interface Governance {
      * @param dryRun whether to return the resulting view without signing anything
      */
     CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun);
+
+    /** States a fact, or removes it if the value is null. Signs nothing if that changes nothing. */
+    <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value);
 
     /** Like {@link ControlPlane#signRules}, but an owner's rules bind only it and those who joined through it. */
     CompletableFuture<View> signOwnRules(String text, long trialMillis);

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param rules the signed access rules: each author's newest permanent rules (on each branch, if its feed has forked),
  *     followed by any later trials
  * @param owners who governs the network
+ * @param facts what members and owners have stated, such as routes
  */
 public record View(
         NetworkId network,
@@ -26,7 +27,8 @@ public record View(
         Ipv6Range ipv6Range,
         List<Member> members,
         List<SignedRules> rules,
-        Owners owners) {
+        Owners owners,
+        Facts facts) {
     public View {
         members = List.copyOf(members);
         rules = List.copyOf(rules);
@@ -40,7 +42,7 @@ public record View(
             Ipv6Range ipv6Range,
             List<Member> members,
             List<SignedRules> rules) {
-        this(network, networkName, ipv4Range, ipv6Range, members, rules, Owners.UNKNOWN);
+        this(network, networkName, ipv4Range, ipv6Range, members, rules, Owners.UNKNOWN, Facts.NONE);
     }
 
     /** Creates a view without access rules. */
@@ -50,7 +52,7 @@ public record View(
 
     /** Returns a copy with different members or member statuses. */
     public View withMembers(List<Member> others) {
-        return new View(network, networkName, ipv4Range, ipv6Range, others, rules, owners);
+        return new View(network, networkName, ipv4Range, ipv6Range, others, rules, owners, facts);
     }
 
     public Optional<Member> member(NodeId id) {

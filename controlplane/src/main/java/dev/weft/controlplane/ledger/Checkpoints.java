@@ -31,8 +31,8 @@ public final class Checkpoints {
     /**
      * The checkpoint that the author would write now. It keeps the author's newest announcement; accusations that
      * determine a member's state; invites that are valid, recently expired or used; revocations and withdrawals; access
-     * rules in force; and entries unknown to this version. A cloned author has two entries with the same number, which
-     * is listed once.
+     * rules and facts in force; and entries unknown to this version. A cloned author has two entries with the same
+     * number, which is listed once.
      *
      * @return empty if more entries matter than one checkpoint can list: see {@link #parts}
      */
@@ -72,12 +72,15 @@ public final class Checkpoints {
                 .map(record -> record.incarnation().sequence())
                 .orElse(0L);
         Set<Long> rules = ledger.mattersOfRules(author, wallMillis);
+        Set<Long> facts = ledger.facts().mattering(author, wallMillis);
         for (Entry entry : ledger.feeds().countingAfterCheckpoint(author)) {
             long number = entry.sequence();
             boolean isNamed = !kept.isEmpty() && kept.get(kept.size() - 1) == number;
             boolean matters = entry.kind() == EventCodec.ACCESS_RULES
                     ? rules.contains(number)
-                    : matters(ledger, entry, newestSelf, wallMillis);
+                    : entry.kind() == EventCodec.STATED
+                            ? facts.contains(number)
+                            : matters(ledger, entry, newestSelf, wallMillis);
             if (number > 1 && !isNamed && matters) {
                 kept.add(number);
             }

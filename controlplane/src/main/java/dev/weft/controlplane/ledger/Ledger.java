@@ -48,6 +48,7 @@ public final class Ledger {
     private final Records records;
     private final Inspection inspection;
     private final PublishedRules publishedRules;
+    private final PublishedFacts facts;
     private final UnplacedEntries unplacedEntries = new UnplacedEntries();
     private List<Entry> proofs = new ArrayList<>();
     private final DroppedFeeds droppedFeeds = new DroppedFeeds();
@@ -75,6 +76,7 @@ public final class Ledger {
         this.additions = new RebuildPolicy(feeds, records);
         this.inspection = new Inspection(network, crypto, self, feeds, records, trust);
         this.publishedRules = new PublishedRules(feeds, trust);
+        this.facts = new PublishedFacts(feeds, trust, records);
     }
 
     private boolean wasPromoted(NodeId node) {
@@ -127,6 +129,7 @@ public final class Ledger {
             if (isKnown && !feeds.holds(entry) && !recoveryKeys().isRival(entry) && entry.hasValidSignature(crypto)) {
                 feeds.restore(entry);
                 publishedRules.taken(entry);
+                facts.taken(entry);
                 boolean unused = trust.taken(entry, EventCodec.decode(entry));
                 any = true;
             }
@@ -146,6 +149,7 @@ public final class Ledger {
         boolean wasSettled = feeds.isSettled(author);
         feeds.add(entry);
         publishedRules.taken(entry);
+        facts.taken(entry);
         Event event = EventCodec.decode(entry);
         // Entries that counted only while those named by the cut were missing no longer count.
         boolean takesBack = feeds.isSettled(author) != wasSettled || additions.isTooLate(entry, event);
@@ -223,6 +227,10 @@ public final class Ledger {
         return publishedRules.asNetworkRules(author, text);
     }
 
+    public PublishedFacts facts() {
+        return facts;
+    }
+
     Trust trust() {
         return trust;
     }
@@ -273,6 +281,7 @@ public final class Ledger {
             droppedFeeds.add(node, feeds.heldSequence(node));
             feeds.forget(node);
             publishedRules.rebuilt();
+            facts.rebuilt();
         }
         return !changed.isEmpty();
     }
@@ -281,6 +290,7 @@ public final class Ledger {
         rebuilds++;
         records.rebuild();
         publishedRules.rebuilt();
+        facts.rebuilt();
     }
 
     /** The times of the entries that count. */

@@ -48,7 +48,8 @@ final class Views {
                                 ledger.times()))
                         .toList()),
                 ledger.rules().stream().map(replacements::inRules).toList(),
-                owners(ledger, replacements));
+                owners(ledger, replacements),
+                ledger.facts().all());
     }
 
     private static Owners owners(Ledger ledger, Replacements replacements) {

@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.Governance.Loss;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -45,6 +46,11 @@ record CoreGovernance(NodeCore core, Loop loop) implements Governance {
     @Override
     public CompletableFuture<View> signOwnRules(String text, long trialMillis) {
         return decide(now -> core.signOwnRules(text, trialMillis, now));
+    }
+
+    @Override
+    public <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value) {
+        return decide(now -> core.facts(now).state(topic, key, value));
     }
 
     private CompletableFuture<View> decide(Consumer<Moment> decision) {

@@ -77,6 +77,7 @@ public final class EntryText {
                 yield "accepted " + names.apply(met.guest()) + " for the invite " + Invite.nameOf(met.inviteKey())
                         + inPlaceOf(met.replaces());
             }
+            case STATED -> FactCodec.describe((Event.Stated) event);
             case UNKNOWN -> "wrote an entry that this version cannot read";
         };
     }

@@ -10,7 +10,10 @@ import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -343,6 +346,41 @@ public sealed interface Event {
         @Override
         public EventType type() {
             return EventType.TERMS_MET;
+        }
+    }
+
+    /**
+     * States a fact, or removes it. See {@code Topic}. All texts are printable ASCII.
+     *
+     * @param byOwners whether it is one of the facts that the owners share, which counts only if its author is an owner
+     * @param version higher than that of every statement about this key that the author knew
+     * @param fields empty to remove the fact
+     */
+    record Stated(String topic, boolean byOwners, String key, long version, SortedMap<String, String> fields)
+            implements Event {
+        public static final long MAX_VERSION = 1L << 48;
+        static final int MAX_FIELDS = 16;
+        /** Of all texts together, so that the entry fits into a datagram. */
+        static final int MAX_CHARACTERS = 720;
+
+        public Stated {
+            String all = topic + key + String.join("", fields.keySet()) + String.join("", fields.values());
+            if (all.length() > MAX_CHARACTERS
+                    || fields.size() > MAX_FIELDS
+                    || all.chars().anyMatch(c -> c < ' ' || c > '~')) {
+                throw new IllegalArgumentException("a fact holds at most " + MAX_FIELDS + " fields and "
+                        + MAX_CHARACTERS + " characters of printable ASCII");
+            }
+            fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
+        }
+
+        public boolean isRemoval() {
+            return fields.isEmpty();
+        }
+
+        @Override
+        public EventType type() {
+            return EventType.STATED;
         }
     }
 

@@ -57,6 +57,8 @@ public final class EventCodec {
     static final int INVITE_TERMS = 16;
     public static final int TERMS_MET = 17;
 
+    public static final int STATED = 30;
+
     private EventCodec() {}
 
     /** The kind stored in the entry. */
@@ -93,6 +95,7 @@ public final class EventCodec {
             case ACCESS_RULES -> encodeAccessRules(writer, (AccessRules) event);
             case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET ->
                 GovernanceCodec.encode(writer, event);
+            case STATED -> FactCodec.encode(writer, (Event.Stated) event);
             case UNKNOWN -> throw new IllegalArgumentException("an unknown event has no body of ours");
         }
     }
@@ -142,6 +145,7 @@ public final class EventCodec {
             case ACCESS_RULES -> decodeAccessRules(reader);
             case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET ->
                 GovernanceCodec.decode(kind, reader);
+            case STATED -> FactCodec.decode(reader);
             case UNKNOWN -> throw new MalformedException("kind " + kind);
         };
     }

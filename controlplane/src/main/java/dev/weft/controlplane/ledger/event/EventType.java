@@ -21,6 +21,7 @@ public enum EventType {
     RECOVERY_BEGUN(EventCodec.RECOVERY_BEGUN, "recovery-begun"),
     INVITE_TERMS(EventCodec.INVITE_TERMS, "invite-terms"),
     TERMS_MET(EventCodec.TERMS_MET, "terms-met"),
+    STATED(EventCodec.STATED, "stated"),
     /** Any other kind, or an unreadable body. */
     UNKNOWN(-1, "unknown");
 

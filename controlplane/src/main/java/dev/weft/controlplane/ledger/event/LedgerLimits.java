@@ -34,5 +34,11 @@ public final class LedgerLimits {
     /** Maximum entries that a node writes per hour. */
     public static final int MAX_ENTRIES_PER_HOUR = 10_000;
 
+    /** The facts that one member states about itself; further ones are ignored. */
+    public static final int MAX_OWN_FACTS = 64;
+
+    /** The facts that the owners share; no owner signs a further one. */
+    public static final int MAX_OWNERS_FACTS = 1_000;
+
     private LedgerLimits() {}
 }

@@ -107,7 +107,7 @@ public final class Rights {
      * The hashes of the node's decisions that are in force and need more than this role. They are named one by one,
      * because a demoted key could sign others under old numbers.
      *
-     * @param rules the numbers of its entries that hold the network's rules
+     * @param rules the numbers of its entries that hold the network's rules or facts
      */
     public List<Long> toUphold(NodeId node, Role role, Set<Long> rules) {
         if (role == Role.OWNER) {

@@ -75,7 +75,9 @@ public final class OwnerDecisions {
         if (ledger.view().member(target).map(ledger.view().owners()::roleOf).orElseThrow() == role) {
             return;
         }
-        List<Long> upheld = ledger.rights().toUphold(target, role, ledger.networkRulesBy(target));
+        Set<Long> signed = new HashSet<>(ledger.networkRulesBy(target));
+        signed.addAll(ledger.facts().mattering(target, Long.MAX_VALUE));
+        List<Long> upheld = ledger.rights().toUphold(target, role, signed);
         if (upheld.size() > RoleSet.MAX_UPHELD) {
             throw new ControlPlaneException(record.name() + " has " + upheld.size() + " decisions and invites in force,"
                     + " and a demotion can uphold " + RoleSet.MAX_UPHELD + ": 'weft invite --replace " + record.name()

@@ -18,6 +18,7 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.RecoveryPlan;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.Left;
+import dev.weft.controlplane.nodeplane.admission.FactWriter;
 import dev.weft.controlplane.nodeplane.admission.LeaveAnnouncement;
 import dev.weft.controlplane.nodeplane.admission.OwnerDecisions;
 import dev.weft.controlplane.nodeplane.reach.Reachability;
@@ -265,6 +266,13 @@ public final class NodeCore {
         clock.set(at);
         parts.standing.require(phase == Phase.RUNNING, "it cannot decide anything");
         return parts.ownerDecisions;
+    }
+
+    /** For one statement. */
+    public FactWriter facts(Moment at) {
+        clock.set(at);
+        parts.standing.require(phase == Phase.RUNNING, "it cannot state anything");
+        return new FactWriter(self, ledger, intake);
     }
 
     /** See {@link Governance#recover}. */

@@ -36,7 +36,8 @@ public final class EntryIntake {
             EventCodec.ROLE_SET,
             EventCodec.RECOVERY_KEY,
             EventCodec.RECOVERY_BEGUN,
-            EventCodec.TERMS_MET);
+            EventCodec.TERMS_MET,
+            EventCodec.STATED);
 
     private final CoreClock clock;
     private final Ledger ledger;

@@ -1,0 +1,34 @@
+package dev.weft.controlplane;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The facts in force: those of the owners, and those of members that have neither left nor been revoked.
+ *
+ * @param shelves the fields of each fact, ordered by key and then by author
+ */
+public record Facts(Map<Shelf, List<Fact<Map<String, String>>>> shelves) {
+    public static final Facts NONE = new Facts(Map.of());
+
+    /** Keeps what a member states apart from what the owners decide, even under the same name. */
+    public record Shelf(String topic, boolean byOwners) {}
+
+    public Facts {
+        shelves = Map.copyOf(shelves);
+    }
+
+    /** The facts of a topic. Anybody can sign nonsense, so those that cannot be read are left out. */
+    public <T> List<Fact<T>> of(Topic<T> topic) {
+        List<Fact<T>> facts = new ArrayList<>();
+        for (var fact : shelves.getOrDefault(new Shelf(topic.name(), topic.byOwners()), List.of())) {
+            try {
+                facts.add(new Fact<>(fact.key(), topic.reader().apply(fact.key(), fact.value()), fact.entry()));
+            } catch (IllegalArgumentException e) {
+                // Left out, so that it has no effect.
+            }
+        }
+        return facts;
+    }
+}

@@ -1,0 +1,187 @@
+package dev.weft.controlplane.ledger;
+
+import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.Facts;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.feed.HybridTime;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.ledger.trust.Trust;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which of the statements that count is in force for each key. Depends only on the entries that count. */
+public final class PublishedFacts {
+    /** An owner keeps a removal this long, for nodes that were offline and still hold what it removed. */
+    private static final long REMOVAL_KEPT_MILLIS = Duration.ofDays(30).toMillis();
+
+    /** Of two statements made without knowledge of each other, a removal wins. */
+    private static final Comparator<Statement> ORDER = Comparator.comparingLong(
+                    (Statement statement) -> statement.stated().version())
+            .thenComparing(statement -> statement.stated().isRemoval())
+            .thenComparingLong(statement -> statement.entry().time())
+            .thenComparingLong(statement -> statement.entry().shortHash());
+
+    private final FeedSet feeds;
+    private final Trust trust;
+    private final Records records;
+    private final Set<NodeId> authors = new HashSet<>();
+    private final Map<NodeId, List<Statement>> byAuthor = new HashMap<>();
+    private @Nullable Facts facts;
+
+    private record Statement(Entry entry, Stated stated) {
+        Slot slot() {
+            return new Slot(stated.topic(), stated.key(), stated.byOwners() ? null : entry.author());
+        }
+    }
+
+    /** @param member null for the facts that the owners share */
+    private record Slot(String topic, String key, @Nullable NodeId member) {}
+
+    PublishedFacts(FeedSet feeds, Trust trust, Records records) {
+        this.feeds = feeds;
+        this.trust = trust;
+        this.records = records;
+    }
+
+    /** Called when an entry is accepted. */
+    void taken(Entry entry) {
+        int kind = entry.kind();
+        if (kind == EventCodec.STATED) {
+            authors.add(entry.author());
+        }
+        if (authors.contains(entry.author())
+                && (kind == EventCodec.STATED
+                        || kind == EventCodec.CHECKPOINT
+                        || kind == EventCodec.LEFT
+                        || feeds.forkedAt(entry.author()).isPresent())) {
+            byAuthor.remove(entry.author());
+            facts = null;
+        }
+    }
+
+    /** Called when the set of entries that count has changed. */
+    void rebuilt() {
+        authors.removeIf(author -> feeds.first(author).isEmpty());
+        byAuthor.clear();
+        facts = null;
+    }
+
+    Facts all() {
+        Facts current = facts;
+        if (current == null) {
+            current = new Facts(winners().stream()
+                    .filter(winner -> !winner.stated().isRemoval())
+                    .filter(winner -> winner.stated().byOwners()
+                            || isMember(winner.entry().author()))
+                    .sorted(Comparator.comparing(
+                                    (Statement winner) -> winner.stated().key())
+                            .thenComparing(winner -> winner.entry().author()))
+                    .collect(Collectors.groupingBy(
+                            winner -> new Facts.Shelf(
+                                    winner.stated().topic(), winner.stated().byOwners()),
+                            Collectors.mapping(PublishedFacts::fact, Collectors.toUnmodifiableList()))));
+            facts = current;
+        }
+        return current;
+    }
+
+    private static Fact<Map<String, String>> fact(Statement statement) {
+        return new Fact<>(
+                statement.stated().key(),
+                statement.stated().fields(),
+                statement.entry().ref());
+    }
+
+    private boolean isMember(NodeId node) {
+        return records.of(node)
+                .filter(record -> !record.hasLeft() && record.status() != MemberStatus.REVOKED)
+                .isPresent();
+    }
+
+    /** The version with which this author supersedes every statement about the key. */
+    public long nextVersion(NodeId author, String topic, boolean byOwners, String key) {
+        Slot slot = new Slot(topic, key, byOwners ? null : author);
+        long latest = statements()
+                .filter(statement -> statement.slot().equals(slot))
+                .mapToLong(statement -> statement.stated().version())
+                .max()
+                .orElse(0);
+        return Math.min(Stated.MAX_VERSION, latest + 1);
+    }
+
+    /** The numbers of the author's entries that a checkpoint must keep, and that its demotion upholds. */
+    public Set<Long> mattering(NodeId author, long wallMillis) {
+        if (!authors.contains(author)) {
+            return Set.of();
+        }
+        Set<Slot> contested = statements()
+                .filter(statement -> !statement.entry().author().equals(author))
+                .filter(statement -> !statement.stated().isRemoval())
+                .map(Statement::slot)
+                .collect(Collectors.toSet());
+        return winners().stream()
+                .filter(winner -> winner.entry().author().equals(author))
+                .filter(winner -> !winner.stated().isRemoval()
+                        || contested.contains(winner.slot())
+                        || (winner.stated().byOwners()
+                                && HybridTime.wallMillis(winner.entry().time()) + REMOVAL_KEPT_MILLIS > wallMillis))
+                .map(winner -> winner.entry().sequence())
+                .collect(Collectors.toSet());
+    }
+
+    private List<Statement> winners() {
+        return newest(statements());
+    }
+
+    private static List<Statement> newest(Stream<Statement> statements) {
+        Map<Slot, Statement> newest = new HashMap<>();
+        statements.forEach(statement ->
+                newest.merge(statement.slot(), statement, (one, other) -> Collections.max(List.of(one, other), ORDER)));
+        return new ArrayList<>(newest.values());
+    }
+
+    private Stream<Statement> statements() {
+        return authors.stream().flatMap(author -> byAuthor.computeIfAbsent(author, this::read).stream());
+    }
+
+    /** The author's newest statement for each key. Beyond the limit, the older facts stand. */
+    private List<Statement> read(NodeId author) {
+        List<Statement> valid = new ArrayList<>();
+        for (Entry entry : feeds.counting(author)) {
+            if (entry.kind() == EventCodec.STATED
+                    && EventCodec.decode(entry) instanceof Stated stated
+                    && (!stated.byOwners() || trust.rights().isByOwner(entry))) {
+                valid.add(new Statement(entry, stated));
+            }
+        }
+        List<Statement> newest = newest(valid.stream());
+        newest.sort(Comparator.comparingLong(
+                        (Statement statement) -> statement.entry().sequence())
+                .thenComparing(ORDER));
+        List<Statement> standing = new ArrayList<>();
+        int own = 0;
+        for (Statement statement : newest) {
+            if (statement.stated().byOwners()
+                    || statement.stated().isRemoval()
+                    || ++own <= LedgerLimits.MAX_OWN_FACTS) {
+                standing.add(statement);
+            }
+        }
+        return standing;
+    }
+}

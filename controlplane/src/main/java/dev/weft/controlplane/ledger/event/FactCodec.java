@@ -1,0 +1,49 @@
+package dev.weft.controlplane.ledger.event;
+
+import dev.weft.controlplane.encoding.CborReader;
+import dev.weft.controlplane.encoding.CborWriter;
+import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.ledger.event.Event.Stated;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The body and the description of an entry that states a fact. */
+final class FactCodec {
+    private FactCodec() {}
+
+    static void encode(CborWriter writer, Stated stated) {
+        writer.array(5)
+                .text(stated.topic())
+                .bool(stated.byOwners())
+                .text(stated.key())
+                .number(stated.version())
+                .array(2 * stated.fields().size());
+        stated.fields().forEach((name, value) -> writer.text(name).text(value));
+        writer.end().end();
+    }
+
+    static Stated decode(CborReader reader) throws MalformedException {
+        reader.array(5);
+        String topic = reader.text(Stated.MAX_CHARACTERS);
+        boolean byOwners = reader.bool();
+        String key = reader.text(Stated.MAX_CHARACTERS);
+        long version = reader.number(1, Stated.MAX_VERSION);
+        SortedMap<String, String> fields = new TreeMap<>();
+        for (int pairs = reader.array(0, 2 * Stated.MAX_FIELDS) / 2; pairs > 0; pairs--) {
+            fields.put(reader.text(Stated.MAX_CHARACTERS), reader.text(Stated.MAX_CHARACTERS));
+        }
+        reader.end();
+        reader.end();
+        return new Stated(topic, byOwners, key, version, fields);
+    }
+
+    static String describe(Stated stated) {
+        String subject = stated.topic() + " " + stated.key();
+        return stated.isRemoval()
+                ? "withdrew " + subject
+                : stated.fields().entrySet().stream()
+                        .map(field -> field.getKey() + " " + field.getValue())
+                        .collect(Collectors.joining(", ", "stated " + subject + " (", ")"));
+    }
+}
