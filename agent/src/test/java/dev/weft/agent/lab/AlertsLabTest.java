@@ -3,7 +3,6 @@ package dev.weft.agent.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.json.InviteJson;
-import dev.weft.agent.lab.process.LabException;
 import dev.weft.agent.lab.process.LabFolder;
 import dev.weft.agent.lab.process.LabTool;
 import dev.weft.agent.lab.process.Launcher;
@@ -174,7 +173,7 @@ class AlertsLabTest {
         Path members = FOLDER.node("node2").config().resolve("members");
         String exported = run(1, "weft", "export");
         Files.writeString(members, exported.substring(0, exported.length() / 2));
-        startInItsTime(2);
+        lab.start(List.of(2));
         return () -> {
             lab.end(List.of(2), false);
             run(2, "umount", jar);
@@ -183,18 +182,6 @@ class AlertsLabTest {
             write(members, exported);
             lab.start(List.of(2));
         };
-    }
-
-    /**
-     * Each look at the clock costs more there, and a start looks often: the lab may give up waiting, but the agent goes
-     * on.
-     */
-    private static void startInItsTime(int node) {
-        try {
-            lab.start(List.of(node));
-        } catch (LabException e) {
-            Figures.tell("node" + node + " starts slowly with its own clock");
-        }
     }
 
     private static void write(Path file, String text) {
@@ -226,10 +213,11 @@ class AlertsLabTest {
         // LD_PRELOAD cannot name a path that has a blank in it.
         run(2, "cp", fakeClock().orElseThrow().toString(), "/run/libfaketime.so");
         Path wrapper = FOLDER.node("node2").run().resolve("java");
+        // The library's "monotonic fix" ends every timed wait of a JVM at once, so that all its threads spin.
         Files.writeString(
                 wrapper,
                 "#!/bin/sh\nLD_PRELOAD=/run/libfaketime.so FAKETIME=+30s DONT_FAKE_MONOTONIC=1"
-                        + " exec /run/jdk/bin/java \"$@\"\n");
+                        + " FAKETIME_FORCE_MONOTONIC_FIX=0 exec /run/jdk/bin/java \"$@\"\n");
         Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
         return "/run/java";
     }
