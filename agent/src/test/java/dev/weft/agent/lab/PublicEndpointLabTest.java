@@ -74,6 +74,12 @@ class PublicEndpointLabTest {
     void aNameIsLookedUpAgainWhenTheFounderGetsAnotherAddress() {
         ForwardedLab lab = up("named", 4000);
         lab.nat.run(LAPTOP, "sh", "-ec", "echo 'hosts: files' >/etc/nsswitch.conf");
+        // No probe inside the tunnel is ever answered, as when the address changes before the first one is.
+        lab.nat.feed(LAPTOP, """
+                table inet probes {
+                  chain in { type filter hook input priority 0; iifname "wg0" udp dport 51821 drop; }
+                }
+                """, "nft", "-f", "-");
         lab.weft(FOUNDER, "init", "--endpoint", "Home.test:4000");
         lab.nat.lab.start(List.of(FOUNDER));
         LabTool.Outcome invite = lab.weft(FOUNDER, "invite");

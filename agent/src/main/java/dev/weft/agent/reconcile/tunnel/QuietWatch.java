@@ -1,8 +1,8 @@
 package dev.weft.agent.reconcile.tunnel;
 
 import dev.weft.agent.wireguard.PeerState;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +20,12 @@ public final class QuietWatch {
 
     /** A tunnel counts as dead only after this much silence; roughly the time its probes take. */
     static final long DEAD_MILLIS = 4_000;
+
+    /**
+     * WireGuard answers any data with a keepalive after 10 s, and without one tries handshakes after 15 and 20 s. So a
+     * tunnel that has been silent for this long is dead, whatever a firewall does to the probes inside it.
+     */
+    static final long OVERDUE_MILLIS = 21_000;
 
     /** The size of a keepalive, which needs no reply. */
     static final long KEEPALIVE_BYTES = 32;
@@ -39,8 +45,15 @@ public final class QuietWatch {
      *
      * @param heardMillis when it was last heard from, or when watching began
      * @param askedMillis when the unanswered traffic began; {@link #NEVER} if there is none
+     * @param noticedMillis when that traffic was first seen, which is much later if the agent stood still
      */
-    private record Seen(long receivedBytes, long sentBytes, long atMillis, long heardMillis, long askedMillis) {}
+    private record Seen(
+            long receivedBytes,
+            long sentBytes,
+            long atMillis,
+            long heardMillis,
+            long askedMillis,
+            long noticedMillis) {}
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -51,7 +64,7 @@ public final class QuietWatch {
         seen.keySet().retainAll(peers.keySet());
         peers.forEach((key, peer) -> seen.merge(
                 key,
-                new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, nowMillis, NEVER),
+                new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, nowMillis, NEVER, NEVER),
                 (before, first) -> next(before, peer, nowMillis)));
     }
 
@@ -60,11 +73,12 @@ public final class QuietWatch {
         long sent = peer.sentBytes() - before.sentBytes;
         boolean wasAddedAgain = received < 0 || sent < 0;
         if (wasAddedAgain || (received > 0 && !isOnlyInitiations(received))) {
-            return new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, nowMillis, NEVER);
+            return new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, nowMillis, NEVER, NEVER);
         }
         boolean asks = sent > keepaliveBytes(peer, nowMillis - before.atMillis);
         long asked = asks ? Math.min(before.askedMillis, before.atMillis) : before.askedMillis;
-        return new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, before.heardMillis, asked);
+        long noticed = asks ? Math.min(before.noticedMillis, nowMillis) : before.noticedMillis;
+        return new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, before.heardMillis, asked, noticed);
     }
 
     static boolean isOnlyInitiations(long bytes) {
@@ -99,20 +113,28 @@ public final class QuietWatch {
 
     /**
      * Peers whose session is dead although the member is alive: the member has stopped answering probes inside the
-     * tunnel, and WireGuard has received nothing else from it.
+     * tunnel, and WireGuard has received nothing else from it. A tunnel that broke before its first probe was answered
+     * is found later, when WireGuard's own reply is overdue.
      */
     public SortedSet<PublicKey32> dead(
             Snapshot snapshot, SortedMap<PublicKey32, PeerState> peers, long nowSeconds, long nowMillis) {
         SortedSet<PublicKey32> dead = new TreeSet<>();
-        for (NodeId silent : snapshot.reach().silent()) {
-            snapshot.view()
-                    .member(silent)
-                    .filter(member -> member.status().isUndoubted())
-                    .map(member -> peers.get(member.wireguardKey()))
-                    .filter(peer -> peer.hasSession(nowSeconds) && isMute(peer.key(), nowMillis))
-                    .ifPresent(peer -> dead.add(peer.key()));
+        for (Member member : snapshot.view().members()) {
+            PeerState peer = peers.get(member.wireguardKey());
+            if (peer == null || !member.status().isUndoubted() || !peer.hasSession(nowSeconds)) {
+                continue;
+            }
+            boolean isSilent = snapshot.reach().silent().contains(member.id()) && isMute(peer.key(), nowMillis);
+            if (isSilent || isOverdue(peer.key(), nowMillis)) {
+                dead.add(peer.key());
+            }
         }
         return dead;
+    }
+
+    private boolean isOverdue(PublicKey32 key, long nowMillis) {
+        Seen peer = seen.get(key);
+        return peer != null && peer.noticedMillis != NEVER && nowMillis - peer.noticedMillis >= OVERDUE_MILLIS;
     }
 
     private boolean isMute(PublicKey32 key, long nowMillis) {

@@ -91,6 +91,28 @@ class QuietWatchTest {
                 .containsExactly(Worlds.key(2));
     }
 
+    @Test
+    void aTunnelThatNeverAnsweredAProbeIsDeadOnceWireGuardItselfOwesAnAnswer() {
+        look(1_000, 1_000, 0);
+        look(1_000, 1_000 + PING, 1_500);
+        long overdue = 1_500 + QuietWatch.OVERDUE_MILLIS;
+        assertThat(dead(overdue - 1, MemberStatus.ALIVE, Set.of())).isEmpty();
+        assertThat(dead(overdue, MemberStatus.ALIVE, Set.of())).containsExactly(Worlds.key(2));
+        assertThat(dead(overdue, MemberStatus.SUSPECT, Set.of())).isEmpty();
+
+        look(1_000 + KEEPALIVE, 1_000 + 2 * PING, overdue);
+        assertThat(dead(2 * overdue, MemberStatus.ALIVE, Set.of()))
+                .as("a firewall there drops the probes, and WireGuard answers")
+                .isEmpty();
+    }
+
+    @Test
+    void aPauseOfThisAgentDoesNotCountAsWaitingForAnAnswer() {
+        look(1_000, 1_000, 0);
+        look(1_000, 1_000 + 100 * PING, 60_000);
+        assertThat(dead(60_000, MemberStatus.ALIVE, Set.of())).isEmpty();
+    }
+
     private void look(long receivedBytes, long sentBytes, long nowMillis) {
         peers = new TreeMap<>();
         peers.put(
