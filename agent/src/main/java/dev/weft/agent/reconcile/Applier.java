@@ -2,7 +2,6 @@ package dev.weft.agent.reconcile;
 
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.reconcile.plan.DesiredPeer;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.agent.reconcile.plan.Plan;
@@ -10,6 +9,7 @@ import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardSet;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,12 +2,12 @@ package dev.weft.agent.reconcile;
 
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.reconcile.plan.AccessTable;
 import dev.weft.agent.wireguard.WireGuardDump;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.Collection;
 import java.util.List;

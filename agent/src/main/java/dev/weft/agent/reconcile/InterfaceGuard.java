@@ -2,7 +2,6 @@ package dev.weft.agent.reconcile;
 
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.RouteOverlap;
 import dev.weft.agent.reconcile.plan.Actual;
@@ -11,6 +10,7 @@ import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;

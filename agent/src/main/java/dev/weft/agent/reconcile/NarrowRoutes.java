@@ -2,12 +2,12 @@ package dev.weft.agent.reconcile;
 
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.reconcile.plan.Actual;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.HashMap;

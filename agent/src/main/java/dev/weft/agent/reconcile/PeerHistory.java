@@ -1,9 +1,9 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.reconcile.plan.Plan;
 import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.time.Instant;

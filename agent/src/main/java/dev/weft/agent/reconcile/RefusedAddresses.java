@@ -2,11 +2,11 @@ package dev.weft.agent.reconcile;
 
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.reconcile.plan.DesiredPeer;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;

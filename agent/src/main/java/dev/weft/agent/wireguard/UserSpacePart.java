@@ -1,7 +1,7 @@
 package dev.weft.agent.wireguard;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.HexFormat;

@@ -2,7 +2,7 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.network.IpPrefix;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

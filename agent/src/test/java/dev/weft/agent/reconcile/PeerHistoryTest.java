@@ -2,13 +2,13 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.reconcile.plan.DesiredPeer;
 import dev.weft.agent.reconcile.plan.Plan;
 import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.reconcile.plan.Actual;
 import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.reconcile.plan.DesiredPeer;
@@ -14,6 +13,7 @@ import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.agent.reconcile.tunnel.EndpointTries;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Optional;

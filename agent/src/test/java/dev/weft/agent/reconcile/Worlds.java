@@ -1,6 +1,5 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.reconcile.plan.Actual;
 import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.reconcile.plan.DesiredPeer;
@@ -15,6 +14,7 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NetworkId;

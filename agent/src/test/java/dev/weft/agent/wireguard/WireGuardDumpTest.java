@@ -2,8 +2,8 @@ package dev.weft.agent.wireguard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.Base64;
 import java.util.Random;

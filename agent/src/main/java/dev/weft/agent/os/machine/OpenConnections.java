@@ -1,9 +1,9 @@
 package dev.weft.agent.os.machine;
 
 import dev.weft.agent.os.CommandRunner;
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Service;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -2,13 +2,13 @@ package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.MachineException;
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.Rule;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.net.InetAddress;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.LibC;
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.os.network.LinkProperties;
 import dev.weft.agent.os.network.Rule;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;

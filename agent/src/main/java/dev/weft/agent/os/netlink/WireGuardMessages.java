@@ -1,10 +1,10 @@
 package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.LibC;
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,5 +1,6 @@
 package dev.weft.agent.os.network;
 
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.List;
 
 /**

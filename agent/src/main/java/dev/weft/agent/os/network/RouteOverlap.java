@@ -1,6 +1,7 @@
 package dev.weft.agent.os.network;
 
 import dev.weft.agent.os.MachineException;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.List;
 import java.util.Optional;
 

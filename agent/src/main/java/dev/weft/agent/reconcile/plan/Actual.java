@@ -1,10 +1,10 @@
 package dev.weft.agent.reconcile.plan;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardState;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.Collections;
 import java.util.List;

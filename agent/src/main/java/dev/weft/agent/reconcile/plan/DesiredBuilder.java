@@ -1,10 +1,10 @@
 package dev.weft.agent.reconcile.plan;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;

@@ -1,7 +1,7 @@
 package dev.weft.agent.reconcile.plan;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.os.network.Rule;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

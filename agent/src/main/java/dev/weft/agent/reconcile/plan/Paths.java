@@ -1,9 +1,9 @@
 package dev.weft.agent.reconcile.plan;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Reach;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import java.net.InetAddress;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package dev.weft.agent.reconcile.plan;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.weft.agent.reconcile.tunnel;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.reconcile.plan.DesiredPeer;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.Map;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package dev.weft.agent.os.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.CommandRunner;
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package dev.weft.agent.os.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.os.MachineException;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,7 @@ package dev.weft.agent.os.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

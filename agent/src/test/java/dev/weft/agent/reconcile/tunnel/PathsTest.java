@@ -2,7 +2,6 @@ package dev.weft.agent.reconcile.tunnel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.network.IpPrefix;
 import dev.weft.agent.reconcile.Worlds;
 import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.reconcile.plan.DesiredPeer;
@@ -16,6 +15,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;

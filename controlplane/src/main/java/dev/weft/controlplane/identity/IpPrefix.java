@@ -1,7 +1,5 @@
-package dev.weft.agent.os.network;
+package dev.weft.controlplane.identity;
 
-import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.identity.AddressBytes;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.Arrays;
@@ -27,7 +25,7 @@ public record IpPrefix(InetAddress address, int prefixLength) implements Compara
      */
     public static IpPrefix parse(String text) {
         int slash = text.indexOf('/');
-        InetAddress address = Endpoint.parseAddress(slash < 0 ? text : text.substring(0, slash));
+        InetAddress address = AddressText.parse(slash < 0 ? text : text.substring(0, slash));
         return slash < 0 ? host(address) : new IpPrefix(address, Integer.parseInt(text.substring(slash + 1)));
     }
 
@@ -52,6 +50,11 @@ public record IpPrefix(InetAddress address, int prefixLength) implements Compara
     /** Whether the address is in the range. */
     public boolean contains(InetAddress other) {
         return overlaps(host(other));
+    }
+
+    /** Whether the other range lies in this one. */
+    public boolean contains(IpPrefix other) {
+        return prefixLength <= other.prefixLength && overlaps(other);
     }
 
     /** Whether the two ranges share an address. */
