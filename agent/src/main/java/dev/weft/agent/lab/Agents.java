@@ -158,7 +158,7 @@ public final class Agents {
     }
 
     /** Creates an invite and returns its token, which is secret. */
-    String invite(LabState.Node node, int uses) {
+    public String invite(LabState.Node node, int uses) {
         return client(node)
                 .post("/v1/invites", new InviteRequestJson(INVITE_LIMIT.toSeconds(), uses, false), InviteJson.class)
                 .token();

@@ -4,6 +4,7 @@ import dev.weft.agent.lab.network.Faults;
 import dev.weft.agent.lab.network.LabState;
 import dev.weft.agent.lab.network.Namespaces;
 import dev.weft.agent.lab.network.UnderlayNetwork;
+import dev.weft.agent.lab.network.Uplink;
 import dev.weft.agent.lab.process.LabException;
 import dev.weft.agent.lab.process.LabFolder;
 import dev.weft.agent.lab.process.LabTool;
@@ -201,16 +202,40 @@ public final class Lab {
     public void breakUp(UnaryOperator<Faults> wanted) {
         change("", () -> {
             LabState state = state();
-            ProcessMark switchHost = state.switchHost();
-            if (switchHost == null) {
-                throw new LabException("the lab has no bridge; 'weft lab down' and 'weft lab up' make a new lab");
-            }
             Faults faults = wanted.apply(state.faults());
-            new UnderlayNetwork(switchHost).apply(state.faults(), faults);
+            underlay().apply(state.faults(), faults);
             String sentence = faults.sentence();
             LabActionLog.add(folder, sentence.isEmpty() ? "All network faults are cleared" : sentence);
             store.save(state.with(faults));
         });
+    }
+
+    /** Connects a node to the bridge in another way, as if it were carried to another place. Its faults stay. */
+    public void connect(int number, Uplink uplink) {
+        if (number == LabState.COORDINATOR) {
+            throw LabException.wrongUsage("the coordinator keeps its public address, at which the nodes look for it");
+        }
+        change(uplink.sentence(LabState.nameOf(number)), () -> {
+            UnderlayNetwork underlay = underlay();
+            ProcessMark host = host(node(number));
+            underlay.unplug(node(number), host);
+            List<ProcessMark> routers = Stream.generate(() -> Namespaces.startNetworkHost(folder))
+                    .limit(uplink.routers())
+                    .toList();
+            record(number, node -> node.withUplink(uplink, routers));
+            underlay.plugIn(node(number), host);
+            // The delay was set on the old cable.
+            Faults faults = state().faults();
+            underlay.apply(faults.withDelay(List.of(number), 0), faults);
+        });
+    }
+
+    private UnderlayNetwork underlay() {
+        ProcessMark switchHost = state().switchHost();
+        if (switchHost == null) {
+            throw new LabException("the lab has no bridge; 'weft lab down' and 'weft lab up' make a new lab");
+        }
+        return new UnderlayNetwork(switchHost);
     }
 
     /** Replaces this process with the command, run in a node on this terminal. Returns only on failure. */

@@ -2,6 +2,7 @@ package dev.weft.agent.lab;
 
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.lab.network.LabState;
+import dev.weft.agent.lab.network.Uplink;
 import dev.weft.agent.lab.process.ProcessMark;
 import dev.weft.agent.lab.process.ProcessTable;
 import java.util.List;
@@ -21,6 +22,7 @@ public record LabReport(String name, String folder, String faults, List<NodeRepo
      *
      * @param name {@code node1}, …, or {@code coordinator}
      * @param address in the underlay
+     * @param uplink how it is connected, as {@code weft lab nat} names it
      * @param agent {@code running}, {@code ended} or {@code left}
      * @param agentPid null when the agent does not run
      * @param chat {@code running} or {@code ended}; null in a lab without chats
@@ -32,6 +34,7 @@ public record LabReport(String name, String folder, String faults, List<NodeRepo
     public record NodeReport(
             String name,
             String address,
+            Uplink uplink,
             String agent,
             @Nullable Long agentPid,
             @Nullable String chat,
@@ -62,7 +65,8 @@ public record LabReport(String name, String folder, String faults, List<NodeRepo
         MemberJson self = members.stream().filter(MemberJson::self).findFirst().orElse(null);
         return new NodeReport(
                 node.name(),
-                node.address(),
+                node.uplink() == Uplink.IPV6_ONLY ? node.ipv6Address() : node.address(),
+                node.uplink(),
                 running ? "running" : node.left() ? "left" : "ended",
                 agent != null && running ? agent.pid() : null,
                 chat(node),

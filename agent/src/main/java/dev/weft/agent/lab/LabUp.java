@@ -199,7 +199,7 @@ public final class LabUp {
 
     private void makeHosts(int count, boolean withCoordinator) {
         store.save(LabState.starting(count, withCoordinator));
-        ProcessMark switchHost = Namespaces.startSwitchHost(folder);
+        ProcessMark switchHost = Namespaces.startNetworkHost(folder);
         store.save(current().with(switchHost));
         UnderlayNetwork underlayNetwork = new UnderlayNetwork(switchHost);
         underlayNetwork.makeBridge();

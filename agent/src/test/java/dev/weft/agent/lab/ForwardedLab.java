@@ -27,8 +27,6 @@ final class ForwardedLab {
                 ip route add default via 192.168.7.1""");
         nat.run(ROUTER, "sh", "-ec", """
                 ip address add 192.168.7.1/24 dev lan0
-                nft flush chain ip guard through
-                nft 'add chain ip nat in { type nat hook prerouting priority -100; }'
                 nft add rule ip nat in iifname eth0 udp dport %d dnat to 192.168.7.2:51820
                 nft add rule ip nat in iifname eth0 udp dport %d dnat to 192.168.7.2:51821""".formatted(port, port + 1));
     }

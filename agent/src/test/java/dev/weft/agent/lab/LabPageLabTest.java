@@ -116,6 +116,14 @@ class LabPageLabTest {
                 () -> (browser.text("#views") + browser.text("#refused")).matches("(?s).*(ms delay|netem).*"));
         press("heal");
         browser.awaitText("#facts", "No network faults");
+
+        press("nat", 3);
+        browser.awaitText("#views", "symmetric NAT");
+        browser.awaitText("#story", "node3 is behind a NAT that takes a new port for each peer");
+        browser.picture("lab-nat");
+        browser.run("document.getElementById('uplink').value = 'public'");
+        press("nat", 3);
+        browser.awaitText("#story", "node3 has a public address");
         assertThat(browser.console()).filteredOn(line -> !line.contains("409")).isEmpty();
     }
 
@@ -135,6 +143,8 @@ class LabPageLabTest {
     void whatCannotBeDoneIsRefusedAndNothingChanges() throws Exception {
         for (String nonsense : List.of(
                 "{\"kind\":\"explode\"}",
+                "{\"kind\":\"nat\",\"nodes\":[1]}",
+                "{\"kind\":\"nat\",\"nodes\":[1],\"uplink\":\"hard\"}",
                 "{\"kind\":\"cut\",\"nodes\":[]}",
                 "{\"kind\":\"cut\",\"nodes\":[99]}",
                 "{\"kind\":\"cut\",\"nodes\":[1,2,3]}",

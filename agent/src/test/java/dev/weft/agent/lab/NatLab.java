@@ -3,11 +3,14 @@ package dev.weft.agent.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.lab.network.Namespaces;
+import dev.weft.agent.lab.network.Router;
+import dev.weft.agent.lab.network.Uplink;
 import dev.weft.agent.lab.process.LabFolder;
 import dev.weft.agent.lab.process.LabTool;
 import dev.weft.agent.lab.process.Launcher;
 import dev.weft.agent.lab.process.LogTail;
 import dev.weft.agent.lab.process.PrivateFiles;
+import dev.weft.agent.lab.process.ProcessMark;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import java.io.IOException;
@@ -84,39 +87,14 @@ final class NatLab {
 
     private void putBehind(int router, String wan, int node, Kind kind) {
         run(node, "ip", "link", "delete", "eth0");
-        run(router, "ip", "link", "add", "lan0", "type", "veth", "peer", "name", "eth0", "netns", pid(node));
-        run(router, "ip", "address", "add", ROUTER_INSIDE + "/24", "dev", "lan0");
-        run(router, "ip", "link", "set", "lan0", "up");
-        feed(router, "1", "tee", "/proc/sys/net/ipv4/ip_forward");
-        run(node, "ip", "address", "add", NODE_INSIDE + "/24", "dev", "eth0");
-        run(node, "ip", "link", "set", "eth0", "up");
-        run(node, "ip", "route", "add", "default", "via", ROUTER_INSIDE);
-        nat(router, wan, kind);
-    }
-
-    private void nat(int router, String wan, Kind kind) {
-        String mapping = kind == Kind.SYMMETRIC ? "oifname \"eth0\" masquerade fully-random" : """
-                  oifname "eth0" udp sport 51820 snat to %1$s:41820
-                      oifname "eth0" udp sport 51821 snat to %1$s:41821
-                      oifname "eth0" masquerade""".formatted(wan);
-        feed(router, """
-                table ip nat {
-                  chain out {
-                    type nat hook postrouting priority 100; policy accept;
-                    %s
-                  }
-                }
-                table ip guard {
-                  chain in {
-                    type filter hook input priority 0; policy accept;
-                    iifname "eth0" meta l4proto udp ct state new drop
-                  }
-                  chain through {
-                    type filter hook forward priority 0; policy accept;
-                    iifname "eth0" ct state new drop
-                  }
-                }
-                """.formatted(mapping), "nft", "-f", "-");
+        new Router(host(router))
+                .serve(host(node), ROUTER_INSIDE, NODE_INSIDE, kind == Kind.SYMMETRIC ? Uplink.SYMMETRIC : Uplink.EASY);
+        if (kind == Kind.ENDPOINT_INDEPENDENT) {
+            feed(router, """
+                    insert rule ip nat out oifname "eth0" udp sport 51820 snat to %1$s:41820
+                    insert rule ip nat out oifname "eth0" udp sport 51821 snat to %1$s:41821
+                    """.formatted(wan), "nft", "-f", "-");
+        }
     }
 
     /** Moves node3 behind a different NAT: its internal address and external ports change. */
@@ -268,11 +246,10 @@ final class NatLab {
     }
 
     String feed(int node, String input, String... command) {
-        return LabTool.run(
-                Namespaces.inNode(Lab.usable(lab.node(node).host(), "node" + node), List.of(command)), input);
+        return LabTool.run(Namespaces.inNode(host(node), List.of(command)), input);
     }
 
-    private String pid(int node) {
-        return Long.toString(Lab.usable(lab.node(node).host(), "node" + node).pid());
+    private ProcessMark host(int node) {
+        return Lab.usable(lab.node(node).host(), "node" + node);
     }
 }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 /** Clears all faults. */
 @Command(
         name = "heal",
-        description = "End all partitions, losses and delays. Killed agents stay down.",
+        description = "End all partitions, losses and delays. Killed agents stay down, and NATs stay.",
         footer = {"", "Example:", "  weft lab heal"})
 final class HealVerb extends NamedLabVerb {
 

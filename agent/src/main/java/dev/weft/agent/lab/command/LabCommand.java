@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
             LossVerb.class,
             DelayVerb.class,
             HealVerb.class,
+            NatVerb.class,
             PageVerb.class,
             DownVerb.class,
             DemoVerb.class,
@@ -43,6 +44,7 @@ import picocli.CommandLine.Spec;
             "  weft lab kill node3                        its agent crashes",
             "  weft lab partition 1,2/3,4,5               cut the cables between two groups",
             "  weft lab heal                              all cables whole again",
+            "  weft lab nat symmetric node2 node3         put two nodes behind NATs",
             "  weft lab page                              all of this in a browser, with buttons",
             "  weft lab down                              nothing is left",
         })

@@ -2,6 +2,7 @@ package dev.weft.agent.lab.command;
 
 import dev.weft.agent.lab.Lab;
 import dev.weft.agent.lab.LabReport;
+import dev.weft.agent.lab.network.Uplink;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.json.Json;
 import picocli.CommandLine.Command;
@@ -27,6 +28,9 @@ final class StatusVerb extends NamedLabVerb {
         out().println("lab     %s, %d nodes (%s)"
                 .formatted(report.name(), lab.state().nodes().size(), report.folder()));
         out().println("faults  " + report.faults());
+        report.nodes().stream()
+                .filter(node -> node.uplink() != Uplink.PUBLIC)
+                .forEach(node -> out().println("uplink  " + node.uplink().sentence(node.name())));
         out().println();
         String row = "%-11s  %-13s  %-9s  %-9s  %-7s  %-15s  %s";
         out().println(row.formatted("NODE", "UNDERLAY", "AGENT", "CHAT", "ALIVE", "MESH IPV4", "MESH IPV6"));

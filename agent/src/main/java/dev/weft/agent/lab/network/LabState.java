@@ -40,13 +40,27 @@ public record LabState(
      * @param agent the most recently started agent; null before the first start and after a deliberate stop
      * @param left whether it left the network permanently
      * @param chat the chat daemon that was started last; null in a lab without chats
+     * @param uplink how it is connected to the bridge
+     * @param routers the hosts between the bridge and the node, outermost first
      */
     public record Node(
             int number,
             @Nullable ProcessMark host,
             @Nullable ProcessMark agent,
             boolean left,
-            @Nullable ProcessMark chat) {
+            @Nullable ProcessMark chat,
+            Uplink uplink,
+            List<ProcessMark> routers) {
+        public Node {
+            // Both are absent in the state of a lab created by an earlier version.
+            uplink = uplink == null ? Uplink.PUBLIC : uplink;
+            routers = routers == null ? List.of() : List.copyOf(routers);
+        }
+
+        private static Node bare(int number) {
+            return new Node(number, null, null, false, null, Uplink.PUBLIC, List.of());
+        }
+
         public String name() {
             return nameOf(number);
         }
@@ -56,25 +70,34 @@ public record LabState(
             return "p" + number;
         }
 
-        /** Its address in the underlay. */
+        /** Its IPv4 address in the underlay, or that of its router. */
         public String address() {
             return "198.18.0." + (number == COORDINATOR ? COORDINATOR_HOST : number);
         }
 
+        /** Its IPv6 address in the underlay, if its uplink has one; the range is reserved for benchmarks. */
+        public String ipv6Address() {
+            return "2001:2::1:" + number;
+        }
+
+        public Node withUplink(Uplink kind, List<ProcessMark> hosts) {
+            return new Node(number, host, agent, left, chat, kind, hosts);
+        }
+
         public Node withHost(ProcessMark mark) {
-            return new Node(number, mark, agent, left, chat);
+            return new Node(number, mark, agent, left, chat, uplink, routers);
         }
 
         public Node withAgent(@Nullable ProcessMark mark) {
-            return new Node(number, host, mark, left, chat);
+            return new Node(number, host, mark, left, chat, uplink, routers);
         }
 
         public Node withLeft() {
-            return new Node(number, host, agent, true, chat);
+            return new Node(number, host, agent, true, chat, uplink, routers);
         }
 
         public Node withChat(ProcessMark mark) {
-            return new Node(number, host, agent, left, mark);
+            return new Node(number, host, agent, left, mark, uplink, routers);
         }
     }
 
@@ -88,14 +111,9 @@ public record LabState(
 
     public static LabState starting(int count, boolean withCoordinator) {
         List<Node> nodes = java.util.stream.IntStream.rangeClosed(1, count)
-                .mapToObj(number -> new Node(number, null, null, false, null))
+                .mapToObj(Node::bare)
                 .toList();
-        return new LabState(
-                Phase.STARTING,
-                null,
-                nodes,
-                Faults.NONE,
-                withCoordinator ? new Node(COORDINATOR, null, null, false, null) : null);
+        return new LabState(Phase.STARTING, null, nodes, Faults.NONE, withCoordinator ? Node.bare(COORDINATOR) : null);
     }
 
     /** All hosts on the bridge, including the coordinator. */

@@ -25,8 +25,8 @@ public final class Namespaces {
 
     private Namespaces() {}
 
-    /** Starts the bridge's host, which has only a network namespace. */
-    public static ProcessMark startSwitchHost(LabFolder folder) {
+    /** Starts the host of the bridge or of a router, which has only a network namespace. */
+    public static ProcessMark startNetworkHost(LabFolder folder) {
         return startHost(List.of("--net"), folder, folder.switchLog());
     }
 

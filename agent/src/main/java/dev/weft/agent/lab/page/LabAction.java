@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.weft.agent.lab.Lab;
 import dev.weft.agent.lab.network.Faults;
 import dev.weft.agent.lab.network.LabState;
+import dev.weft.agent.lab.network.Uplink;
 import dev.weft.program.http.Problem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param kind the type of action
  * @param nodes the numbers of the target nodes; none for {@link Kind#HEAL}
  * @param amount milliseconds for {@link Kind#DELAY}, percent for {@link Kind#LOSS}; otherwise null
+ * @param uplink for {@link Kind#NAT}; otherwise null
  */
 record LabAction(
-        Kind kind, @Nullable List<Integer> nodes, @Nullable Integer amount) {
+        Kind kind,
+        @Nullable List<Integer> nodes,
+        @Nullable Integer amount,
+        @Nullable Uplink uplink) {
     enum Kind {
         /** Partitions these nodes from all others. */
         @JsonProperty("cut")
@@ -34,7 +39,10 @@ record LabAction(
         DELAY,
         /** Drops some of the nodes' packets in both directions. */
         @JsonProperty("loss")
-        LOSS
+        LOSS,
+        /** Connects the nodes to the bridge in another way. */
+        @JsonProperty("nat")
+        NAT
     }
 
     /** Performs the action and blocks until it is done. */
@@ -51,6 +59,10 @@ record LabAction(
             case HEAL -> lab.breakUp(faults -> Faults.NONE);
             case KILL -> lab.end(running(lab, true), true);
             case START -> lab.start(running(lab, false));
+            case NAT -> {
+                Uplink wanted = required(uplink, "uplink");
+                some(lab).forEach(node -> lab.connect(node, wanted));
+            }
             case DELAY -> {
                 int millis = within(Faults.MAX_DELAY_MILLIS);
                 List<Integer> some = some(lab);

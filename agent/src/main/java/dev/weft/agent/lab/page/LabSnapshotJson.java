@@ -7,6 +7,7 @@ import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.lab.Lab;
 import dev.weft.agent.lab.network.Faults;
 import dev.weft.agent.lab.network.LabState;
+import dev.weft.agent.lab.network.Uplink;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ record LabSnapshotJson(
      * @param agent {@code running}, {@code ended}, {@code left} or {@code silent} (running but unresponsive)
      * @param lossPercent packet loss in each direction
      * @param delayMillis delay of incoming packets
+     * @param uplink how it is connected to the bridge
      * @param sees the members in its view; null if its agent does not respond
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -37,6 +39,7 @@ record LabSnapshotJson(
             String agent,
             int lossPercent,
             int delayMillis,
+            Uplink uplink,
             @Nullable List<SightJson> sees) {}
 
     /**
@@ -78,6 +81,7 @@ record LabSnapshotJson(
                             runs ? members == null ? "silent" : "running" : node.left() ? "left" : "ended",
                             amount(faults.lossPercents(), node),
                             amount(faults.delayMillis(), node),
+                            node.uplink(),
                             members == null
                                     ? null
                                     : members.members().stream()

@@ -4,14 +4,20 @@ import { button, byId, el } from './dom.js';
 
 const DELAY_MILLIS = 300;
 const LOSS_PERCENT = 30;
+/** The kinds of `weft lab nat`. */
+export const UPLINKS = {
+  public: 'no NAT', 'one-to-one': 'one-to-one NAT', 'port-forward': 'port forward', easy: 'easy NAT', symmetric: 'symmetric NAT',
+  double: 'double NAT', 'no-udp': 'UDP blocked', 'ipv6-only': 'IPv6 only', 'dual-stack': 'IPv4 and IPv6',
+};
 
 export class Controls {
+  #uplink = el('select');
   #buttons;
   #busy = false;
   #seen = null;
   #chosen = [];
 
-  /** `act(kind, amount)` returns when it is done. */
+  /** `act(kind, amount, uplink)` returns when it is done. */
   constructor(act) {
     const some = (nodes) => nodes.length > 0;
     const runs = (node) => ['running', 'silent'].includes(node.agent);
@@ -30,8 +36,13 @@ export class Controls {
         title: (nodes) => (some(nodes) && lossy(nodes) ? 'Remove packet loss' : `Drop ${LOSS_PERCENT}% of packets`),
       },
       { kind: 'heal', title: () => 'Heal the network', fits: (nodes, all, seen) => seen.faults !== '' },
+      { kind: 'nat', title: () => 'Connect with:', fits: some, uplink: () => this.#uplink.value },
     ].map((one) => ({ ...one, element: button(`quiet ${one.kind}`, (event) => this.#press(one, event.currentTarget, act)) }));
-    byId('controls').append(el('span', 'for'), ...this.#buttons.map((one) => one.element));
+    this.#uplink.id = 'uplink';
+    this.#uplink.setAttribute('aria-label', 'Kind of connection');
+    this.#uplink.append(...Object.entries(UPLINKS).map(([kind, title]) => new Option(title, kind)));
+    this.#uplink.value = 'symmetric';
+    byId('controls').append(el('span', 'for'), ...this.#buttons.map((one) => one.element), this.#uplink);
   }
 
   show(seen, chosen) {
@@ -45,12 +56,12 @@ export class Controls {
     }
   }
 
-  async #press({ kind, amount }, element, act) {
+  async #press({ kind, amount, uplink }, element, act) {
     this.#busy = true;
     this.show(this.#seen, this.#chosen.map((node) => node.number));
     element.classList.add('busy');
     try {
-      await act(kind, amount?.(this.#chosen));
+      await act(kind, amount?.(this.#chosen), uplink?.());
     } finally {
       this.#busy = false;
       element.classList.remove('busy');

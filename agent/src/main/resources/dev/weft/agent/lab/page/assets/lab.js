@@ -31,10 +31,10 @@ function show(news) {
 }
 
 /** Wants something done to the chosen nodes; they are as wanted when it returns. */
-async function act(kind, amount) {
+async function act(kind, amount, uplink) {
   const nodes = kind === 'heal' ? undefined : views.chosen;
   try {
-    const answer = await session.request('POST', '/v1/deeds', { body: { kind, nodes, amount } });
+    const answer = await session.request('POST', '/v1/deeds', { body: { kind, nodes, amount, uplink } });
     show(await answer.json());
     say(byId('refused'), '');
   } catch (error) {

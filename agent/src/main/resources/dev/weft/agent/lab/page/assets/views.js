@@ -1,5 +1,6 @@
 // What each node sees of all members, side by side. What differs from what most nodes see is marked.
 
+import { UPLINKS } from './controls.js';
 import { aside, byId, el, isolated, say } from './dom.js';
 import * as words from './words.js';
 
@@ -57,7 +58,7 @@ export class Views {
       this.#changed();
     });
     const notes = [AGENTS[node.agent], node.delayMillis > 0 && `${node.delayMillis} ms delay`,
-      node.lossPercent > 0 && `${node.lossPercent}% loss`].filter(Boolean);
+      node.lossPercent > 0 && `${node.lossPercent}% loss`, node.uplink !== 'public' && UPLINKS[node.uplink]].filter(Boolean);
     const name = head('row', `node ${node.agent}`, el('label', '', box, ' ', isolated(node.name),
       notes.length > 0 ? el('span', 'soft', ` ${notes.join(', ')}`) : null));
     return el('tr', node.agent, name, ...members.map((member) => cell(node, member, usual.get(member.id))));
