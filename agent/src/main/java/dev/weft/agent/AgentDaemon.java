@@ -1,18 +1,20 @@
 package dev.weft.agent;
 
+import dev.weft.agent.diagnosis.CloneWatch;
+import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.diagnosis.LoopWatch;
+import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
-import dev.weft.agent.http.json.StatusJson.WarningJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.os.Clock;
-import dev.weft.agent.os.ReadOnlyMappings;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
@@ -57,9 +59,6 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     static final int ANNOUNCE_SECONDS = 5;
     static final int INTERFACE_LOOK_MILLIS = 200;
 
-    /** Startup, an open web page or a busy period loads memory pages that an idle agent does not need. */
-    static final int GIVE_BACK_SECONDS = 30;
-
     private static final Logger LOG = LoggerFactory.getLogger(AgentDaemon.class);
 
     /**
@@ -82,7 +81,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             Dataplane dataplane,
             FactsSource facts,
             Supplier<NodePlane.KeyChange> keys,
-            Planes planes,
+            PlaneControl planes,
             HostsKeeper names,
             EndpointHints hints,
             RouteWatch routes,
@@ -172,7 +171,6 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         // The kernel's reports do not cover routing rules.
         every(ADDRESSES_SECONDS, routesSoon::ask);
         routesSoon.ask();
-        every(GIVE_BACK_SECONDS, ReadOnlyMappings::giveBack);
     }
 
     private void every(int seconds, Runnable task) {
@@ -192,7 +190,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     /** Runs on the control plane's thread. */
     private void changed(Snapshot snapshot) {
         show(snapshot);
-        parts.planes().look(snapshot);
+        parts.planes().follow(snapshot);
         namesSoon.ask();
         Reach before = reach;
         reach = snapshot.reach();
@@ -270,7 +268,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     @Override
     public PlaneControl planes() {
-        return parts.planes().control();
+        return parts.planes();
     }
 
     @Override
@@ -385,8 +383,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     @Override
-    public List<WarningJson> warnings() {
-        return AgentWarnings.of(parts, tunnels(), unreached);
+    public void diagnose(Diagnosis diagnosis) {
+        AgentFindings.collect(diagnosis, parts, tunnels(), unreached);
     }
 
     @Override
@@ -425,7 +423,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         }
         worker.shutdownNow();
         quietly(parts.hints()::close);
-        quietly(parts.planes()::close);
+        quietly(parts.planes()::stopFollowing);
         quietly(parts.dataplane()::close);
         quietly(parts.controlPlane()::close);
     }

@@ -1,6 +1,7 @@
 package dev.weft.agent;
 
 import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.hook.EventHook;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.connection.ListenAddresses;
@@ -182,7 +183,7 @@ public final class AgentLauncher {
                     return attributes;
                 }),
                 plane::changeWireguardKey,
-                new PlaneParts(keeper),
+                keeper,
                 names(paths, config),
                 new EndpointHints(
                         () -> Enrolment.contacts(paths.stateFolder()), plane::setContacts, InetAddress::getAllByName),

@@ -2,6 +2,7 @@ package dev.weft.agent;
 
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;

@@ -9,6 +9,8 @@ import dev.weft.agent.metrics.Labels;
 import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.os.SpawnWatch;
+import dev.weft.agent.os.TimedRunner;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.reconcile.AccessControl;
 import dev.weft.agent.reconcile.Reconciler;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
+import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.connection.ListenAddresses;
@@ -16,6 +17,7 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.testing.FakeControlPlane;
+import dev.weft.agent.testing.FakePlanes;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
@@ -60,7 +62,7 @@ class AgentDaemonTest {
                         dataplane,
                         new FactsSource(config, Samples.key(1)),
                         this::drawKey,
-                        new FakePlaneParts(),
+                        new FakePlanes(),
                         new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
                         new EndpointHints(
                                 List::of,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
+import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.connection.ListenAddresses;
@@ -15,6 +16,7 @@ import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.netlink.Netlink;
+import dev.weft.agent.testing.FakePlanes;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
@@ -68,7 +70,7 @@ class SecretsTest {
                         new FakeDataplane(),
                         facts,
                         plane::changeWireguardKey,
-                        new FakePlaneParts(),
+                        new FakePlanes(),
                         new HostsKeeper(null, state, Clock.system()),
                         new EndpointHints(
                                 List::of,

@@ -12,9 +12,10 @@ import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.ConfigException;
+import dev.weft.agent.doctor.Check;
 import dev.weft.agent.doctor.Doctor;
-import dev.weft.agent.doctor.Finding;
 import dev.weft.agent.doctor.KnownMember;
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.connection.SocketException;
@@ -30,8 +31,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 
 /** Checks this machine from the agent's point of view. */
 @Command(
@@ -45,8 +50,18 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  weft doctor",
             "  weft doctor --json",
+            "  weft doctor tunnel-silent",
         })
 final class DoctorCommand extends WeftCommand {
+    /** Follows findings, each of which ends with its code. */
+    static final String CODES_HELP = "'weft doctor CODE' explains a [code], and so does docs/troubleshooting.md";
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "CODE",
+            description = "Instead, explain the finding that is marked [CODE].")
+    private @Nullable String code;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -54,13 +69,20 @@ final class DoctorCommand extends WeftCommand {
     private boolean noColour;
 
     /** The output of {@code --json}. */
-    record Page(boolean healthy, List<Finding> findings) {}
+    record Page(boolean healthy, List<Check> findings) {}
+
+    /** The output of {@code --json} for a code. */
+    record Explanation(String code, String severity, String cause, String remedy) {}
 
     @Override
     protected void run() {
-        List<Finding> findings = findings();
+        if (code != null) {
+            explain(code);
+            return;
+        }
+        List<Check> findings = findings();
         long troubles = findings.stream()
-                .filter(finding -> finding.state() == Finding.State.TROUBLE)
+                .filter(finding -> finding.state() == Check.State.TROUBLE)
                 .count();
         if (json) {
             printJson(new Page(troubles == 0, findings));
@@ -74,32 +96,57 @@ final class DoctorCommand extends WeftCommand {
         }
     }
 
-    private void show(List<Finding> findings) {
+    private void show(List<Check> findings) {
         Screen screen = Screen.of(out(), noColour, weft().environment());
         FieldPrinter facts = new FieldPrinter(screen);
-        for (Finding finding : findings) {
+        for (Check finding : findings) {
             Style style = switch (finding.state()) {
                 case FINE -> Style.PLAIN;
                 case NOTE -> Style.YELLOW;
                 case TROUBLE -> Style.RED;
             };
-            facts.print(finding.topic(), style, finding.state().word() + ": " + finding.text());
+            facts.print(
+                    finding.topic(),
+                    style,
+                    finding.state().word() + ": " + finding.text()
+                            + (finding.code() == null ? "" : " [" + finding.code() + "]"));
+        }
+        if (findings.stream().anyMatch(finding -> finding.code() != null)) {
+            facts.print("help", Style.PLAIN, CODES_HELP);
         }
     }
 
-    private List<Finding> findings() {
+    /** The code may be pasted with its brackets. */
+    private void explain(String typed) {
+        String word = typed.strip().replaceAll("^\\[|]$", "").toLowerCase(Locale.ROOT);
+        Code known = Code.of(word)
+                .orElseThrow(() -> new ParameterException(
+                        commandLine(),
+                        "no finding has the code '" + typed
+                                + "'; 'weft status' and 'weft doctor' print codes in brackets"));
+        if (json) {
+            printJson(new Explanation(known.word(), known.severity().word(), known.cause(), known.remedy()));
+            return;
+        }
+        FieldPrinter facts = new FieldPrinter(Screen.of(out(), noColour, weft().environment()));
+        facts.print("code", known.word());
+        facts.print("severity", known.severity().word());
+        facts.print("cause", Style.PLAIN, known.cause());
+        facts.print("remedy", Style.PLAIN, known.remedy());
+    }
+
+    private List<Check> findings() {
         AgentConfig config;
-        List<Finding> findings = new ArrayList<>();
+        List<Check> findings = new ArrayList<>();
         Path file = paths().configFile();
         try {
             config = config();
         } catch (ConfigException e) {
             // Most other checks depend on the settings.
-            return List.of(new Finding("settings", Finding.State.TROUBLE, String.valueOf(e.getMessage())));
+            return List.of(Check.found("settings", Code.SETTINGS_INVALID, String.valueOf(e.getMessage())));
         }
-        findings.add(new Finding(
+        findings.add(Check.fine(
                 "settings",
-                Finding.State.FINE,
                 Files.exists(file) ? file + " can be read" : "there is no " + file + ": each has its default"));
         Doctor doctor = new Doctor(
                 config,
@@ -118,21 +165,21 @@ final class DoctorCommand extends WeftCommand {
             findings.addAll(ofStopped(doctor, config));
         } catch (SocketException e) {
             // This user may not query the agent.
-            findings.add(new Finding("agent", Finding.State.NOTE, String.valueOf(e.getMessage())));
+            findings.add(Check.found("agent", Code.NOT_PERMITTED, String.valueOf(e.getMessage())));
         }
         return findings;
     }
 
-    private List<Finding> ofStopped(Doctor doctor, AgentConfig config) {
-        List<Finding> findings = new ArrayList<>();
+    private List<Check> ofStopped(Doctor doctor, AgentConfig config) {
+        List<Check> findings = new ArrayList<>();
         AgentPaths paths = paths();
         Path state = paths.stateFolder();
         if (!Files.notExists(state) && !Files.isReadable(state)) {
-            findings.add(new Finding(
-                    "network", Finding.State.NOTE, "this user may not see " + state + ": run this as root"));
+            findings.add(Check.found(
+                    "network", Code.NOT_PERMITTED, "this user may not see " + state + ": run this as root"));
         } else if (!Setup.exists(state)) {
-            findings.add(new Finding(
-                    "network", Finding.State.NOTE, "none yet: 'weft init' creates one, 'weft join' joins one"));
+            findings.add(Check.found(
+                    "network", Code.NO_NETWORK, "none yet: 'weft init' creates one, 'weft join' joins one"));
         } else {
             return ofMember(doctor, config, paths);
         }
@@ -140,22 +187,21 @@ final class DoctorCommand extends WeftCommand {
         return findings;
     }
 
-    private List<Finding> ofMember(Doctor doctor, AgentConfig config, AgentPaths paths) {
-        List<Finding> findings = new ArrayList<>();
+    private List<Check> ofMember(Doctor doctor, AgentConfig config, AgentPaths paths) {
+        List<Check> findings = new ArrayList<>();
         Snapshot known;
         try {
             known = Setup.lastKnown(paths, config);
         } catch (RuntimeException e) {
-            findings.add(new Finding("network", Finding.State.TROUBLE, ErrorText.of(e)));
+            findings.add(Check.found("network", Code.STATE_DAMAGED, ErrorText.of(e)));
             findings.addAll(doctor.ofStopped(null, List.of(), List.of()));
             return findings;
         }
         View view = known.view();
-        findings.add(
-                new Finding("network", Finding.State.FINE, "keys and ledger of " + view.networkName() + " are intact"));
-        findings.add(new Finding(
+        findings.add(Check.fine("network", "keys and ledger of " + view.networkName() + " are intact"));
+        findings.add(Check.found(
                 "agent",
-                Finding.State.TROUBLE,
+                Code.AGENT_STOPPED,
                 Departure.read(paths.stateFolder())
                         .map(left -> left.text(command()))
                         .orElseGet(() -> "not running; start it: " + NextStep.start(paths, command()))));

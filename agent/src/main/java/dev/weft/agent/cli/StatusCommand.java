@@ -2,12 +2,14 @@ package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.PageCommand;
 import dev.weft.agent.cli.text.FieldPrinter;
-import dev.weft.agent.cli.text.ForkText;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Severity;
 import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.json.FindingJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import java.util.ArrayList;
@@ -31,9 +33,9 @@ final class StatusCommand extends PageCommand<StatusJson> {
     @Override
     protected void show(StatusJson status, Screen screen) {
         FieldPrinter facts = new FieldPrinter(screen);
-        status.warnings().stream()
-                .filter(StatusJson.WarningJson::urgent)
-                .forEach(warning -> facts.print("error", Style.RED, warning.text()));
+        status.findings().stream()
+                .filter(finding -> finding.has(Severity.ERROR))
+                .forEach(finding -> print(finding, facts));
         StatusJson.NodeJson node = status.node();
         facts.print("node", orDash(node.name()), "(" + node.id() + ")");
         facts.print(
@@ -46,9 +48,6 @@ final class StatusCommand extends PageCommand<StatusJson> {
             facts.print("seen at", String.join(", ", node.observedEndpoints()), "(behind a NAT)");
         }
         facts.print("interface", status.interfaceName());
-        if (!status.interfaceProblem().isEmpty()) {
-            facts.print("problem", Style.RED, status.interfaceProblem());
-        }
         facts.print("members", counts(status.members(), "none known yet"));
         facts.print("tunnels", tunnels(status.tunnels()));
         facts.print(
@@ -59,14 +58,27 @@ final class StatusCommand extends PageCommand<StatusJson> {
                 "agent",
                 status.version() + ",",
                 "control plane " + status.controlPlane().kind().replace("nodeplane", "gossip"));
-        if (!status.controlPlane().note().isEmpty()) {
-            facts.print("note", Style.YELLOW, status.controlPlane().note());
+        status.findings().stream()
+                .filter(finding -> !finding.has(Severity.ERROR))
+                .forEach(finding -> print(finding, facts));
+        if (!status.findings().isEmpty()) {
+            facts.print("help", Style.PLAIN, DoctorCommand.CODES_HELP);
         }
-        status.warnings().stream()
-                .filter(warning -> !warning.urgent())
-                .forEach(warning -> facts.print("warning", Style.YELLOW, warning.text()));
-        status.advice().forEach(advice -> facts.print("advice", Style.YELLOW, advice));
-        status.forks().forEach(fork -> facts.print("fork", Style.YELLOW, TimeText.local(ForkText.of(fork))));
+    }
+
+    private static void print(FindingJson finding, FieldPrinter facts) {
+        String label = finding.severity();
+        String evidence = finding.evidence();
+        if (finding.has(Code.INTERFACE_BROKEN)) {
+            label = "problem";
+        } else if (finding.has(Code.NOT_A_MEMBER)) {
+            label = "note";
+        } else if (finding.has(Code.FORK)) {
+            label = "fork";
+            evidence = TimeText.local(evidence);
+        }
+        boolean isGrave = finding.has(Severity.ERROR) || finding.has(Code.INTERFACE_BROKEN);
+        facts.print(label, isGrave ? Style.RED : Style.YELLOW, evidence + " [" + finding.code() + "]");
     }
 
     /** Members without a peer are mentioned only if there are tunnels to list as well. */

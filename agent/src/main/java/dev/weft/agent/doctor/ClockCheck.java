@@ -1,5 +1,6 @@
 package dev.weft.agent.doctor;
 
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import java.time.Duration;
@@ -22,22 +23,27 @@ final class ClockCheck {
     }
 
     /** Timestamps from other members cannot be in the future. */
-    Finding look(List<KnownMember> others) {
+    Check look(List<KnownMember> others) {
         Instant newest = others.stream()
                 .map(KnownMember::since)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
         String set = "; set it: timedatectl set-ntp true";
         if (newest.isAfter(now.plus(TOLERATED))) {
-            return Finding.trouble(
+            return Check.found(
                     TOPIC,
+                    Code.CLOCK_WRONG,
                     "it says " + text(now) + ", and another member wrote at " + text(newest)
                             + ": one of the two is wrong" + set);
         }
         return switch (synchronised()) {
-            case "yes" -> Finding.fine(TOPIC, "it says " + text(now) + ", set by a time service");
-            case "no" -> Finding.note(TOPIC, "it says " + text(now) + ", and no time service sets it" + set);
-            default -> Finding.fine(TOPIC, "it says " + text(now) + "; whether a time service sets it is not known");
+            case "yes" -> Check.fine(TOPIC, "it says " + text(now) + ", set by a time service");
+            case "no" ->
+                Check.found(
+                        TOPIC,
+                        Code.CLOCK_UNSYNCHRONISED,
+                        "it says " + text(now) + ", and no time service sets it" + set);
+            default -> Check.fine(TOPIC, "it says " + text(now) + "; whether a time service sets it is not known");
         };
     }
 

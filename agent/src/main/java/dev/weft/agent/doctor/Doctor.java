@@ -1,8 +1,10 @@
 package dev.weft.agent.doctor;
 
 import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.hosts.HostsException;
 import dev.weft.agent.hosts.WantedNames;
+import dev.weft.agent.http.json.FindingJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
@@ -16,18 +18,24 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Checks this machine from an agent's point of view, and reports what is fine, what is not, and what to do. */
 public final class Doctor {
     private static final int BYTES_PER_MEGABYTE = 1_000_000;
 
+    /** The faults that both the agent and a check from outside can find, with the topic of that check. */
+    private static final Map<Code, String> SHARED =
+            Map.of(Code.ROUTE_CONFLICT, "routes", Code.HOSTS_FILE_FAILED, "names", Code.DISK_FULL, "disk");
+
     private final AgentConfig config;
     private final Path stateFolder;
     private final CommandRunner runner;
     private final Machine machine;
     private final Instant now;
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<Check> checks = new ArrayList<>();
 
     /**
      * Runs no checks yet.
@@ -43,19 +51,30 @@ public final class Doctor {
     }
 
     /** The checks for a running agent, which supplies most of the information. */
-    public List<Finding> ofRunning(StatusJson status, List<KnownMember> others, String version) {
+    public List<Check> ofRunning(StatusJson status, List<KnownMember> others, String version) {
         Programs programs = new Programs(runner, machine);
-        findings.add(programs.java());
-        findings.add(agent(status, version));
-        findings.add(programs.wireguard());
-        findings.add(interfaceOf(status));
-        findings.add(new Ports(runner, config).ofRunning());
+        checks.add(programs.java());
+        checks.add(agent(status, version));
+        checks.add(programs.wireguard());
+        checks.add(interfaceOf(status));
+        checks.add(new Ports(runner, config).ofRunning());
         beside(others);
         ranges(List.of(status.network().ipv4Range(), status.network().ipv6Range()));
-        findings.add(names(NetworkId.parse(status.network().id())));
-        findings.add(members(status));
-        status.warnings().forEach(warning -> findings.add(Finding.trouble("warning", warning.text())));
-        return List.copyOf(findings);
+        checks.add(names(NetworkId.parse(status.network().id())));
+        checks.add(members(status));
+        status.findings().forEach(this::take);
+        return List.copyOf(checks);
+    }
+
+    /** The agent knows more than a check from outside does, so its finding replaces the check of the same topic. */
+    private void take(FindingJson finding) {
+        if (finding.has(Code.NOT_A_MEMBER) || finding.has(Code.INTERFACE_BROKEN)) {
+            // These have their lines already.
+            return;
+        }
+        Optional<String> shared = Code.of(finding.code()).map(SHARED::get);
+        shared.ifPresent(topic -> checks.removeIf(check -> check.topic().equals(topic)));
+        checks.add(Check.of(shared.orElse(finding.needsAction() ? "warning" : "network"), finding));
     }
 
     /**
@@ -64,57 +83,61 @@ public final class Doctor {
      * @param network null when this machine is in none, or this user may not see it
      * @param ranges the mesh's address ranges
      */
-    public List<Finding> ofStopped(@Nullable NetworkId network, List<String> ranges, List<KnownMember> others) {
+    public List<Check> ofStopped(@Nullable NetworkId network, List<String> ranges, List<KnownMember> others) {
         Programs programs = new Programs(runner, machine);
-        findings.add(programs.java());
-        findings.add(programs.tools());
-        findings.add(programs.wireguard());
-        findings.addAll(new Ports(runner, config).ofStopped());
+        checks.add(programs.java());
+        checks.add(programs.tools());
+        checks.add(programs.wireguard());
+        checks.addAll(new Ports(runner, config).ofStopped());
         beside(others);
         ranges(ranges);
         if (network != null) {
-            findings.add(names(network));
-            findings.add(Reachability.byPing().look(others));
+            checks.add(names(network));
+            checks.add(Reachability.byPing().look(others));
         }
-        return List.copyOf(findings);
+        return List.copyOf(checks);
     }
 
     private void beside(List<KnownMember> others) {
-        findings.add(new Firewall(runner, List.of(config.listenPort(), config.controlPort())).look());
-        findings.add(new ClockCheck(runner, now).look(others));
-        findings.add(disk());
+        checks.add(new Firewall(runner, List.of(config.listenPort(), config.controlPort())).look());
+        checks.add(new ClockCheck(runner, now).look(others));
+        checks.add(disk());
     }
 
-    private static Finding agent(StatusJson status, String version) {
+    private static Check agent(StatusJson status, String version) {
         String text = "runs, version " + status.version() + ", " + status.node().standing() + " of "
                 + status.network().name();
         String note = status.controlPlane().note();
         if (!note.isEmpty()) {
-            return Finding.trouble("agent", text + ": " + note);
+            return Check.found("agent", Code.NOT_A_MEMBER, text + ": " + note);
         }
         return status.version().equals(version)
-                ? Finding.fine("agent", text)
-                : Finding.note("agent", text + "; this command has version " + version + ": restart the agent");
+                ? Check.fine("agent", text)
+                : Check.found(
+                        "agent",
+                        Code.AGENT_OUTDATED,
+                        text + "; this command has version " + version + ": restart the agent");
     }
 
-    private static Finding interfaceOf(StatusJson status) {
+    private static Check interfaceOf(StatusJson status) {
         return status.interfaceProblem().isEmpty()
-                ? Finding.fine("interface", status.interfaceName() + " matches the membership")
-                : Finding.trouble("interface", status.interfaceName() + ": " + status.interfaceProblem());
+                ? Check.fine("interface", status.interfaceName() + " matches the membership")
+                : Check.found(
+                        "interface", Code.INTERFACE_BROKEN, status.interfaceName() + ": " + status.interfaceProblem());
     }
 
-    private static Finding members(StatusJson status) {
+    private static Check members(StatusJson status) {
         List<String> counts = new ArrayList<>();
         status.members().forEach((state, count) -> {
             if (count > 0) {
                 counts.add(count + " " + state);
             }
         });
-        return Finding.fine("members", String.join(", ", counts) + "; 'weft members' shows each");
+        return Check.fine("members", String.join(", ", counts) + "; 'weft members' shows each");
     }
 
     /** Requires as much free space as the agent does before it sets aside its disk reserve. */
-    private Finding disk() {
+    private Check disk() {
         Path there = stateFolder.toAbsolutePath();
         while (!Files.isDirectory(there) && there.getParent() != null) {
             there = there.getParent();
@@ -122,8 +145,8 @@ public final class Doctor {
         long usable = there.toFile().getUsableSpace();
         String text = usable / BYTES_PER_MEGABYTE + " MB are free at " + stateFolder;
         return usable < 2L * DiskReserve.BYTES
-                ? Finding.trouble("disk", text + ": make room, or the agent cannot store what it hears")
-                : Finding.fine("disk", text);
+                ? Check.found("disk", Code.DISK_FULL, text + ": make room, or the agent cannot store what it hears")
+                : Check.fine("disk", text);
     }
 
     private void ranges(List<String> ranges) {
@@ -132,25 +155,27 @@ public final class Doctor {
         }
         try {
             RouteOverlap.check(ranges.stream().map(IpPrefix::parse).toList(), machine.routes(), config.interfaceName());
-            findings.add(Finding.fine("routes", "no other route lies in " + String.join(" or ", ranges)));
+            checks.add(Check.fine("routes", "no other route lies in " + String.join(" or ", ranges)));
         } catch (MachineException e) {
-            findings.add(Finding.trouble("routes", String.valueOf(e.getMessage())));
+            checks.add(Check.found("routes", Code.ROUTE_CONFLICT, String.valueOf(e.getMessage())));
         }
     }
 
-    private Finding names(NetworkId network) {
+    private Check names(NetworkId network) {
         Path hosts = config.hostsFile();
         if (hosts == null) {
-            return Finding.fine("names", "switched off in the settings (hostsFile)");
+            return Check.fine("names", "switched off in the settings (hostsFile)");
         }
         try {
             int lines = WantedNames.inFile(hosts, network).size();
             return lines == 0
-                    ? Finding.note(
-                            "names", "none of this network are in " + hosts + ": a running agent puts them there")
-                    : Finding.fine("names", lines + " lines of this network are in " + hosts);
+                    ? Check.found(
+                            "names",
+                            Code.HOSTS_FILE_EMPTY,
+                            "none of this network are in " + hosts + ": a running agent puts them there")
+                    : Check.fine("names", lines + " lines of this network are in " + hosts);
         } catch (HostsException e) {
-            return Finding.trouble("names", String.valueOf(e.getMessage()));
+            return Check.found("names", Code.HOSTS_FILE_FAILED, String.valueOf(e.getMessage()));
         }
     }
 }

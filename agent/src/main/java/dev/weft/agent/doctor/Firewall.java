@@ -1,5 +1,6 @@
 package dev.weft.agent.doctor;
 
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import java.util.List;
@@ -25,7 +26,7 @@ final class Firewall {
         this.ports = ports;
     }
 
-    Finding look() {
+    Check look() {
         if (ask("firewall-cmd", "--state").strip().equals("running")) {
             return ofFirewalld();
         }
@@ -41,33 +42,36 @@ final class Firewall {
             return named(rules, "the packet filter", "accept UDP " + ports("", " and ") + " in its input chain");
         }
         return nft.isEmpty() && iptables.isEmpty()
-                ? Finding.note(TOPIC, "unknown: checking needs root, and nft or iptables")
-                : Finding.fine(TOPIC, "does not drop incoming packets by default");
+                ? Check.found(TOPIC, Code.FIREWALL_UNKNOWN, "unknown: checking needs root, and nft or iptables")
+                : Check.fine(TOPIC, "does not drop incoming packets by default");
     }
 
-    private Finding ofFirewalld() {
+    private Check ofFirewalld() {
         boolean open = ask("firewall-cmd", "--list-services").matches("(?s).*\\bweft\\b.*")
                 || ports.stream()
                         .allMatch(port -> ask("firewall-cmd", "--query-port=" + port + "/udp")
                                 .strip()
                                 .equals("yes"));
         return open
-                ? Finding.fine(TOPIC, "firewalld lets other members in")
+                ? Check.fine(TOPIC, "firewalld lets other members in")
                 : closed("firewalld", "firewall-cmd --permanent --add-service=weft, then: firewall-cmd --reload");
     }
 
     /** Assumes that a port is open if the rules mention it. */
-    private Finding named(String rules, String filter, String way) {
+    private Check named(String rules, String filter, String way) {
         boolean open = rules.contains("Weft")
                 || ports.stream()
                         .allMatch(port -> Pattern.compile("\\b" + port + "\\b")
                                 .matcher(rules)
                                 .find());
-        return open ? Finding.fine(TOPIC, filter + " has rules for the agent's ports") : closed(filter, way);
+        return open ? Check.fine(TOPIC, filter + " has rules for the agent's ports") : closed(filter, way);
     }
 
-    private static Finding closed(String filter, String way) {
-        return Finding.note(TOPIC, filter + " may keep other members from reaching this one first; as root: " + way);
+    private static Check closed(String filter, String way) {
+        return Check.found(
+                TOPIC,
+                Code.FIREWALL_CLOSED,
+                filter + " may keep other members from reaching this one first; as root: " + way);
     }
 
     private String ports(String suffix, String separator) {

@@ -1,6 +1,7 @@
 package dev.weft.agent.doctor;
 
 import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.PortHolder;
@@ -24,12 +25,12 @@ final class Ports {
     }
 
     /** A running agent holds the ports itself. */
-    Finding ofRunning() {
-        return Finding.fine(TOPIC, text() + " are the agent's");
+    Check ofRunning() {
+        return Check.fine(TOPIC, text() + " are the agent's");
     }
 
-    List<Finding> ofStopped() {
-        List<Finding> taken = new ArrayList<>();
+    List<Check> ofStopped() {
+        List<Check> taken = new ArrayList<>();
         if (!isOwnInterface()) {
             holders.ofUdp(config.listenPort(), config.interfaceName())
                     .ifPresent(holder -> taken.add(
@@ -41,17 +42,18 @@ final class Ports {
         Endpoint local = config.httpListen();
         if (local != null) {
             holders.ofTcp(local.port())
-                    .ifPresent(holder -> taken.add(Finding.note(
+                    .ifPresent(holder -> taken.add(Check.found(
                             TOPIC,
+                            Code.HTTP_PORT_TAKEN,
                             "TCP port " + local.port() + " is taken by " + holder
                                     + ": programs that read the agent there will not find it; choose another in the"
                                     + " settings (httpListen = \"…\")")));
         }
-        return taken.isEmpty() ? List.of(Finding.fine(TOPIC, text() + " are free for the agent")) : taken;
+        return taken.isEmpty() ? List.of(Check.fine(TOPIC, text() + " are free for the agent")) : taken;
     }
 
-    private static Finding trouble(String text) {
-        return Finding.trouble(TOPIC, text);
+    private static Check trouble(String text) {
+        return Check.found(TOPIC, Code.PORT_TAKEN, text);
     }
 
     private String text() {

@@ -1,5 +1,6 @@
 package dev.weft.agent.doctor;
 
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
@@ -21,33 +22,34 @@ final class Programs {
         this.machine = machine;
     }
 
-    Finding java() {
-        return Finding.fine(
+    Check java() {
+        return Check.fine(
                 "java", Runtime.version() + " (" + System.getProperty("java.home") + ")" + ", Weft needs 17 or newer");
     }
 
     /** The same check that the agent runs at startup. */
-    Finding tools() {
+    Check tools() {
         try {
             machine.requireReady();
-            return Finding.fine("programs", "ip and wg are there, and this user may configure the network");
+            return Check.fine("programs", "ip and wg are there, and this user may configure the network");
         } catch (MachineException e) {
-            return Finding.trouble("programs", String.valueOf(e.getMessage()));
+            return Check.found("programs", Code.PROGRAMS_MISSING, String.valueOf(e.getMessage()));
         }
     }
 
-    Finding wireguard() {
+    Check wireguard() {
         if (Files.exists(LOADED)) {
-            return Finding.fine("wireguard", "in the kernel");
+            return Check.fine("wireguard", "in the kernel");
         }
         if (isModuleThere(MODULES, System.getProperty("os.version", ""))) {
-            return Finding.fine("wireguard", "in the kernel, as a module that is loaded when it is needed");
+            return Check.fine("wireguard", "in the kernel, as a module that is loaded when it is needed");
         }
         if (runner.has("wireguard-go")) {
-            return Finding.fine("wireguard", "by wireguard-go: this kernel has none, so it takes more processor time");
+            return Check.fine("wireguard", "by wireguard-go: this kernel has none, so it takes more processor time");
         }
-        return Finding.trouble(
+        return Check.found(
                 "wireguard",
+                Code.WIREGUARD_MISSING,
                 "neither the kernel nor a program offers it: apt-get install wireguard-go, or start a kernel that has"
                         + " the module");
     }

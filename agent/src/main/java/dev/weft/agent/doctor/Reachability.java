@@ -1,5 +1,6 @@
 package dev.weft.agent.doctor;
 
+import dev.weft.agent.finding.Code;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -36,11 +37,11 @@ final class Reachability {
         });
     }
 
-    Finding look(List<KnownMember> others) {
+    Check look(List<KnownMember> others) {
         List<KnownMember> asked =
                 others.stream().filter(KnownMember::present).limit(MAX_ASKED).toList();
         if (asked.isEmpty()) {
-            return Finding.fine(TOPIC, "no other member was alive when this machine last heard of them");
+            return Check.fine(TOPIC, "no other member was alive when this machine last heard of them");
         }
         List<String> inside = new ArrayList<>();
         List<String> outside = new ArrayList<>();
@@ -60,7 +61,9 @@ final class Reachability {
                 .stream()
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
-        return inside.isEmpty() && outside.isEmpty() ? Finding.trouble(TOPIC, text) : Finding.fine(TOPIC, text);
+        return inside.isEmpty() && outside.isEmpty()
+                ? Check.found(TOPIC, Code.MEMBERS_UNREACHABLE, text)
+                : Check.fine(TOPIC, text);
     }
 
     private record Answer(String name, boolean inside, boolean outside) {}

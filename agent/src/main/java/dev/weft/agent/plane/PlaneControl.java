@@ -1,8 +1,10 @@
 package dev.weft.agent.plane;
 
+import dev.weft.controlplane.Snapshot;
+
 /**
- * Lets the HTTP interface query and switch an agent's control plane. Calls may come from any thread and may take
- * seconds.
+ * Queries and switches an agent's control plane, on request or on an admin's order. Calls may come from any thread and
+ * may take seconds.
  */
 public interface PlaneControl {
     PlaneJson state();
@@ -15,4 +17,13 @@ public interface PlaneControl {
 
     /** Exports all members as a file signed by this machine. */
     String export();
+
+    /** Follows an admin's order in a changed view, if there is one, without blocking. */
+    void follow(Snapshot snapshot);
+
+    /** Sets the action to run when another plane takes the lead, before the previous one stops. */
+    void onChange(Runnable action);
+
+    /** Follows no further order. */
+    void stopFollowing();
 }

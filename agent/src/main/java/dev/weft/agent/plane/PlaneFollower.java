@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Follows an admin's network-wide plane order. Each machine waits a different time, so that a coordinator is not hit by
  * all at once and failures show up on a few machines first. A failed switch is retried.
  */
-public final class PlaneFollower implements AutoCloseable {
+final class PlaneFollower implements AutoCloseable {
     static final long SPREAD_MILLIS = 5_000;
     static final long RETRY_MILLIS = 30_000;
 
@@ -29,12 +29,12 @@ public final class PlaneFollower implements AutoCloseable {
 
     private boolean planned;
 
-    public PlaneFollower(PlaneKeeper keeper) {
+    PlaneFollower(PlaneKeeper keeper) {
         this.keeper = keeper;
     }
 
     /** Checks for an order that this machine has not followed yet. Returns immediately. */
-    public synchronized void look(Snapshot snapshot) {
+    synchronized void look(Snapshot snapshot) {
         if (!planned && open(snapshot).isPresent()) {
             plan(delayMillis(snapshot.self()));
         }

@@ -31,6 +31,7 @@ public final class PlaneKeeper implements PlaneControl {
     private final PlaneSettings settings;
     private final Path stateFolder;
     private final InstantSource clock;
+    private final PlaneFollower follower = new PlaneFollower(this);
     private volatile StoredPlaneChoice note;
     /** Why this machine cannot follow an admin's order; otherwise empty. */
     private volatile String refusal = "";
@@ -47,6 +48,21 @@ public final class PlaneKeeper implements PlaneControl {
         this.clock = clock;
         this.note = StoredPlaneChoice.read(stateFolder, settings);
         this.planes = PlaneSwitch.of(node, note.choice(), clock);
+    }
+
+    @Override
+    public void follow(Snapshot snapshot) {
+        follower.look(snapshot);
+    }
+
+    @Override
+    public void onChange(Runnable action) {
+        planes.onChange(kind -> action.run());
+    }
+
+    @Override
+    public void stopFollowing() {
+        follower.close();
     }
 
     public PlaneSwitch planes() {

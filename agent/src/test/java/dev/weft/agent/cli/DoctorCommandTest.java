@@ -4,14 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.AgentServer;
+import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.json.FindingJson;
+import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.http.view.Views;
 import dev.weft.agent.testing.FakeAgentNode;
+import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.Fork;
 import dev.weft.program.command.ExitCode;
+import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +90,55 @@ class DoctorCommandTest {
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(run.out()).contains("keys and ledger of office are intact", "trouble: not running; start it");
+    }
+
+    @Test
+    void aCodeIsExplainedAsItIsPasted() {
+        assertThat(CommandRun.in(folder, "doctor", "[disk-full]").out())
+                .contains("remedy     " + Code.DISK_FULL.remedy());
+        CommandRun unknown = CommandRun.in(folder, "doctor", "disk");
+        assertThat(unknown.exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
+        assertThat(unknown.err()).contains("no finding has the code 'disk'");
+    }
+
+    @Test
+    void statusDoctorAndMetricsShowTheSameFindings() throws IOException {
+        FakeAgentNode agent = new FakeAgentNode();
+        agent.interfaceProblem = "no such device";
+        agent.controlPlane.note = "refused";
+        agent.controlPlane.forks = List.of(new Fork(Samples.node(2), 7, List.of(Instant.EPOCH, Instant.EPOCH)));
+        agent.findings = List.of(Code.ROUTE_CONFLICT.found("a route takes it"), Code.CLONED.found("runs twice"));
+        Path socket = folder.resolve("run/weft.sock");
+        try (AgentServer server = AgentServer.start(agent, socket)) {
+            assertThat(server).isNotNull();
+            String status = CommandRun.in(folder, "status").out();
+            String doctor = CommandRun.in(folder, "doctor").out();
+            String metrics = new AgentClient(socket).text("/metrics");
+
+            for (String code : List.of("interface-broken", "not-a-member", "fork", "route-conflict", "cloned")) {
+                assertThat(List.of(status, doctor))
+                        .allSatisfy(text -> assertThat(text).containsOnlyOnce("[" + code + "]"));
+                assertThat(metrics).contains("weft_findings{code=\"" + code + "\"");
+            }
+            assertThat(status).startsWith("error      runs twice [cloned]");
+            assertThat(doctor).doesNotContain("no other route");
+            assertThat(metrics).contains("\nweft_warnings 2\n", "\nweft_enforcement_failed 0\n");
+        }
+    }
+
+    @Test
+    void anOlderAgentsWarningsBecomeFindings() throws IOException {
+        FakeAgentNode agent = new FakeAgentNode();
+        agent.interfaceProblem = "no such device";
+        agent.findings = List.of(Code.TUNNEL_SILENT.found("nothing comes back"));
+        ObjectNode old =
+                (ObjectNode) new ObjectMapper().readTree(Json.bytes(Views.status(agent, agent.controlPlane.snapshot)));
+        old.remove(List.of("findings", "advice"));
+
+        assertThat(Json.read(Json.bytes(old), StatusJson.class).findings())
+                .allMatch(FindingJson::needsAction)
+                .extracting(FindingJson::evidence)
+                .containsExactly("nothing comes back", "no such device");
     }
 
     @Test

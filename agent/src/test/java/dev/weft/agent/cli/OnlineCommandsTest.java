@@ -6,10 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PlanJson;
-import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
@@ -109,8 +110,8 @@ class OnlineCommandsTest {
 
     @Test
     void theStatusTellsWhatIsWrongWithATunnelAndWhereThisMachineIsSeen() {
-        agent.warnings = List.of(new StatusJson.WarningJson(
-                Samples.node(2).toString(), "node2", "node2 is alive, but its WireGuard does not answer"));
+        agent.findings = List.of(new Finding(
+                Code.TUNNEL_UNANSWERED, Samples.node(2), "node2", "node2 is alive, but its WireGuard does not answer"));
         Snapshot before = agent.controlPlane.snapshot;
         agent.controlPlane.snapshot = new Snapshot(
                 before.version(),

@@ -36,7 +36,7 @@ class LooksTest {
         return new KnownMember(name, true, since, MESH, List.of(OUTSIDE));
     }
 
-    private static Finding firewall(Map<String, String> outputs) {
+    private static Check firewall(Map<String, String> outputs) {
         return new Firewall(new Printing(outputs), List.of(51820, 51821)).look();
     }
 
@@ -45,25 +45,25 @@ class LooksTest {
         String chain = "table inet filter { chain input { type filter hook input priority filter; policy drop; %s } }";
 
         assertThat(firewall(Map.of("nft list ruleset", chain.formatted("tcp dport 22 accept"))))
-                .matches(finding -> finding.state() == Finding.State.NOTE)
-                .matches(finding -> finding.text().contains("accept UDP 51820 and 51821"));
+                .matches(check -> check.state() == Check.State.NOTE)
+                .matches(check -> check.text().contains("accept UDP 51820 and 51821"));
         assertThat(firewall(Map.of("nft list ruleset", chain.formatted("udp dport { 51820, 51821 } accept")))
                         .state())
-                .isEqualTo(Finding.State.FINE);
+                .isEqualTo(Check.State.FINE);
         assertThat(firewall(Map.of("iptables -S", "-P INPUT DROP\n-A INPUT -p tcp --dport 22 -j ACCEPT\n"))
                         .state())
-                .isEqualTo(Finding.State.NOTE);
+                .isEqualTo(Check.State.NOTE);
         assertThat(firewall(Map.of("ufw status", "Status: active\n22/tcp ALLOW Anywhere\n"))
                         .text())
                 .contains("ufw allow Weft");
         assertThat(firewall(Map.of("firewall-cmd --state", "running\n", "firewall-cmd --list-services", "ssh weft\n"))
                         .state())
-                .isEqualTo(Finding.State.FINE);
+                .isEqualTo(Check.State.FINE);
     }
 
     @Test
     void anEmptyRulesetIsAnAnswer() {
-        assertThat(firewall(Map.of("nft list ruleset", "")).state()).isEqualTo(Finding.State.FINE);
+        assertThat(firewall(Map.of("nft list ruleset", "")).state()).isEqualTo(Check.State.FINE);
         assertThat(firewall(Map.of()).text()).contains("needs root");
     }
 
@@ -72,10 +72,10 @@ class LooksTest {
         ClockCheck clock = new ClockCheck(new Printing(Map.of()), NOW);
 
         assertThat(clock.look(List.of(member("a", NOW.plusSeconds(30)))).state())
-                .isEqualTo(Finding.State.FINE);
+                .isEqualTo(Check.State.FINE);
         assertThat(clock.look(List.of(member("a", NOW), member("b", NOW.plusSeconds(600)))))
-                .matches(finding -> finding.state() == Finding.State.TROUBLE)
-                .matches(finding -> finding.text().contains("wrote at 2026-12-18T10:40:00Z"));
+                .matches(check -> check.state() == Check.State.TROUBLE)
+                .matches(check -> check.text().contains("wrote at 2026-12-18T10:40:00Z"));
     }
 
     @Test
@@ -85,7 +85,7 @@ class LooksTest {
         assertThat(new Reachability(MESH::equals).look(others).text()).isEqualTo("gate, desk answer through the mesh");
         assertThat(new Reachability(OUTSIDE::equals).look(others).text())
                 .isEqualTo("gate, desk answer outside of the mesh");
-        assertThat(new Reachability(address -> false).look(others).state()).isEqualTo(Finding.State.TROUBLE);
+        assertThat(new Reachability(address -> false).look(others).state()).isEqualTo(Check.State.TROUBLE);
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.cli.CommandRun;
-import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.Samples;
 import dev.weft.chat.browser.Browser;
@@ -36,8 +36,8 @@ class AgentPageTest extends PageInBrowser {
     void whatIsWrongStandsFirstAndFollowsTheEvents() throws Exception {
         MadeUpMesh mesh = office();
         show(mesh, TUNNELS);
-        agent.warnings = List.of(new StatusJson.WarningJson(
-                null, "camera", "camera is alive, but its tunnel is dead: a firewall there may block UDP port 51820"));
+        agent.findings = List.of(Code.TUNNEL_SILENT.found(
+                "camera is alive, but its tunnel is dead: a firewall there may block UDP port 51820"));
         open("");
 
         browser.awaitText("#headline", "2 of 8 members have problems");
@@ -50,7 +50,7 @@ class AgentPageTest extends PageInBrowser {
 
         mesh.announce(4, "build-2");
         show(mesh, Map.of("laptop-ana", "relayed"));
-        agent.warnings = List.of();
+        agent.findings = List.of();
         agent.controlPlane.change(
                 agent.controlPlane.snapshot,
                 List.of(new MembershipEvent(
@@ -149,7 +149,18 @@ class AgentPageTest extends PageInBrowser {
         server.close();
         browser.awaitText("#freshness", "Out of date: the agent is not responding. Last updated ");
         assertThat(browser.text("#members")).contains("camera");
+        assertThat(browser.text("#headline")).isEqualTo("The agent is not responding");
         browser.picture("agent-stale");
+    }
+
+    @Test
+    void aFindingAboutThisMachineIsAProblemAndOpensToItsRemedy() {
+        agent.controlPlane.snapshot = Samples.snapshot(Samples.member(1, "node1", MemberStatus.ALIVE));
+        agent.findings = List.of(Code.DISK_FULL.found("5 KiB are left"));
+        open("");
+        browser.awaitText("#headline", "1 problem found");
+        browser.click("#notices summary");
+        assertThat(browser.text("#notices")).contains("5 KiB are left [disk-full]", Code.DISK_FULL.remedy());
     }
 
     @Test
@@ -175,7 +186,7 @@ class AgentPageTest extends PageInBrowser {
                 Samples.member(1, "node1", MemberStatus.ALIVE), Samples.member(2, SCRIPT, MemberStatus.DEAD));
         agent.controlPlane.note = SCRIPT;
         agent.interfaceProblem = SCRIPT;
-        agent.warnings = List.of(new StatusJson.WarningJson(null, null, SCRIPT));
+        agent.findings = List.of(Code.TUNNEL_SILENT.found(SCRIPT));
         open("");
         for (String place : List.of("#named", "#notices", "#members")) {
             browser.awaitText(place, SCRIPT);

@@ -3,12 +3,13 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.client.HttpReply;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.event.EventClient;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PlanJson;
-import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
@@ -131,7 +132,7 @@ class OpenApiTest {
     private void showEverything() {
         NamedNodeJson relay = new NamedNodeJson(Samples.node(3).toString(), "node3");
         agent.tunnels = Map.of(Samples.key(2), new TunnelJson("relayed", relay, "2026-01-02T03:04:06Z", 3L, 10, 20));
-        agent.warnings = List.of(new StatusJson.WarningJson(relay.id(), relay.name(), "its tunnel is dead"));
+        agent.findings = List.of(new Finding(Code.TUNNEL_SILENT, Samples.node(3), relay.name(), "its tunnel is dead"));
         Snapshot before = agent.controlPlane.snapshot;
         Reach reach =
                 new Reach(List.of(Endpoint.parse("192.0.2.1:41820")), List.of(), new TreeMap<>(), new TreeSet<>());

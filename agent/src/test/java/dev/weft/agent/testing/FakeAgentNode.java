@@ -1,10 +1,11 @@
 package dev.weft.agent.testing;
 
 import dev.weft.agent.cli.CommandText;
+import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
-import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.AnswerText;
@@ -37,7 +38,7 @@ public final class FakeAgentNode implements AgentNode {
     public volatile List<String> failures = List.of();
     public volatile Map<PublicKey32, TunnelJson> tunnels =
             Map.of(Samples.key(2), new TunnelJson("up", null, "2026-01-02T03:04:06Z", 3L, 10, 20));
-    public volatile List<StatusJson.WarningJson> warnings = List.of();
+    public volatile List<Finding> findings = List.of();
     public volatile List<ExplanationJson.PeerChangeJson> peerChanges = List.of(new ExplanationJson.PeerChangeJson(
             "2026-01-02T03:04:09Z", "aaaaaaaa/3", "this machine recreated its WireGuard peer"));
     public volatile String interfaceProblem = "";
@@ -91,8 +92,8 @@ public final class FakeAgentNode implements AgentNode {
     }
 
     @Override
-    public List<StatusJson.WarningJson> warnings() {
-        return warnings;
+    public void diagnose(Diagnosis diagnosis) {
+        diagnosis.add(findings);
     }
 
     @Override

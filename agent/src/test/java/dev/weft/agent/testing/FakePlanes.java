@@ -5,6 +5,7 @@ import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.plane.PlaneJson;
 import dev.weft.agent.plane.PlaneRequestJson;
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Snapshot;
 import java.util.List;
 
 /** Accepts a switch to any control plane except the coordinator, which is unreachable. */
@@ -48,4 +49,13 @@ public final class FakePlanes implements PlaneControl {
     public String export() {
         return "weft members 1\n";
     }
+
+    @Override
+    public void follow(Snapshot snapshot) {}
+
+    @Override
+    public void onChange(Runnable action) {}
+
+    @Override
+    public void stopFollowing() {}
 }

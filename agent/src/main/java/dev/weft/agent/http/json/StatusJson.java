@@ -1,8 +1,13 @@
 package dev.weft.agent.http.json;
 
+import dev.weft.agent.diagnosis.ForkText;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Severity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param forks members that signed contradicting entries; nearly always none
  * @param viewVersion grows with every change
  * @param ledger its ledger on disk
+ * @param findings the whole diagnosis, the most severe first; it includes the problem, the note, the warnings, the
+ *     advice and the forks
  */
 public record StatusJson(
         NodeJson node,
@@ -35,10 +42,41 @@ public record StatusJson(
         List<String> advice,
         List<ForkJson> forks,
         long viewVersion,
-        LedgerJson ledger) {
-    /** An older agent omits the advice. */
+        LedgerJson ledger,
+        List<FindingJson> findings) {
+    /** An older agent omits the advice and the findings; the latter then follow from its other fields. */
     public StatusJson {
         advice = Objects.requireNonNullElse(advice, List.of());
+        findings = Objects.requireNonNullElseGet(
+                findings, () -> findingsOf(interfaceProblem, controlPlane, warnings, forks));
+    }
+
+    private static List<FindingJson> findingsOf(
+            String interfaceProblem, ControlPlaneJson controlPlane, List<WarningJson> warnings, List<ForkJson> forks) {
+        List<FindingJson> findings = new ArrayList<>();
+        Code uncoded = Code.AGENT_OUTDATED;
+        warnings.forEach(warning -> findings.add(new FindingJson(
+                uncoded.word(),
+                (warning.urgent() ? Severity.ERROR : Severity.WARNING).word(),
+                warning.id(),
+                warning.name(),
+                warning.text(),
+                uncoded.cause(),
+                uncoded.remedy())));
+        Stream.concat(
+                        Stream.of(
+                                Code.INTERFACE_BROKEN.found(interfaceProblem),
+                                Code.NOT_A_MEMBER.found(controlPlane.note())),
+                        forks.stream()
+                                .map(fork -> Code.FORK.found(ForkText.of(
+                                        fork.name(),
+                                        fork.self(),
+                                        fork.status().equals("revoked"),
+                                        fork.entry(),
+                                        fork.times()))))
+                .filter(finding -> !finding.evidence().isEmpty())
+                .forEach(finding -> findings.add(FindingJson.of(finding)));
+        return findings;
     }
 
     /**
@@ -85,14 +123,9 @@ public record StatusJson(
      * @param id the member that it is about, 26 characters; null when it is about several
      * @param name that member's display name
      * @param text explains the problem and its likely cause to the user
-     * @param urgent whether a revocation or an access rule cannot be applied on this machine
+     * @param urgent whether its severity is {@code error}
      */
-    public record WarningJson(@Nullable String id, @Nullable String name, String text, boolean urgent) {
-        /** Creates a warning that is not urgent. */
-        public WarningJson(@Nullable String id, @Nullable String name, String text) {
-            this(id, name, text, false);
-        }
-    }
+    public record WarningJson(@Nullable String id, @Nullable String name, String text, boolean urgent) {}
 
     /**
      * A fork: two runs of one member have signed with its keys.

@@ -1,16 +1,19 @@
 package dev.weft.agent.http.monitoring;
 
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.event.EventHub;
-import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.http.json.FindingJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Health;
+import dev.weft.agent.http.view.Views;
 import dev.weft.agent.metrics.Labels;
 import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.metrics.ProcessMetrics;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.Snapshot;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -60,12 +63,19 @@ public final class Metrics {
                 .and("control_plane", status.kind());
         text.gauges("weft_info", "This agent.", Map.of(labels, 1));
         text.gauge("weft_healthy", "As /healthz says.", Health.failures(agent).isEmpty() ? 1 : 0);
-        List<StatusJson.WarningJson> warnings = agent.warnings();
-        text.gauge("weft_warnings", "Warnings in /v1/status.", warnings.size());
+        List<FindingJson> findings = Views.findings(agent, snapshot, status);
+        Map<Labels, Integer> counts = new LinkedHashMap<>();
+        findings.forEach(finding ->
+                counts.merge(Labels.of("code", finding.code()).and("severity", finding.severity()), 1, Integer::sum));
+        text.gauges("weft_findings", "Findings in /v1/status, by code; a code without any has no sample.", counts);
+        text.gauge(
+                "weft_warnings",
+                "Warnings in /v1/status.",
+                Views.warnings(findings).size());
         text.gauge(
                 "weft_enforcement_failed",
                 "Whether this machine cannot apply a revocation or the access rules.",
-                warnings.stream().anyMatch(StatusJson.WarningJson::urgent) ? 1 : 0);
+                findings.stream().anyMatch(finding -> finding.has(Code.ENFORCEMENT_FAILED)) ? 1 : 0);
         text.gauge(
                 "weft_plane_stale",
                 "Whether the control plane shows what may be old, as GET /v1/plane says.",

@@ -1,9 +1,9 @@
 package dev.weft.agent.http.view;
 
+import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
-import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.plane.PlaneControl;
@@ -75,10 +75,8 @@ public interface AgentNode {
      */
     CompletableFuture<Snapshot> announceServices(List<Service> services);
 
-    /** Problems that need the user's attention, such as dead tunnels to live members or duplicate names. */
-    default List<StatusJson.WarningJson> warnings() {
-        return List.of();
-    }
+    /** Adds the facts that the other methods do not expose, such as broken tunnels and their causes. */
+    void diagnose(Diagnosis diagnosis);
 
     /** The file in which the network's recovery phrase still lies on this machine. */
     default Optional<Path> recoveryPhraseFile() {

@@ -1,5 +1,7 @@
 package dev.weft.agent.http.view;
 
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Owners;
@@ -47,23 +49,23 @@ public final class OwnerNotes {
      *
      * @param phraseFile where the recovery phrase still lies on this machine
      */
-    static List<String> advice(Snapshot snapshot, Optional<Path> phraseFile) {
-        List<String> advice = new ArrayList<>();
-        phraseFile.ifPresent(file -> advice.add("the recovery phrase is still in " + file + ", where a thief of this"
-                + " machine would find it: write it down, then delete the file"));
+    static List<Finding> advice(Snapshot snapshot, Optional<Path> phraseFile) {
+        List<Finding> advice = new ArrayList<>();
+        phraseFile.ifPresent(file -> advice.add(Code.PHRASE_ON_DISK.found("the recovery phrase is still in " + file
+                + ", where a thief of this" + " machine would find it: write it down, then delete the file")));
         Owners owners = snapshot.view().owners();
         NodeId founder = owners.founder();
         if (founder == null || snapshot.standing() != Snapshot.Standing.MEMBER) {
             return advice;
         }
         if (owners.bySeniority().isEmpty()) {
-            advice.add("this network has no owner left, so nobody can change its rules or roles"
-                    + (owners.isRecoverable() ? ": 'weft recover' makes one" : ""));
+            advice.add(Code.NO_OWNER.found("this network has no owner left, so nobody can change its rules or roles"
+                    + (owners.isRecoverable() ? ": 'weft recover' makes one" : "")));
         } else if (!owners.isRecoverable() && owners.contains(snapshot.self())) {
-            advice.add("this network has no recovery phrase, so the "
+            advice.add(Code.NO_RECOVERY_PHRASE.found("this network has no recovery phrase, so the "
                     + (owners.bySeniority().size() == 1 ? "loss or theft of this machine" : "theft of an owner")
                     + " would be final"
-                    + (owners.contains(founder) ? ": on the founder, run 'weft recover --new-phrase'" : ""));
+                    + (owners.contains(founder) ? ": on the founder, run 'weft recover --new-phrase'" : "")));
         }
         return advice;
     }

@@ -1,6 +1,11 @@
 package dev.weft.agent.http.view;
 
+import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.diagnosis.Tunnel;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Severity;
 import dev.weft.agent.hosts.HostNames;
+import dev.weft.agent.http.json.FindingJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
@@ -16,11 +21,11 @@ import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.program.http.Problem;
 import java.net.InetAddress;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the agent's state to JSON responses. */
@@ -80,6 +85,7 @@ public final class Views {
         for (MemberStatus each : MemberStatus.values()) {
             counts.put(each.word(), view.count(each));
         }
+        List<FindingJson> findings = findings(agent, snapshot, status);
         return new StatusJson(
                 new StatusJson.NodeJson(
                         snapshot.self().toString(),
@@ -101,16 +107,50 @@ public final class Views {
                 new StatusJson.ControlPlaneJson(status.kind(), status.note(), status.counters()),
                 counts,
                 tunnels(snapshot, agent.tunnels()),
-                Stream.concat(
-                                agent.warnings().stream(),
-                                OwnerNotes.warning(view)
-                                        .map(text -> new StatusJson.WarningJson(null, null, text))
-                                        .stream())
+                warnings(findings),
+                findings.stream()
+                        .filter(finding -> finding.has(Severity.ADVICE))
+                        .map(FindingJson::evidence)
                         .toList(),
-                OwnerNotes.advice(snapshot, agent.recoveryPhraseFile()),
                 forks(status, snapshot),
                 snapshot.version(),
-                new StatusJson.LedgerJson(status.ledgerEntries(), status.ledgerDigest()));
+                new StatusJson.LedgerJson(status.ledgerEntries(), status.ledgerDigest()),
+                findings);
+    }
+
+    /** The one diagnosis that status, doctor, the page and the metrics show. */
+    public static List<FindingJson> findings(AgentNode agent, Snapshot snapshot, ControlPlaneStatus status) {
+        Diagnosis diagnosis = new Diagnosis(snapshot)
+                .add(Code.INTERFACE_BROKEN, agent.interfaceProblem())
+                .add(Code.AGENT_STUCK, agent.failures())
+                .controlPlane(status);
+        agent.diagnose(diagnosis);
+        diagnosis.add(Code.MEMBERS_TOO_OLD, OwnerNotes.warning(snapshot.view()).orElse(""));
+        diagnosis.add(OwnerNotes.advice(snapshot, agent.recoveryPhraseFile()));
+        return diagnosis.findings().stream().map(FindingJson::of).toList();
+    }
+
+    /** The errors and warnings that have no field of their own in the status. */
+    public static List<StatusJson.WarningJson> warnings(List<FindingJson> findings) {
+        return findings.stream()
+                .filter(FindingJson::needsAction)
+                .filter(finding -> !finding.has(Code.INTERFACE_BROKEN) && !finding.has(Code.NOT_A_MEMBER))
+                .map(finding -> new StatusJson.WarningJson(
+                        finding.id(), finding.name(), finding.evidence(), finding.has(Severity.ERROR)))
+                .toList();
+    }
+
+    /** The same tunnels, as the diagnosis takes them. */
+    public static Map<PublicKey32, Tunnel> tunnelFacts(Map<PublicKey32, TunnelJson> tunnels) {
+        Map<PublicKey32, Tunnel> facts = new HashMap<>();
+        tunnels.forEach((key, tunnel) -> facts.put(
+                key,
+                new Tunnel(
+                        tunnel.state().equals(TunnelJson.UP) || tunnel.state().equals(TunnelJson.RELAYED),
+                        tunnel.state().equals(TunnelJson.DOWN),
+                        tunnel.lastHandshake() != null,
+                        tunnel.relay() == null ? null : tunnel.relay().name())));
+        return facts;
     }
 
     /** Counts the tunnels to present members, by state. */

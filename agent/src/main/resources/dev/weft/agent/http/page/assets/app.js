@@ -9,7 +9,7 @@ import { Past } from './past.js';
 import { moveTo, place } from './place.js';
 import { ReachMatrix } from './reach.js';
 import { access, showRules } from './rules.js';
-import { showDisputes, showNotices, showVerdict } from './verdict.js';
+import { showDisputes, showNotices, showNoVerdict, showVerdict } from './verdict.js';
 import * as words from './words.js';
 
 let members = [];
@@ -36,9 +36,10 @@ function show() {
   const at = past.view?.at ?? null;
   words.lookFrom(at);
   byId('app').classList.toggle('then', at !== null);
-  const wrong = showVerdict(shown(), at === null ? status.node.standing : null, explain);
+  const wrong = showVerdict(shown(), at === null ? status : null, explain);
   showDisputes(shown());
-  showNotices(status);
+  showNotices(status.findings);
+  if (at === null && byId('app').classList.contains('stale')) showNoVerdict();
   table.show(shown());
   overview.show(shown());
   reach.show(members);
@@ -80,7 +81,7 @@ follow({
     byId('app').classList.add('stale');
     const since = lastNews === null ? '' : ` Last updated ${words.time(lastNews)}.`;
     say(byId('freshness'), `Out of date: ${error.message}.${since}`);
-    if (lastNews === null) say(byId('headline'), 'The agent is not responding');
+    if (!past.view) showNoVerdict();
   },
 });
 

@@ -13,6 +13,9 @@ const STANDINGS = {
   revoked: 'This machine was revoked.',
 };
 
+const needsAction = ({ severity }) => severity === 'error' || severity === 'warning';
+const kindOf = (finding) => (finding.severity === 'error' || finding.code === 'interface-broken' ? 'broken' : needsAction(finding) ? 'doubt' : 'quiet');
+
 /** What is wrong with the mesh, the worst first. */
 function troubles(members) {
   return members.map((member) => ({ member, ...words.judge(member) }))
@@ -20,16 +23,19 @@ function troubles(members) {
     .sort((a, b) => (a.level < b.level ? -1 : a.level > b.level ? 1 : words.byName(a.member, b.member)));
 }
 
-/** `open(id)` explains a member; `standing` is that of this machine, and null when the members are those of the past. */
-export function showVerdict(members, standing, open) {
+/** `open(id)` explains a member; `status` is that of this machine, and null when the members are those of the past. */
+export function showVerdict(members, status, open) {
+  const standing = status?.node.standing ?? null;
+  const problems = status?.findings.filter(needsAction) ?? [];
   const here = members.filter((member) => !words.isGone(member));
   const wrong = troubles(here);
   const isPast = standing === null;
   const known = isPast || standing === 'member';
   const headline = !known ? STANDINGS[standing] ?? standing
+    : wrong.length === 0 && problems.length > 0 ? `${words.count(problems.length, 'problem')} found`
     : wrong.length === 0 ? (isPast ? 'No problems at that time' : 'No problems')
       : `${wrong.length} of ${words.count(here.length, 'member')} ${isPast ? 'had problems' : wrong.length === 1 ? 'has a problem' : 'have problems'}`;
-  byId('verdict').className = `verdict ${known ? wrong[0]?.level ?? 'fine' : 'doubt'}`;
+  byId('verdict').className = `verdict ${known ? wrong[0]?.level ?? (problems.length > 0 ? 'doubt' : 'fine') : 'doubt'}`;
   say(byId('headline'), headline);
   say(byId('facts'), known ? tally(here) : '');
   const named = known ? wrong.slice(0, MAX_NAMED) : [];
@@ -42,7 +48,7 @@ export function showVerdict(members, standing, open) {
         button(`who ${level}`, () => open(member.id), isolated(member.name), ' ', el('span', 'why', why + words.spell(member))))),
       ...(named.length < wrong.length && known ? [el('li', 'more', `and ${wrong.length - named.length} more`)] : []));
   }
-  return known ? wrong.length : 0;
+  return known ? wrong.length || problems.length : 0;
 }
 
 /** Both facts counted: `12 members: 11 online, 1 offline · tunnels from here: 10 direct`. */
@@ -75,19 +81,22 @@ export function showDisputes(members) {
     el('p', 'soft', 'They were out of contact with this machine, so it learned this only later. The table shows what it knew then.'));
 }
 
-/** What the agent itself says should be looked at. */
-export function showNotices(status) {
-  const notices = [
-    status.interfaceProblem && ['broken', `${status.interfaceName} has a problem: ${status.interfaceProblem}`],
-    status.controlPlane.note && ['doubt', status.controlPlane.note],
-    ...status.warnings.map((warning) => ['doubt', warning.text]),
-  ].filter(Boolean);
+/** The agent's findings; each opens to its cause and remedy. */
+export function showNotices(findings) {
   const list = byId('notices');
-  const text = JSON.stringify(notices);
+  const text = JSON.stringify(findings);
   if (list.dataset.shown === text) return;
   list.dataset.shown = text;
-  const items = notices.map(([kind, notice]) => el('li', `notice ${kind}`, isolated(words.dated(notice))));
+  const items = findings.map((finding) => el('li', `notice ${kindOf(finding)}`, el('details', '',
+    el('summary', '', isolated(words.dated(finding.evidence)), ' ', el('span', 'soft', `[${finding.code}]`)),
+    el('p', '', `${finding.cause} ${finding.remedy}`))));
   const rest = items.splice(MAX_NOTICES);
   list.replaceChildren(...items, ...(rest.length === 0 ? [] : [
-    el('li', 'rest', el('details', '', el('summary', '', words.count(rest.length, 'more warning')), el('ul', 'notices', ...rest)))]));
+    el('li', 'rest', el('details', '', el('summary', '', words.count(rest.length, 'more finding')), el('ul', 'notices', ...rest)))]));
+}
+
+/** Without news from the agent, the last verdict may no longer hold. */
+export function showNoVerdict() {
+  byId('verdict').className = 'verdict doubt';
+  say(byId('headline'), 'The agent is not responding');
 }

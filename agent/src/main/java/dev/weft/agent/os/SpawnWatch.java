@@ -1,7 +1,5 @@
-package dev.weft.agent;
+package dev.weft.agent.os;
 
-import dev.weft.agent.os.CommandException;
-import dev.weft.agent.os.CommandRunner;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -9,18 +7,18 @@ import java.util.concurrent.CompletableFuture;
  * Notices when this process can start no program at all, which only a new process can cure. That happens when Java is
  * updated under it, for example.
  */
-final class SpawnWatch implements CommandRunner {
+public final class SpawnWatch implements CommandRunner {
     private static final List<String> HARMLESS = List.of("ip", "-Version");
 
     private final CommandRunner runner;
     private final CompletableFuture<String> failure = new CompletableFuture<>();
 
-    SpawnWatch(CommandRunner runner) {
+    public SpawnWatch(CommandRunner runner) {
         this.runner = runner;
     }
 
     /** Completes with the reason once no program can be started. */
-    CompletableFuture<String> failure() {
+    public CompletableFuture<String> failure() {
         return failure;
     }
 

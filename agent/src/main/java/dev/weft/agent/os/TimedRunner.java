@@ -1,17 +1,15 @@
-package dev.weft.agent;
+package dev.weft.agent.os;
 
 import dev.weft.agent.metrics.Histogram;
 import dev.weft.agent.metrics.Labels;
 import dev.weft.agent.metrics.MetricsText;
-import dev.weft.agent.os.Clock;
-import dev.weft.agent.os.CommandRunner;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Runs external programs and times them; they account for nearly all of a reconciler pass. */
-final class TimedRunner implements CommandRunner {
+public final class TimedRunner implements CommandRunner {
     private static final double[] SECONDS = {0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5, 1, 5};
     private static final int MAX_PROGRAMS = 16;
 
@@ -20,7 +18,7 @@ final class TimedRunner implements CommandRunner {
     private final Map<String, Histogram> times = new TreeMap<>();
     private final Map<String, Long> failures = new TreeMap<>();
 
-    TimedRunner(CommandRunner runner, Clock clock) {
+    public TimedRunner(CommandRunner runner, Clock clock) {
         this.runner = runner;
         this.clock = clock;
     }
@@ -56,7 +54,7 @@ final class TimedRunner implements CommandRunner {
         }
     }
 
-    synchronized void write(MetricsText text) {
+    public synchronized void write(MetricsText text) {
         Map<Labels, Histogram> histograms = new LinkedHashMap<>();
         times.forEach((program, histogram) -> histograms.put(Labels.of("program", program), histogram));
         text.histograms("weft_command_seconds", "How long the agent's runs of ip and wg took.", histograms);

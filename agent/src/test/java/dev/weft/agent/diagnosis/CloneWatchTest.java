@@ -1,4 +1,4 @@
-package dev.weft.agent;
+package dev.weft.agent.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

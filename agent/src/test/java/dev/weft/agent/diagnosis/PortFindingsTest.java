@@ -1,4 +1,4 @@
-package dev.weft.agent;
+package dev.weft.agent.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What is said of control planes that get no answer. */
-class PortWarningsTest {
+class PortFindingsTest {
     private static final NodeId TWO = Samples.node(2);
     private static final NodeId THREE = Samples.node(3);
 
@@ -21,18 +21,18 @@ class PortWarningsTest {
 
     @Test
     void whoIsBehindAFirewallIsNamedWithAddressAndPort() {
-        assertThat(PortWarnings.of(alive, Set.of(TWO))).singleElement().satisfies(warning -> {
-            assertThat(warning.id()).isEqualTo(TWO.toString());
-            assertThat(warning.text()).contains("node2", "UDP 198.18.0.2:51821", "firewall");
+        assertThat(PortFindings.of(alive, Set.of(TWO))).singleElement().satisfies(warning -> {
+            assertThat(warning.member()).isEqualTo(TWO);
+            assertThat(warning.evidence()).contains("node2", "UDP 198.18.0.2:51821", "firewall");
         });
-        assertThat(PortWarnings.of(alive, Set.of())).isEmpty();
+        assertThat(PortFindings.of(alive, Set.of())).isEmpty();
     }
 
     @Test
     void whenNobodyAnswersTheOwnPortIsTheFirstToLookAt() {
-        assertThat(PortWarnings.of(alive, Set.of(TWO, THREE))).singleElement().satisfies(warning -> {
-            assertThat(warning.id()).isNull();
-            assertThat(warning.text()).contains("this machine", "UDP port 51821", "198.18.0.3:51821");
+        assertThat(PortFindings.of(alive, Set.of(TWO, THREE))).singleElement().satisfies(warning -> {
+            assertThat(warning.member()).isNull();
+            assertThat(warning.evidence()).contains("this machine", "UDP port 51821", "198.18.0.3:51821");
         });
     }
 
@@ -42,9 +42,9 @@ class PortWarningsTest {
                 Samples.member(1, "node1", MemberStatus.ALIVE),
                 Samples.member(2, "node2", MemberStatus.DEAD),
                 Samples.member(3, "node3", MemberStatus.DEAD));
-        assertThat(PortWarnings.of(cutOff, Set.of()))
+        assertThat(PortFindings.of(cutOff, Set.of()))
                 .singleElement()
-                .satisfies(warning ->
-                        assertThat(warning.text()).contains("none of 2 members", "198.18.0.2:51821", "UDP port 51821"));
+                .satisfies(warning -> assertThat(warning.evidence())
+                        .contains("none of 2 members", "198.18.0.2:51821", "UDP port 51821"));
     }
 }

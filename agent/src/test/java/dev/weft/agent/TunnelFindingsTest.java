@@ -2,8 +2,13 @@ package dev.weft.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.StatusJson.WarningJson;
+import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.diagnosis.RouteWatch;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Severity;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.http.view.Views;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Reach;
@@ -20,11 +25,12 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** What is shown of tunnels, and what is warned of. */
-class TunnelWarningsTest {
+class TunnelFindingsTest {
     private static final TunnelJson UP = new TunnelJson("up", null, "2026-01-02T03:04:06Z", null, 10, 20);
     private static final TunnelJson DOWN = new TunnelJson("down", null, null, null, 0, 20);
     private static final TunnelProbe ANSWERED = new TunnelProbe(OptionalLong.of(7), 0);
     private static final TunnelProbe SILENT = new TunnelProbe(OptionalLong.of(7), TunnelProbe.SILENT_PROBES);
+    private static final RouteWatch.Result NO_ROUTE = new RouteWatch.Result("", Set.of());
     private static final NodeId TWO = Samples.node(2);
 
     private final Snapshot snapshot = Samples.snapshot(
@@ -47,14 +53,15 @@ class TunnelWarningsTest {
         assertThat(tunnel.roundTripMillis()).isNull();
         assertThat(warnings(tunnel, Set.of()))
                 .singleElement()
-                .satisfies(warning -> assertThat(warning.text()).contains("node2", "nothing comes back", "firewall"));
+                .satisfies(
+                        warning -> assertThat(warning.evidence()).contains("node2", "nothing comes back", "firewall"));
     }
 
     @Test
     void whoDoesNotAnswerIsNamedWithWhatWasTriedAndTheLikelyCauses() {
         assertThat(warnings(DOWN, Set.of(TWO))).singleElement().satisfies(warning -> {
-            assertThat(warning.id()).isEqualTo(TWO.toString());
-            assertThat(warning.text()).contains("node2", "198.18.0.2:51820", "firewall", "NAT", "relay = true");
+            assertThat(warning.member()).isEqualTo(TWO);
+            assertThat(warning.evidence()).contains("node2", "198.18.0.2:51820", "firewall", "NAT", "relay = true");
         });
     }
 
@@ -65,8 +72,28 @@ class TunnelWarningsTest {
 
     @Test
     void theDeadAreNotWarnedOf() {
-        assertThat(TunnelWarnings.of(snapshot, Map.of(Samples.key(3), DOWN), Set.of(Samples.node(3)), 51820))
+        assertThat(findings(snapshot, Map.of(Samples.key(3), DOWN), Set.of(Samples.node(3)), 51820))
                 .isEmpty();
+    }
+
+    @Test
+    void aDeadMemberWhoseTunnelIsDownIsNamedInANote() {
+        assertThat(new Diagnosis(snapshot)
+                        .tunnels(Views.tunnelFacts(Map.of(Samples.key(3), DOWN)), Set.of(), 51820, false, NO_ROUTE)
+                        .findings())
+                .singleElement()
+                .matches(finding -> finding.code() == Code.MEMBERS_DEAD
+                        && finding.evidence().contains("node3"));
+    }
+
+    @Test
+    void aRouteThatTakesTheTrafficIsBlamedInsteadOfAFirewall() {
+        RouteWatch.Result routes = new RouteWatch.Result("traffic for node2 does not enter wg0", Set.of(TWO));
+        assertThat(new Diagnosis(snapshot)
+                        .tunnels(Views.tunnelFacts(Map.of(Samples.key(2), DOWN)), Set.of(TWO), 51820, false, routes)
+                        .findings())
+                .extracting(Finding::code)
+                .containsExactly(Code.ROUTE_CONFLICT, Code.MEMBERS_DEAD);
     }
 
     @Test
@@ -79,9 +106,9 @@ class TunnelWarningsTest {
                 relayed,
                 Map.of(TWO, SILENT),
                 Set.of(TWO));
-        assertThat(TunnelWarnings.of(relayed, tunnels, Set.of(TWO), 51820))
+        assertThat(findings(relayed, tunnels, Set.of(TWO), 51820))
                 .singleElement()
-                .satisfies(warning -> assertThat(warning.text()).contains("through the relay node3"));
+                .satisfies(warning -> assertThat(warning.evidence()).contains("through the relay node3"));
     }
 
     @Test
@@ -93,9 +120,9 @@ class TunnelWarningsTest {
         Map<PublicKey32, TunnelJson> tunnels = TunnelView.of(wireguard, snapshot, Map.of(), Set.of(TWO));
 
         assertThat(tunnels.values()).extracting(TunnelJson::state).containsExactly(TunnelJson.DOWN);
-        assertThat(TunnelWarnings.of(snapshot, tunnels, Set.of(TWO), 51820))
+        assertThat(findings(snapshot, tunnels, Set.of(TWO), 51820))
                 .singleElement()
-                .satisfies(warning -> assertThat(warning.text()).contains("node2", "does not answer"));
+                .satisfies(warning -> assertThat(warning.evidence()).contains("node2", "does not answer"));
     }
 
     @Test
@@ -104,11 +131,11 @@ class TunnelWarningsTest {
                 Samples.member(1, "node1", MemberStatus.ALIVE),
                 Samples.member(2, "node2", MemberStatus.ALIVE),
                 Samples.member(3, "node3", MemberStatus.ALIVE));
-        List<WarningJson> warnings = TunnelWarnings.of(
+        List<Finding> warnings = findings(
                 three, Map.of(Samples.key(2), DOWN, Samples.key(3), DOWN), Set.of(TWO, Samples.node(3)), 51820);
         assertThat(warnings).hasSize(3);
-        assertThat(warnings.get(0).text()).contains("no tunnel works", "51820");
-        assertThat(warnings.get(0).id()).isNull();
+        assertThat(warnings.get(0).evidence()).contains("no tunnel works", "51820");
+        assertThat(warnings.get(0).member()).isNull();
     }
 
     private TunnelJson view(TunnelJson tunnel, TunnelProbe probe) {
@@ -116,7 +143,16 @@ class TunnelWarningsTest {
                 .getOrDefault(Samples.key(2), TunnelJson.NONE);
     }
 
-    private List<WarningJson> warnings(TunnelJson tunnel, Set<NodeId> unreached) {
-        return TunnelWarnings.of(snapshot, Map.of(Samples.key(2), tunnel), unreached, 51820);
+    private List<Finding> warnings(TunnelJson tunnel, Set<NodeId> unreached) {
+        return findings(snapshot, Map.of(Samples.key(2), tunnel), unreached, 51820);
+    }
+
+    /** Without the note on dead members, which every snapshot here has. */
+    private static List<Finding> findings(
+            Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels, Set<NodeId> unreached, int port) {
+        return new Diagnosis(snapshot)
+                .tunnels(Views.tunnelFacts(tunnels), unreached, port, false, NO_ROUTE).findings().stream()
+                        .filter(finding -> finding.code().severity() == Severity.WARNING)
+                        .toList();
     }
 }

@@ -1,4 +1,4 @@
-package dev.weft.agent;
+package dev.weft.agent.diagnosis;
 
 import dev.weft.agent.metrics.Histogram;
 import dev.weft.agent.metrics.Labels;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Tracks whether and how quickly the control plane's event loop responds, using only request and response times. */
-final class LoopWatch {
+public final class LoopWatch {
     static final long STUCK_AFTER_MILLIS = 30_000;
 
     private static final double[] SECONDS = {0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5};
@@ -18,12 +18,12 @@ final class LoopWatch {
     private final Histogram waits = new Histogram(SECONDS);
     private long unansweredSinceMillis = NOTHING_ASKED;
 
-    LoopWatch(Clock clock) {
+    public LoopWatch(Clock clock) {
         this.clock = clock;
     }
 
     /** Records a request to the loop. Call {@link #answered} on the response, however late it is. */
-    synchronized long asked() {
+    public synchronized long asked() {
         long now = clock.monotonicMillis();
         if (unansweredSinceMillis == NOTHING_ASKED) {
             unansweredSinceMillis = now;
@@ -31,19 +31,19 @@ final class LoopWatch {
         return now;
     }
 
-    synchronized void answered(long askedMillis) {
+    public synchronized void answered(long askedMillis) {
         unansweredSinceMillis = NOTHING_ASKED;
         waits.add((clock.monotonicMillis() - askedMillis) / 1e3);
     }
 
-    synchronized List<String> failures() {
+    public synchronized List<String> failures() {
         long waited = unansweredSinceMillis == NOTHING_ASKED ? 0 : clock.monotonicMillis() - unansweredSinceMillis;
         return waited <= STUCK_AFTER_MILLIS
                 ? List.of()
                 : List.of("the event loop of the control plane has not answered for " + waited / 1_000 + " s");
     }
 
-    void write(MetricsText text) {
+    public void write(MetricsText text) {
         text.histograms(
                 "weft_event_loop_wait_seconds",
                 "How long a question to the control plane's event loop waited for its answer; asked now and then.",

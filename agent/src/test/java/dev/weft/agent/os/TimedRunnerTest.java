@@ -1,10 +1,9 @@
-package dev.weft.agent;
+package dev.weft.agent.os;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.weft.agent.metrics.MetricsText;
-import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.testing.FakeClock;
 import dev.weft.agent.testing.PrometheusText;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.weft.agent;
+package dev.weft.agent.diagnosis;
 
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
@@ -32,9 +32,8 @@ import org.slf4j.LoggerFactory;
  * Finds routes that take traffic away from the mesh. The kernel is asked for each member, because a rule can prefer
  * another table, in which even a default route wins.
  */
-final class RouteWatch {
+public final class RouteWatch {
     private static final Logger LOG = LoggerFactory.getLogger(RouteWatch.class);
-    private static final int MAX_NAMED = 4;
     private static final Pattern DEVICE = Pattern.compile(" dev (\\S+)");
     private static final Pattern TABLE = Pattern.compile(" table (\\S+)");
 
@@ -49,22 +48,22 @@ final class RouteWatch {
      * @param warning empty if all is well
      * @param cutOff the members whose tunnels are not to blame
      */
-    record Result(String warning, Set<NodeId> cutOff) {
+    public record Result(String warning, Set<NodeId> cutOff) {
         static final Result FINE = new Result("", Set.of());
     }
 
-    RouteWatch(NetworkState network, CommandRunner runner, String interfaceName) {
+    public RouteWatch(NetworkState network, CommandRunner runner, String interfaceName) {
         this.network = network;
         this.runner = runner;
         this.interfaceName = interfaceName;
     }
 
-    Result last() {
+    public Result last() {
         return last;
     }
 
     /** Looks at the routes, and logs what has changed. */
-    void look(Snapshot snapshot) {
+    public void look(Snapshot snapshot) {
         Result now;
         try {
             now = snapshot.view()
@@ -111,7 +110,7 @@ final class RouteWatch {
             Optional<String> cause = diverted.values().stream().findFirst().flatMap(address -> cause(address, view));
             if (cause.isPresent()) {
                 return new Result(
-                        "traffic for " + names(diverted.keySet()) + " does not enter " + interfaceName + ": "
+                        "traffic for " + Names.of(diverted.keySet()) + " does not enter " + interfaceName + ": "
                                 + cause.get(),
                         diverted.keySet().stream().map(Member::id).collect(Collectors.toSet()));
             }
@@ -158,10 +157,5 @@ final class RouteWatch {
                                 + (address instanceof Inet4Address ? view.ipv4Range() : view.ipv6Range())
                                 + " lookup main"
                         : what + " takes it. Remove that route, or give its network another range");
-    }
-
-    private static String names(Set<Member> members) {
-        return members.stream().limit(MAX_NAMED).map(Member::name).collect(Collectors.joining(", "))
-                + (members.size() > MAX_NAMED ? " and " + (members.size() - MAX_NAMED) + " more" : "");
     }
 }

@@ -1,32 +1,25 @@
-package dev.weft.agent;
+package dev.weft.agent.diagnosis;
 
-import dev.weft.agent.http.json.StatusJson.WarningJson;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Warns of control plane ports that do not respond. Firewall rules need the address and port, so both are given. */
-final class PortWarnings {
-    /** Further warnings are only counted. */
-    private static final int MAX_WARNINGS = 20;
-
+/** Finds control plane ports that do not respond. Firewall rules need the address and port, so both are given. */
+final class PortFindings {
     private static final int MAX_NAMED = 4;
 
-    private PortWarnings() {}
+    private PortFindings() {}
 
-    /**
-     * Collects the warnings.
-     *
-     * @param closed the members that respond only through their tunnel
-     */
-    static List<WarningJson> of(Snapshot snapshot, Set<NodeId> closed) {
+    /** @param closed the members that respond only through their tunnel */
+    static List<Finding> of(Snapshot snapshot, Set<NodeId> closed) {
         List<Member> others = snapshot.view().members().stream()
                 .filter(member -> !member.id().equals(snapshot.self()))
                 .toList();
@@ -36,37 +29,26 @@ final class PortWarnings {
                 .filter(member -> member.status() == MemberStatus.DEAD)
                 .toList();
         if (alive.isEmpty() && dead.size() > 1) {
-            return List.of(new WarningJson(
-                    null,
-                    null,
-                    "none of " + dead.size() + " members answers" + tried(dead.stream())
+            return List.of(
+                    Code.MEMBERS_UNREACHABLE.found("none of " + dead.size() + " members answers" + tried(dead.stream())
                             + ": this machine may be cut off, or a firewall on it or on its way out may block "
                             + ownPort(snapshot)));
         }
         List<Member> inside =
                 alive.stream().filter(member -> closed.contains(member.id())).toList();
         if (inside.size() > 1 && inside.size() == alive.size()) {
-            return List.of(new WarningJson(
-                    null,
-                    null,
+            return List.of(Code.CONTROL_PORT_BLOCKED.found(
                     "no member's agent answers outside of its tunnel" + tried(inside.stream())
                             + ": a firewall on this machine or on its way out may block " + ownPort(snapshot)
                             + "; without tunnels it would be cut off"));
         }
-        List<WarningJson> warnings = new ArrayList<>();
-        inside.stream()
-                .limit(MAX_WARNINGS)
-                .forEach(member -> warnings.add(new WarningJson(
-                        member.id().toString(),
-                        member.name(),
+        return inside.stream()
+                .map(member -> Code.CONTROL_PORT_BLOCKED.found(
+                        member,
                         member.name() + ": its agent answers through the tunnel alone" + tried(Stream.of(member))
                                 + ": a firewall there, here or on the way may block that UDP port; without the tunnel"
-                                + " it would be cut off")));
-        if (inside.size() > MAX_WARNINGS) {
-            warnings.add(new WarningJson(
-                    null, null, (inside.size() - MAX_WARNINGS) + " more agents answer through their tunnels alone"));
-        }
-        return warnings;
+                                + " it would be cut off"))
+                .toList();
     }
 
     private static String tried(Stream<Member> members) {

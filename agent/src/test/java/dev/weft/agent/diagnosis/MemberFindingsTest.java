@@ -1,8 +1,9 @@
-package dev.weft.agent;
+package dev.weft.agent.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.json.StatusJson.WarningJson;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -16,10 +17,10 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class MemberWarningsTest {
+class MemberFindingsTest {
     @Test
     void aMeshInWhichAllIsWellHasNone() {
-        assertThat(MemberWarnings.of(Samples.snapshot(), List.of(), "", "")).isEmpty();
+        assertThat(MemberFindings.of(Samples.snapshot(), List.of())).isEmpty();
     }
 
     @Test
@@ -28,9 +29,9 @@ class MemberWarningsTest {
                 Samples.member(1, "node1", MemberStatus.ALIVE),
                 Samples.member(2, "web", MemberStatus.ALIVE),
                 Samples.member(3, "web", MemberStatus.DEAD));
-        assertThat(MemberWarnings.of(snapshot, List.of(), "", ""))
+        assertThat(MemberFindings.of(snapshot, List.of()))
                 .singleElement()
-                .extracting(WarningJson::text)
+                .extracting(Finding::evidence)
                 .asString()
                 .startsWith("2 members are called 'web'")
                 .contains("web-" + Samples.node(2).shortText() + ".weft")
@@ -40,13 +41,14 @@ class MemberWarningsTest {
 
     @Test
     void whoWasLeftOutIsToldAndSoIsAFileThatCannotBeWritten() {
-        List<WarningJson> warnings = MemberWarnings.of(
-                Samples.snapshot(),
-                List.of("node2 (aaaabbbb): it claims the WireGuard key of another member"),
-                "/etc/hosts: this user may not write it; weft hosts --apply",
-                "5 KiB are left on the disk: make room");
+        List<Finding> warnings = new Diagnosis(Samples.snapshot())
+                .add(MemberFindings.of(
+                        Samples.snapshot(), List.of("node2 (aaaabbbb): it claims the WireGuard key of another member")))
+                .hostsFile("/etc/hosts: this user may not write it; weft hosts --apply")
+                .add(Code.DISK_FULL, "5 KiB are left on the disk: make room")
+                .findings();
         assertThat(warnings)
-                .extracting(WarningJson::text)
+                .extracting(Finding::evidence)
                 .containsExactly(
                         "no tunnel to node2 (aaaabbbb): it claims the WireGuard key of another member; everybody else"
                                 + " is served",
@@ -60,7 +62,7 @@ class MemberWarningsTest {
         assertThat(relayed(Service.IPV4_AND_IPV6)).isEmpty();
         assertThat(relayed(Service.IPV4_ONLY)).singleElement().satisfies(warning -> {
             assertThat(warning.name()).isEqualTo("node2");
-            assertThat(warning.text())
+            assertThat(warning.evidence())
                     .contains("relay node3", "IPv4 only", "10.86.0.18", "net.ipv6.conf.all.forwarding=1");
         });
     }
@@ -74,24 +76,26 @@ class MemberWarningsTest {
                 new TreeMap<>(),
                 new TreeSet<>(),
                 new TreeSet<>(List.of(Samples.node(2), Samples.node(3))));
-        assertThat(MemberWarnings.of(
-                        new Snapshot(all.version(), all.self(), all.standing(), all.view(), reach), List.of(), "", ""))
+        assertThat(MemberFindings.of(
+                        new Snapshot(all.version(), all.self(), all.standing(), all.view(), reach), List.of()))
                 .singleElement()
-                .satisfies(
-                        warning -> assertThat(warning.text()).contains("node2, node3", "IPv4 addresses", "firewall"));
+                .satisfies(warning ->
+                        assertThat(warning.evidence()).contains("node2, node3", "IPv4 addresses", "firewall"));
     }
 
     @Test
     void manyAreOnlyCounted() {
-        List<String> skipped = IntStream.range(0, MemberWarnings.MAX_WARNINGS + 5)
+        List<String> skipped = IntStream.range(0, Diagnosis.MAX_PER_CODE + 5)
                 .mapToObj(number -> "node" + number)
                 .toList();
-        List<WarningJson> warnings = MemberWarnings.of(Samples.snapshot(), skipped, "", "");
-        assertThat(warnings).hasSize(MemberWarnings.MAX_WARNINGS + 1);
-        assertThat(warnings.get(MemberWarnings.MAX_WARNINGS).text()).startsWith("5 more");
+        List<Finding> warnings = new Diagnosis(Samples.snapshot())
+                .add(MemberFindings.of(Samples.snapshot(), skipped))
+                .findings();
+        assertThat(warnings).hasSize(Diagnosis.MAX_PER_CODE + 1);
+        assertThat(warnings.get(Diagnosis.MAX_PER_CODE).evidence()).startsWith("5 more");
     }
 
-    private static List<WarningJson> relayed(String passes) {
+    private static List<Finding> relayed(String passes) {
         Member relay = Samples.with(
                 Samples.member(3, "node3", MemberStatus.ALIVE),
                 new Service(Service.RELAY, 51820, Map.of(Service.RELAY_PASSES, passes)));
@@ -99,10 +103,7 @@ class MemberWarningsTest {
                 Samples.member(1, "node1", MemberStatus.ALIVE), Samples.member(2, "node2", MemberStatus.ALIVE), relay);
         Reach reach = new Reach(
                 List.of(), List.of(), new TreeMap<>(Map.of(Samples.node(2), Samples.node(3))), new TreeSet<>());
-        return MemberWarnings.of(
-                new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach),
-                List.of(),
-                "",
-                "");
+        return MemberFindings.of(
+                new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach), List.of());
     }
 }

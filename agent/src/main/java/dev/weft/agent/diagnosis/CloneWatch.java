@@ -1,6 +1,7 @@
-package dev.weft.agent;
+package dev.weft.agent.diagnosis;
 
-import dev.weft.agent.http.json.StatusJson.WarningJson;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -13,15 +14,14 @@ import java.util.Map;
  * Tells whether another machine runs with this one's keys. A machine that was restored from a backup also gets entries
  * of its own from outside, but only at its start; those of a running copy keep coming.
  */
-final class CloneWatch {
+public final class CloneWatch {
     /** The attribute of {@link Service#MESH} by which both machines tell the other members. */
-    static final String ATTRIBUTE = "runsTwice";
+    public static final String ATTRIBUTE = "runsTwice";
 
     /** How many of the last looks are remembered, and how many of them must have found new entries. */
     private static final int LOOKS = 6;
 
     private static final int EVIDENCE = 3;
-    private static final int MAX_WARNINGS = 20;
     private static final String REMEDY =
             "On the copy, run 'weft join --new-identity' with a new invite; 'weft leave' would remove both";
 
@@ -33,7 +33,7 @@ final class CloneWatch {
     private boolean runsTwice;
 
     /** Takes the control plane's counters, at regular intervals, and returns the verdict. */
-    boolean look(Map<String, Long> counters) {
+    public boolean look(Map<String, Long> counters) {
         long now = counters.getOrDefault(CloneWarning.NAME, 0L);
         found = ((found << 1) | (now > entries ? 1 : 0)) & ((1 << LOOKS) - 1);
         entries = now;
@@ -48,26 +48,21 @@ final class CloneWatch {
     }
 
     /** @param isCloned whether this machine runs twice */
-    static List<WarningJson> warnings(Snapshot snapshot, boolean isCloned) {
-        List<WarningJson> warnings = new ArrayList<>();
+    static List<Finding> findings(Snapshot snapshot, boolean isCloned) {
+        List<Finding> findings = new ArrayList<>();
         if (isCloned) {
-            warnings.add(new WarningJson(
-                    null,
-                    null,
+            findings.add(Code.CLONED.found(
                     "another machine runs with the keys of this one, as after copying a disk, so both lose packets. "
-                            + REMEDY,
-                    true));
+                            + REMEDY));
         }
         snapshot.view().members().stream()
                 .filter(member -> runsTwice(member) && !member.id().equals(snapshot.self()))
-                .limit(MAX_WARNINGS)
-                .forEach(member -> warnings.add(new WarningJson(
-                        member.id().toString(),
-                        member.name(),
+                .forEach(member -> findings.add(Code.MEMBER_CLONED.found(
+                        member,
                         "two machines run with the keys of " + member.name()
                                 + ", as after copying a disk, so both lose packets. " + REMEDY
                                 + ". If nobody made a copy, the keys were stolen: weft revoke "
                                 + member.id().shortText())));
-        return warnings;
+        return findings;
     }
 }

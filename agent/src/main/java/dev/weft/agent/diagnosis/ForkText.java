@@ -1,24 +1,25 @@
-package dev.weft.agent.cli.text;
+package dev.weft.agent.diagnosis;
 
-import dev.weft.agent.http.json.StatusJson.ForkJson;
+import java.util.List;
 
 /** Explains a fork to the user, and what to do about it. */
 public final class ForkText {
     private ForkText() {}
 
-    public static String of(ForkJson fork) {
-        String what = (fork.self() ? "this machine" : fork.name()) + " signed "
-                + count(fork.times().size())
-                + " entries number " + fork.entry() + " (" + String.join(", ", fork.times()) + "): its state was "
+    /** @param times when the member signed each of the entries with that number */
+    public static String of(String name, boolean isSelf, boolean isRevoked, long entry, List<String> times) {
+        String what = (isSelf ? "this machine" : name) + " signed "
+                + count(times.size())
+                + " entries number " + entry + " (" + String.join(", ", times) + "): its state was "
                 + "cloned or restored from an old backup.";
-        if (fork.status().equals("revoked")) {
+        if (isRevoked) {
             return what + " It is revoked, so there is nothing to do.";
         }
         String advice =
                 " If only one machine runs with its keys, there is nothing to do. If a copy runs too, run 'weft join --new-identity' there, with a new invite. If its keys were stolen: ";
         return what
                 + advice
-                + "let an admin who invited it run 'weft revoke " + fork.name()
+                + "let an admin who invited it run 'weft revoke " + name
                 + "', and let the machine join again";
     }
 

@@ -1,0 +1,120 @@
+package dev.weft.agent.diagnosis;
+
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
+import dev.weft.controlplane.ControlPlaneStatus;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Collects facts about one moment, and returns the findings that follow from them. */
+public final class Diagnosis {
+    /** Further findings with the same code are only counted. */
+    static final int MAX_PER_CODE = 20;
+
+    private final Snapshot snapshot;
+    private final List<Finding> found = new ArrayList<>();
+
+    public Diagnosis(Snapshot snapshot) {
+        this.snapshot = snapshot;
+    }
+
+    /** Takes a trouble that a part of the agent has put into words itself; an empty text means that there is none. */
+    public Diagnosis add(Code code, String evidence) {
+        return evidence.isEmpty() ? this : add(List.of(code.found(evidence)));
+    }
+
+    /** Takes one finding for each text. */
+    public Diagnosis add(Code code, List<String> evidence) {
+        return add(evidence.stream().map(code::found).toList());
+    }
+
+    public Diagnosis add(List<Finding> findings) {
+        found.addAll(findings);
+        return this;
+    }
+
+    /** Judges what the control plane reports of itself. */
+    public Diagnosis controlPlane(ControlPlaneStatus status) {
+        status.forks()
+                .forEach(fork -> snapshot.view()
+                        .member(fork.member())
+                        .ifPresent(member -> found.add(Code.FORK.found(
+                                member,
+                                ForkText.of(
+                                        member.name(),
+                                        member.id().equals(snapshot.self()),
+                                        member.status() == MemberStatus.REVOKED,
+                                        fork.sequence(),
+                                        fork.times().stream()
+                                                .map(Instant::toString)
+                                                .toList())))));
+        return add(Code.NOT_A_MEMBER, status.note()).add(Code.DISK_FULL, status.storeTrouble());
+    }
+
+    /**
+     * Judges the members' records, and the paths to their agents.
+     *
+     * @param skipped members that get no peer, and why
+     * @param closedPorts members whose agent answers only through the tunnel
+     */
+    public Diagnosis members(List<String> skipped, Set<NodeId> closedPorts) {
+        return add(PortFindings.of(snapshot, closedPorts)).add(MemberFindings.of(snapshot, skipped));
+    }
+
+    /**
+     * Judges the tunnels. Where a clone or a route explains a broken one, no firewall is blamed.
+     *
+     * @param unreached members that have had time to get a session but have none
+     * @param isCloned whether another machine runs with this one's keys
+     */
+    public Diagnosis tunnels(
+            Map<PublicKey32, Tunnel> tunnels,
+            Set<NodeId> unreached,
+            int listenPort,
+            boolean isCloned,
+            RouteWatch.Result routes) {
+        Map<PublicKey32, Tunnel> unexplained = new HashMap<>(tunnels);
+        snapshot.view().members().stream()
+                .filter(member -> member.status().isPresent())
+                .filter(member -> isCloned
+                        || CloneWatch.runsTwice(member)
+                        || routes.cutOff().contains(member.id()))
+                .forEach(member -> unexplained.remove(member.wireguardKey()));
+        return add(CloneWatch.findings(snapshot, isCloned))
+                .add(Code.ROUTE_CONFLICT, routes.warning())
+                .add(TunnelFindings.of(snapshot, unexplained, unreached, listenPort));
+    }
+
+    /** @param trouble why the names could not be written, and the remedy; empty on success */
+    public Diagnosis hostsFile(String trouble) {
+        return trouble.isEmpty()
+                ? this
+                : add(Code.HOSTS_FILE_FAILED, "the members' names are not in the hosts file: " + trouble);
+    }
+
+    /** The most severe first, and otherwise in the order in which their codes came up. */
+    public List<Finding> findings() {
+        Map<Code, List<Finding>> byCode = new LinkedHashMap<>();
+        found.forEach(finding -> byCode.computeIfAbsent(finding.code(), code -> new ArrayList<>())
+                .add(finding));
+        List<Finding> findings = new ArrayList<>();
+        byCode.forEach((code, all) -> {
+            findings.addAll(all.subList(0, Math.min(MAX_PER_CODE, all.size())));
+            if (all.size() > MAX_PER_CODE) {
+                findings.add(code.found((all.size() - MAX_PER_CODE) + " more of this kind"));
+            }
+        });
+        findings.sort(Comparator.comparing(finding -> finding.code().severity()));
+        return findings;
+    }
+}

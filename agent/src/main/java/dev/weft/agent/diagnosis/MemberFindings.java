@@ -1,0 +1,68 @@
+package dev.weft.agent.diagnosis;
+
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
+import dev.weft.agent.hosts.HostNames;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Findings about members other than broken tunnels: shared names, invalid records, and tunnels without IPv6. */
+final class MemberFindings {
+    private MemberFindings() {}
+
+    /** @param skipped members that get no peer, and why */
+    static List<Finding> of(Snapshot snapshot, List<String> skipped) {
+        List<Finding> findings = new ArrayList<>();
+        HostNames.of(snapshot.view())
+                .ambiguous()
+                .forEach(
+                        (name, instead) -> findings.add(
+                                Code.NAME_SHARED.found(
+                                        instead.size() + " members are called '" + name
+                                                + "', so they are reached as " + String.join(" and ", domains(instead))
+                                                + ": give them other names (setting 'name'), or revoke the one that no longer exists")));
+        skipped.forEach(reason ->
+                findings.add(Code.PEER_SKIPPED.found("no tunnel to " + reason + "; everybody else is served")));
+        snapshot.reach()
+                .relays()
+                .forEach((member, relay) -> onlyIpv4(snapshot, member, relay).ifPresent(findings::add));
+        withoutIpv6(snapshot).ifPresent(findings::add);
+        return findings;
+    }
+
+    private static List<String> domains(List<String> labels) {
+        return labels.stream().map(label -> label + "." + HostNames.DOMAIN).toList();
+    }
+
+    /** A single finding, because a firewall on this machine would affect all members. */
+    private static Optional<Finding> withoutIpv6(Snapshot snapshot) {
+        List<Member> members = snapshot.reach().ipv4Only().stream()
+                .flatMap(id -> snapshot.view().member(id).stream())
+                .toList();
+        return members.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Code.IPV6_BLOCKED.found("IPv6 does not get through the tunnel to " + Names.of(members)
+                        + ", and IPv4 does: names lead to IPv4 addresses there. A firewall on the mesh interface,"
+                        + " here or there, may drop IPv6"));
+    }
+
+    private static Optional<Finding> onlyIpv4(Snapshot snapshot, NodeId id, NodeId relayId) {
+        Optional<Member> relay =
+                snapshot.view().member(relayId).filter(by -> HostNames.isRelayedForIpv4Only(id, snapshot));
+        return snapshot.view()
+                .member(id)
+                .flatMap(member -> relay.map(by -> Code.RELAY_IPV4_ONLY.found(
+                        member,
+                        member.name() + " is reached by the relay " + by.name()
+                                + ", which passes on IPv4 only: use its IPv4"
+                                + " address"
+                                + (member.meshIp4() == null
+                                        ? ""
+                                        : " (" + member.meshIp4().getHostAddress() + ")")
+                                + ", or set net.ipv6.conf.all.forwarding=1 on " + by.name())));
+    }
+}

@@ -1,0 +1,47 @@
+package dev.weft.agent.doctor;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.http.json.FindingJson;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of one check.
+ *
+ * @param topic the subject of the check, in one word
+ * @param state the severity
+ * @param text the details, with a remedy unless the state is fine
+ * @param code the kind of finding; null if the state is fine
+ */
+public record Check(
+        String topic, State state, String text, @Nullable String code) {
+    /** The outcome of a check. */
+    public enum State {
+        FINE,
+        /** Worth knowing, but an agent can still work. */
+        NOTE,
+        /** An agent cannot work, or not with every member. */
+        TROUBLE;
+
+        /** The name used in text and JSON output. */
+        @JsonValue
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** A check that found nothing. */
+    public static Check fine(String topic, String text) {
+        return new Check(topic, State.FINE, text, null);
+    }
+
+    /** A check that found something. */
+    public static Check found(String topic, Code code, String text) {
+        return of(topic, FindingJson.of(code.found(text)));
+    }
+
+    static Check of(String topic, FindingJson finding) {
+        return new Check(topic, finding.needsAction() ? State.TROUBLE : State.NOTE, finding.evidence(), finding.code());
+    }
+}

@@ -1,0 +1,326 @@
+package dev.weft.agent.finding;
+
+import dev.weft.controlplane.Member;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Every kind of finding, with its symptom, severity, cause and remedy. Programs rely on the {@linkplain #word words},
+ * so a constant is never renamed. {@code docs/troubleshooting.md} is generated from this list.
+ */
+public enum Code {
+    AGENT_STOPPED(
+            Symptom.START,
+            Severity.WARNING,
+            "The machine belongs to a network, but its agent is not running. Existing tunnels go on working, but"
+                    + " they follow no change.",
+            "Start the agent with 'weft up'. If it ends again, 'journalctl -u weft@NAME' says why. A machine that"
+                    + " has left needs a new invite."),
+    NO_NETWORK(
+            Symptom.START,
+            Severity.NOTE,
+            "This instance has no state folder yet.",
+            "Create a network with 'weft init', or join one with 'weft join'. If the machine has one under"
+                    + " another name, add '--instance NAME'."),
+    SETTINGS_INVALID(
+            Symptom.START,
+            Severity.WARNING,
+            "The settings file cannot be read, or one of its values is not allowed.",
+            "Correct the line that is named, check the file with 'weft config check', and start the agent."),
+    STATE_DAMAGED(
+            Symptom.START,
+            Severity.WARNING,
+            "A file in the state folder is missing, truncated or otherwise damaged. Weft never resets it by"
+                    + " itself.",
+            "Restore the folder from a backup, or put it aside and join again with an invite from 'weft invite"
+                    + " --replace NODE'."),
+    PROGRAMS_MISSING(
+            Symptom.START,
+            Severity.WARNING,
+            "The agent needs the programs ip and wg, and the right to configure the network.",
+            "Install iproute2 and wireguard-tools, and run the agent through its systemd unit or as root."),
+    WIREGUARD_MISSING(
+            Symptom.START,
+            Severity.WARNING,
+            "The kernel has no WireGuard module, and wireguard-go is not installed.",
+            "Install wireguard-go, or boot a kernel that has the module."),
+    PORT_TAKEN(
+            Symptom.START,
+            Severity.WARNING,
+            "Another program or interface holds a UDP port that the agent needs.",
+            "Stop that program, or choose another port with the setting 'listenPort' or 'controlPort'."),
+    HTTP_PORT_TAKEN(
+            Symptom.START,
+            Severity.NOTE,
+            "Another program holds the TCP port on which the agent serves its page and its metrics.",
+            "Stop that program, or choose another port with the setting 'httpListen'."),
+    NOT_PERMITTED(
+            Symptom.START,
+            Severity.NOTE,
+            "This user may not use the agent's socket or read its state folder, or the agent gave no usable"
+                    + " answer.",
+            "Run the command as root, or join the group 'weft' and log in again."),
+    AGENT_OUTDATED(
+            Symptom.START,
+            Severity.NOTE,
+            "The running agent has another version than this command, as it does between an upgrade and the next"
+                    + " restart.",
+            "Restart the agent with 'systemctl restart weft@NAME'. Its tunnels stay up."),
+    AGENT_STUCK(
+            Symptom.START,
+            Severity.WARNING,
+            "The thread that talks to the other members has stopped responding, usually because the disk hangs or"
+                    + " the machine is swapping.",
+            "Check the disk and the memory, then restart the agent. Under systemd, the watchdog restarts it."),
+
+    NOT_A_MEMBER(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "This machine has not finished joining, or it has been refused or revoked.",
+            "While it joins, check that it can reach the addresses that are named on UDP, and that the inviter's"
+                    + " agent runs. After a refusal or a revocation, join with a new invite."),
+    MEMBERS_DEAD(
+            Symptom.MEMBERSHIP,
+            Severity.NOTE,
+            "These members answer neither through their agent nor through their tunnel: they are switched off or"
+                    + " cut off.",
+            "'weft explain NODE' says since when. Remove a machine that is gone for good with 'weft revoke NODE'."),
+    MEMBERS_UNREACHABLE(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "No other member answers, so the fault probably lies with this machine's connection or firewall.",
+            "Check that this machine is online, and that it may send and receive UDP on the control port, 51821"
+                    + " by default."),
+    AGENT_DOWN(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "The member's tunnel works, but its agent is stopped or cannot be reached. It learns of no new"
+                    + " member, revocation or rule.",
+            "Run 'weft doctor' on that machine, and start its agent with 'weft up'."),
+    CONTROL_PORT_BLOCKED(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "Agents answer each other only inside their tunnel, so a firewall probably drops the control port. If"
+                    + " the tunnel breaks, they cannot repair it.",
+            "Open the control port, UDP 51821 by default, on both machines and on the way between them."),
+    PLANE_STALE(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "The control plane in use does not hear from its coordinator or cannot read its members file, or this"
+                    + " machine could not follow a switch of planes.",
+            "'weft plane' shows the source. Repair it, or go back with 'weft plane use gossip'."),
+    CLONED(
+            Symptom.MEMBERSHIP,
+            Severity.ERROR,
+            "Another machine runs with this machine's keys, as happens when a disk is copied. The two take"
+                    + " packets away from each other.",
+            "On the copy, run 'weft join --new-identity' with a new invite. Do not run 'weft leave', which would"
+                    + " remove both."),
+    MEMBER_CLONED(
+            Symptom.MEMBERSHIP,
+            Severity.WARNING,
+            "Two machines run with one member's keys, because its disk was copied or its keys were stolen.",
+            "On the copy, run 'weft join --new-identity' with a new invite. If nobody made a copy, revoke the"
+                    + " member."),
+    FORK(
+            Symptom.MEMBERSHIP,
+            Severity.NOTE,
+            "A member signed different entries with the same number, because its state was copied or restored"
+                    + " from an old backup.",
+            "If only one machine runs with those keys, nothing needs doing. Give a copy its own identity with"
+                    + " 'weft join --new-identity', and revoke a member whose keys were stolen."),
+
+    INTERFACE_BROKEN(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "The agent cannot make the WireGuard interface match the membership. It keeps trying.",
+            "'weft plan' shows what is left to do, and the message quotes the command that failed. Remove what"
+                    + " keeps that command from working."),
+    NO_TUNNEL_WORKS(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "All members are alive and no tunnel to them works, so a firewall on this side probably drops"
+                    + " WireGuard's packets.",
+            "Open the WireGuard port, UDP 51820 by default, on this machine and on its way out."),
+    TUNNEL_UNANSWERED(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "No WireGuard handshake with the member succeeds. Its port is blocked, or both machines are behind"
+                    + " NATs that allow no direct path.",
+            "Open or forward the WireGuard port, UDP 51820 by default, on one side, or set 'relay = true' on a"
+                    + " member that both can reach."),
+    TUNNEL_SILENT(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "The tunnel has a session, but probes through it get no answer. The member drops packets from the"
+                    + " mesh, or its port has been blocked since the handshake.",
+            "On that member, accept packets on the mesh interface, and check that its WireGuard port is still"
+                    + " open."),
+    RELAY_SILENT(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "The tunnel goes through a relay, and nothing comes back.",
+            "On the relay, allow forwarding from the mesh interface to itself."),
+    RELAY_IPV4_ONLY(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "The relay between the two machines does not forward IPv6.",
+            "Use the member's IPv4 address, or set net.ipv6.conf.all.forwarding=1 on the relay."),
+    IPV6_BLOCKED(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "IPv4 passes through the tunnel and IPv6 does not, so the member's name resolves to its IPv4 address"
+                    + " only.",
+            "Accept IPv6 on the mesh interface of both machines."),
+    PEER_SKIPPED(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "The member announces something that cannot be used, such as the WireGuard key of another member.",
+            "Run 'weft rotate-key' on that member if its key is the cause. Revoke it if you do not trust it."),
+    ROUTE_CONFLICT(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "A route or a routing rule of another program takes traffic that belongs to the mesh.",
+            "Remove that route, exempt the mesh range in the program that made it, or give that network another"
+                    + " range."),
+    FIREWALL_CLOSED(
+            Symptom.TUNNELS,
+            Severity.NOTE,
+            "This machine's firewall drops incoming packets by default and has no rule for the agent's ports."
+                    + " Other members cannot open a tunnel to it.",
+            "Accept UDP on the two ports; the message gives the command. A machine that only connects outwards"
+                    + " can do without."),
+    FIREWALL_UNKNOWN(
+            Symptom.TUNNELS,
+            Severity.NOTE,
+            "The firewall's rules could not be read.",
+            "Run 'weft doctor' as root, with nft or iptables installed."),
+
+    NAME_SHARED(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "Several members have the same name, so each gets its short id added.",
+            "Change the setting 'name' on all but one, or revoke the member that no longer exists."),
+    HOSTS_FILE_FAILED(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "The members' names cannot be written to the hosts file, or read from it.",
+            "Check the file and the unit weft-hosts@NAME, or name another file with the setting 'hostsFile'."),
+    HOSTS_FILE_EMPTY(
+            Symptom.NAMES,
+            Severity.NOTE,
+            "The hosts file holds no names of this network.",
+            "Start the agent, which writes them."),
+    ENDPOINT_UNRESOLVED(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "A silent member announces a DNS name as its public address, and that name does not resolve.",
+            "Check the DNS record and this machine's resolver, or correct the setting 'publicEndpoint' on that"
+                    + " member."),
+
+    ENFORCEMENT_FAILED(
+            Symptom.RULES,
+            Severity.ERROR,
+            "This machine cannot apply a revocation or the access rules. It cuts off the members concerned, or"
+                    + " all of them, rather than stay open.",
+            "The message quotes what failed. Usually nftables has to be installed; the agent recovers by itself"
+                    + " once it works."),
+    RULES_INEFFECTIVE(
+            Symptom.RULES,
+            Severity.WARNING,
+            "An access rule or a revocation does not work as its author expects: a name or a tag matches nobody,"
+                    + " several versions apply at once, or a member does not enforce it.",
+            "'weft rules' shows the rules in force. Correct and sign them again with 'weft rules apply FILE', or"
+                    + " upgrade the members that are named."),
+    MEMBERS_TOO_OLD(
+            Symptom.RULES,
+            Severity.WARNING,
+            "These members run a version that ignores roles, replacements and recoveries. They may keep talking"
+                    + " to revoked machines.",
+            "Upgrade Weft on the members that are named."),
+
+    PHRASE_ON_DISK(
+            Symptom.OWNERS,
+            Severity.ADVICE,
+            "The recovery phrase is still in the state folder. Whoever steals this machine could take over the"
+                    + " network with it.",
+            "Write the phrase down, keep it elsewhere, and delete the file."),
+    NO_RECOVERY_PHRASE(
+            Symptom.OWNERS,
+            Severity.ADVICE,
+            "The network has no recovery phrase, so it cannot recover from the loss of its owners.",
+            "Run 'weft recover --new-phrase' on the founder."),
+    NO_OWNER(
+            Symptom.OWNERS,
+            Severity.ADVICE,
+            "Every owner has left or was revoked, so nobody can change the network's rules or roles.",
+            "Make a new owner with 'weft recover' and the recovery phrase. Without a phrase, found a new network."),
+
+    DISK_FULL(
+            Symptom.MACHINE,
+            Severity.WARNING,
+            "The disk of the state folder is full or nearly full. An agent that cannot store entries ends, though"
+                    + " its tunnels stay up.",
+            "Free some space on that disk."),
+    CLOCK_WRONG(
+            Symptom.MACHINE,
+            Severity.WARNING,
+            "Another member wrote an entry that lies in this machine's future, so one of the two clocks is wrong."
+                    + " Invites and handshakes depend on the time.",
+            "Run 'timedatectl set-ntp true' on both machines."),
+    CLOCK_UNSYNCHRONISED(
+            Symptom.MACHINE,
+            Severity.NOTE,
+            "No time service sets this machine's clock.",
+            "Run 'timedatectl set-ntp true'."),
+    ;
+
+    private final Symptom symptom;
+    private final Severity severity;
+    private final String cause;
+    private final String remedy;
+
+    Code(Symptom symptom, Severity severity, String cause, String remedy) {
+        this.symptom = symptom;
+        this.severity = severity;
+        this.cause = cause;
+        this.remedy = remedy;
+    }
+
+    /** Empty for a word that this version does not know. */
+    public static Optional<Code> of(String word) {
+        return Arrays.stream(values()).filter(code -> code.word().equals(word)).findFirst();
+    }
+
+    /** The name in text, JSON and metrics, and the heading in the manual: {@code tunnel-silent}. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** A finding about this machine or about several members. */
+    public Finding found(String evidence) {
+        return new Finding(this, null, null, evidence);
+    }
+
+    /** A finding about one member. */
+    public Finding found(Member member, String evidence) {
+        return new Finding(this, member.id(), member.name(), evidence);
+    }
+
+    Symptom symptom() {
+        return symptom;
+    }
+
+    public Severity severity() {
+        return severity;
+    }
+
+    public String cause() {
+        return cause;
+    }
+
+    public String remedy() {
+        return remedy;
+    }
+}

@@ -1,0 +1,51 @@
+package dev.weft.agent.http.json;
+
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Severity;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A finding of the diagnosis.
+ *
+ * @param code its kind, and the heading of its entry in the manual
+ * @param severity {@code error}, {@code warning}, {@code note} or {@code advice}
+ * @param id the member that it is about, 26 characters; null when it is about this machine or several members
+ * @param name that member's display name
+ * @param evidence what was observed, and what follows from it in this case
+ * @param cause what lies behind findings of this kind
+ * @param remedy what to do about them
+ */
+public record FindingJson(
+        String code,
+        String severity,
+        @Nullable String id,
+        @Nullable String name,
+        String evidence,
+        String cause,
+        String remedy) {
+    public static FindingJson of(Finding finding) {
+        Code code = finding.code();
+        return new FindingJson(
+                code.word(),
+                code.severity().word(),
+                finding.member() == null ? null : finding.member().toString(),
+                finding.name(),
+                finding.evidence(),
+                code.cause(),
+                code.remedy());
+    }
+
+    public boolean has(Code kind) {
+        return code.equals(kind.word());
+    }
+
+    public boolean has(Severity level) {
+        return severity.equals(level.word());
+    }
+
+    /** Whether somebody should act. */
+    public boolean needsAction() {
+        return has(Severity.ERROR) || has(Severity.WARNING);
+    }
+}
