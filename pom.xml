@@ -42,6 +42,7 @@
     <nullaway.version>0.12.15</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
     <jna.version>5.19.1</jna.version>
     <sqlite.version>3.54.1.0</sqlite.version>
   </properties>
@@ -97,6 +98,17 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dnsjava</groupId>
+        <artifactId>dnsjava</artifactId>
+        <version>${dnsjava.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.javalin</groupId>

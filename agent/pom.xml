@@ -30,6 +30,10 @@
       <artifactId>jetty-unixdomain-server</artifactId>
     </dependency>
     <dependency>
+      <groupId>dnsjava</groupId>
+      <artifactId>dnsjava</artifactId>
+    </dependency>
+    <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
     </dependency>
@@ -180,6 +184,17 @@
                   <artifact>net.java.dev.jna:jna</artifact>
                   <excludes>
                     <exclude>%regex[com/sun/jna/(aix|darwin|dragonfly|freebsd|openbsd|sunos|win32).*]</exclude>
+                  </excludes>
+                </filter>
+                <!-- Only its messages are used. It must not offer itself as Java's own resolver. -->
+                <filter>
+                  <artifact>dnsjava:dnsjava</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/**</exclude>
+                    <exclude>META-INF/versions/**</exclude>
+                    <exclude>org/xbill/DNS/config/**</exclude>
+                    <exclude>org/xbill/DNS/spi/**</exclude>
+                    <exclude>org/xbill/DNS/tools/**</exclude>
                   </excludes>
                 </filter>
                 <!-- Java keeps the list of all files of a jar in memory, and of Bouncy Castle only plain algorithms are used. -->

@@ -18,6 +18,8 @@ container() { # nothing, or --from and a weft_….deb to upgrade from
     package
     step "Making a later package and a broken one" upgrades "see the lines above" upgrades "$from"
     step "Fetching a newer Java" newer-java "see the lines above" newer_java "$base"
+    step "Fetching systemd-resolved, dig and dnsmasq" resolver "is this machine online?" \
+        download_for "$root/$base" "$root/$packages/upgrades/dns" bookworm install systemd-resolved bind9-dnsutils dnsmasq-base
     work=$(mktemp -d) # not local: it is looked up at the end
     trap 'as_root rmdir "$work"; rm -rf "$packages/upgrades"; give_back' EXIT
     step "Installing, running, upgrading and removing them in a container" container "each check is in $logs/container.log" \

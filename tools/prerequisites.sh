@@ -124,19 +124,29 @@ require_browser() {
     ((${#missing[@]} == 0)) || install_programs "${missing[@]}"
 }
 
-# What other programs the tests use: iperf3, and a Prometheus, which is only unpacked, as its package would begin to serve. So is
+# What other programs the tests use. Prometheus and the SSH server are only unpacked, as their packages would begin to serve. So is
 # what gives one machine of a lab a wrong clock.
 require_test_programs() {
-    local folder=target/prometheus package
-    command -v iperf3 >/dev/null || install_programs iperf3
-    [[ ! -x $folder/usr/bin/promtool || ! -d $folder/usr/share/doc/libfaketime ]] || return 0
+    local missing=() pair
+    for pair in iperf3:iperf3 dig:bind9-dnsutils ssh:openssh-client; do
+        command -v "${pair%%:*}" >/dev/null || missing+=("${pair#*:}")
+    done
+    ((${#missing[@]} == 0)) || install_programs "${missing[@]}"
+    [[ -x target/prometheus/usr/bin/promtool && -d target/prometheus/usr/share/doc/libfaketime ]] ||
+        unpack_programs Prometheus prometheus libfaketime
+    [[ -x target/sshd/usr/sbin/sshd ]] || unpack_programs sshd openssh-server libwrap0
+}
+
+unpack_programs() { # what they are called, which in lower case is their folder in target; packages…
+    local name=$1 folder=target/${1,,} package
+    shift
     mkdir -p "$folder"
     if ! $lists_fresh; then
         step "Fetching the lists of packages" apt-update "is this machine online?" apt_get update
         lists_fresh=true
     fi
-    step "Fetching Prometheus" prometheus "is this machine online, and are its apt sources right?" \
-        env --chdir="$folder" apt-get -q -o APT::Sandbox::User=root download prometheus libfaketime
+    step "Fetching $name" "${name,,}" "is this machine online, and are its apt sources right?" \
+        env --chdir="$folder" apt-get -q -o APT::Sandbox::User=root download "$@"
     for package in "$folder"/*.deb; do
         dpkg-deb -x "$package" "$folder"
     done

@@ -4,7 +4,8 @@ import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.LoopWatch;
 import dev.weft.agent.diagnosis.RouteWatch;
-import dev.weft.agent.hosts.HostsKeeper;
+import dev.weft.agent.dns.NameService;
+import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.json.ExplanationJson;
@@ -70,7 +71,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
      * @param facts supplies the facts that this node announces
      * @param keys generates a new interface key and writes it to the key file
      * @param planes changes the control plane
-     * @param names keeps the members' names in the hosts file
+     * @param names keeps the hosts file, the SSH host keys and the resolver
      * @param hints knows endpoints that the members do not announce
      * @param routes finds routes that divert the mesh's traffic
      * @param metrics adds metrics from outside these components
@@ -82,7 +83,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             FactsSource facts,
             Supplier<NodePlane.KeyChange> keys,
             PlaneControl planes,
-            HostsKeeper names,
+            NameService names,
             EndpointHints hints,
             RouteWatch routes,
             Path recoveryPhraseFile,
@@ -171,6 +172,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         // The kernel's reports do not cover routing rules.
         every(ADDRESSES_SECONDS, routesSoon::ask);
         routesSoon.ask();
+        // The resolver listens on the interface's addresses.
+        onInterfaceUp(namesSoon::ask);
     }
 
     private void every(int seconds, Runnable task) {
@@ -392,8 +395,13 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         return Optional.of(parts.recoveryPhraseFile()).filter(Files::exists);
     }
 
+    @Override
+    public NameDuties nameDuties() {
+        return parts.dataplane().nameDuties();
+    }
+
     private void updateNames() {
-        parts.names().update(controlPlane().snapshot());
+        parts.names().update(controlPlane().snapshot(), nameDuties());
     }
 
     @Override
@@ -422,6 +430,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             quietly(subscription::close);
         }
         worker.shutdownNow();
+        quietly(parts.names()::close);
         quietly(parts.hints()::close);
         quietly(parts.planes()::stopFollowing);
         quietly(parts.dataplane()::close);

@@ -29,6 +29,7 @@ final class AgentFindings {
                 parts.routes().last());
         diagnosis.members(dataplane.skipped(), controlPlane.closedPorts());
         diagnosis.hostsFile(parts.names().trouble());
+        diagnosis.add(parts.names().findings());
         diagnosis.add(Code.RULES_INEFFECTIVE, dataplane.rulesWarnings(controlPlane));
         diagnosis.add(Code.PLANE_STALE, parts.planes().state().trouble());
     }

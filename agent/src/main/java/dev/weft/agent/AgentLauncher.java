@@ -2,8 +2,11 @@ package dev.weft.agent;
 
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.diagnosis.RouteWatch;
+import dev.weft.agent.dns.NameService;
 import dev.weft.agent.hook.EventHook;
+import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
+import dev.weft.agent.hosts.MachineNames;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.instance.FolderOwner;
@@ -15,9 +18,11 @@ import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.ServiceManager;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.netlink.Netlink;
+import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.plane.PlaneKeeper;
 import dev.weft.agent.reconcile.SettingsRules;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
+import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
@@ -33,6 +38,7 @@ import dev.weft.controlplane.planes.PlaneSwitch;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -138,7 +144,7 @@ public final class AgentLauncher {
                     new SettingsRules(config.rules(), null),
                     config.controlPort());
             dataplane.view(plane.snapshot());
-            names(paths, config).remove(plane.snapshot());
+            names(paths, config, plane).remove(plane.snapshot());
             dataplane.tearDown();
             return wasThere;
         }
@@ -150,11 +156,16 @@ public final class AgentLauncher {
                 paths.socket(), local == null ? null : local.toSocketAddress(), config.metricsPort());
     }
 
-    private static HostsKeeper names(AgentPaths paths, AgentConfig config) {
+    private static NameService names(AgentPaths paths, AgentConfig config, ControlPlane plane) {
         // The names are written by another JVM, which takes as long to start as this one did.
         long startMillis = ProcessAge.millis();
-        return new HostsKeeper(
-                config.hostsFile(), paths.wantedNames(), Clock.system(), PATIENCE_IN_STARTS * startMillis);
+        Path hosts = config.hostsFile();
+        Netlink network = new Netlink();
+        return new NameService(
+                new HostsKeeper(hosts, paths.wantedNames(), Clock.system(), PATIENCE_IN_STARTS * startMillis),
+                hosts == null ? null : MachineNames.of(hosts, paths.wantedNames()),
+                new HostKeyPublisher(config.sshHostKey(), plane::governance),
+                () -> network.link(config.interfaceName()).map(LinkState::link));
     }
 
     private static NodePlane open(AgentPaths paths, AgentConfig config) {
@@ -184,7 +195,7 @@ public final class AgentLauncher {
                 }),
                 plane::changeWireguardKey,
                 keeper,
-                names(paths, config),
+                names(paths, config, keeper.planes()),
                 new EndpointHints(
                         () -> Enrolment.contacts(paths.stateFolder()), plane::setContacts, InetAddress::getAllByName),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),

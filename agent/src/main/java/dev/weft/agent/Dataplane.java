@@ -1,5 +1,6 @@
 package dev.weft.agent;
 
+import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.TunnelJson;
@@ -75,6 +76,11 @@ interface Dataplane extends AutoCloseable {
     /** The data plane attributes that this machine announces. */
     default Map<String, String> attributes() {
         return Map.of();
+    }
+
+    /** What guests and exits mean for the names on this machine. */
+    default NameDuties nameDuties() {
+        return NameDuties.NONE;
     }
 
     /** The state of each tunnel, by the peer's key. */

@@ -7,6 +7,8 @@ import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.diagnosis.RouteWatch;
+import dev.weft.agent.dns.NameService;
+import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.connection.ListenAddresses;
@@ -33,6 +35,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -63,7 +66,11 @@ class AgentDaemonTest {
                         new FactsSource(config, Samples.key(1)),
                         this::drawKey,
                         new FakePlanes(),
-                        new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
+                        new NameService(
+                                new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
+                                null,
+                                new HostKeyPublisher(null, controlPlane::governance),
+                                Optional::empty),
                         new EndpointHints(
                                 List::of,
                                 (stored, resolved) -> CompletableFuture.completedFuture(stored),

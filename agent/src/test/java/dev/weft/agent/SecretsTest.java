@@ -6,6 +6,8 @@ import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.diagnosis.RouteWatch;
+import dev.weft.agent.dns.NameService;
+import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.connection.ListenAddresses;
@@ -34,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -71,7 +74,11 @@ class SecretsTest {
                         facts,
                         plane::changeWireguardKey,
                         new FakePlanes(),
-                        new HostsKeeper(null, state, Clock.system()),
+                        new NameService(
+                                new HostsKeeper(null, state, Clock.system()),
+                                null,
+                                new HostKeyPublisher(null, plane::governance),
+                                Optional::empty),
                         new EndpointHints(
                                 List::of,
                                 (stored, resolved) -> CompletableFuture.completedFuture(stored),

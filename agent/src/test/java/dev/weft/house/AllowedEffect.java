@@ -17,6 +17,8 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.NATIVE, "agent.os.LibC", "the calls that Java does not offer"),
             allow(Effect.NATIVE, "controlplane.identity.NativeLibraries", "binds the C library and libsodium"),
             allow(Effect.SOCKET, "agent.os.machine.DatagramNudger", "one datagram into a tunnel"),
+            allow(Effect.SOCKET, "agent.dns.DnsServer", "the resolver's port on the mesh addresses"),
+            allow(Effect.SOCKET, "agent.dns.Upstream", "asks the machine's resolvers for guests and users of an exit"),
             allow(Effect.CLOCK, "agent.cli.PingCommand", "times a member's answers"),
             allow(
                     Effect.SOCKET,

@@ -56,6 +56,7 @@ public final class PackageOrder {
             "agent.os.machine",
             "agent.instance",
             "agent.hosts",
+            "agent.dns",
             "agent.plane",
             "agent.reconcile.plan",
             "agent.reconcile.tunnel",

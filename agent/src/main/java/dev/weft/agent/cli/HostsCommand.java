@@ -1,8 +1,11 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.hosts.HostsException;
+import dev.weft.agent.hosts.MachineNames;
 import dev.weft.agent.hosts.WantedNames;
 import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.os.ProcessRunner;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.program.command.CliException;
 import java.nio.file.Path;
@@ -19,14 +22,15 @@ import picocli.CommandLine.Option;
             "",
             "An agent that may write the hosts file keeps them there by itself. One that may not, as under systemd, leaves",
             "them beside its socket; the unit weft-hosts@NAME takes them from there with --apply, which needs root and",
-            "accepts nothing but names in .weft.",
+            "accepts nothing but names in .weft. It also writes the members' SSH host keys, and registers the agent's",
+            "resolver with systemd-resolved.",
             "",
             "Examples:",
             "  weft hosts",
             "  weft --instance office hosts --apply",
         })
 final class HostsCommand extends WeftCommand {
-    @Option(names = "--apply", description = "Put what the agent has left beside its socket into the hosts file.")
+    @Option(names = "--apply", description = "Apply what the agent has left beside its socket.")
     private boolean apply;
 
     @Option(names = "--json", description = "Print JSON.")
@@ -39,7 +43,7 @@ final class HostsCommand extends WeftCommand {
     protected void run() {
         Path hosts = config().hostsFile();
         if (apply) {
-            out().println(apply(hosts));
+            apply(hosts);
             return;
         }
         if (hosts == null) {
@@ -58,9 +62,15 @@ final class HostsCommand extends WeftCommand {
         }
     }
 
-    private String apply(@Nullable Path hosts) {
-        return hosts == null
-                ? "nothing to do: names are switched off (hostsFile in " + paths().configFile() + ")"
-                : WantedNames.apply(paths().wantedNames(), hosts);
+    private void apply(@Nullable Path hosts) {
+        if (hosts == null) {
+            out().println("nothing to do: names are switched off (hostsFile in " + paths().configFile() + ")");
+            return;
+        }
+        try {
+            MachineNames.apply(paths().wantedNames(), hosts, ProcessRunner.local(), out()::println);
+        } catch (HostsException e) {
+            throw new CliException(String.valueOf(e.getMessage()));
+        }
     }
 }

@@ -66,6 +66,7 @@ record Subcommands(List<Subcommand> list) {
             new Subcommand(Task.MACHINE, "config", ConfigCommand.class),
             new Subcommand(Task.MACHINE, "whoami", WhoamiCommand.class),
             new Subcommand(Task.MACHINE, "hosts", HostsCommand.class),
+            new Subcommand(Task.MACHINE, "name", NameCommand.class),
             new Subcommand(Task.MACHINE, "plan", PlanCommand.class),
             new Subcommand(Task.MACHINE, "take-over", TakeOverCommand.class),
             new Subcommand(Task.HISTORY, "ledger", LedgerCommand.class),

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param httpListen TCP address of the read-only interface; null when it is off
  * @param metricsPort TCP port on the mesh addresses for metrics; 0: none
  * @param hostsFile receives the members' names; null when names are disabled
+ * @param sshHostKey the public key to publish; null for none
  * @param relay whether this machine carries the traffic of members that cannot reach each other
  * @param readableRelays whether its own traffic may pass a relay that can read it
  * @param planes which control plane leads, and where each finds the members
@@ -46,6 +47,7 @@ public record AgentConfig(
         @Nullable Endpoint httpListen,
         int metricsPort,
         @Nullable Path hostsFile,
+        @Nullable Path sshHostKey,
         boolean relay,
         boolean readableRelays,
         PlaneSettings planes,
@@ -60,6 +62,7 @@ public record AgentConfig(
     public static final int KEEPALIVE_WHERE_NEEDED = -1;
 
     public static final Path DEFAULT_HOSTS_FILE = Path.of("/etc/hosts");
+    public static final Path DEFAULT_SSH_HOST_KEY = Path.of("/etc/ssh/ssh_host_ed25519_key.pub");
     public static final Endpoint DEFAULT_HTTP_LISTEN = Endpoint.parse("127.0.0.1:51822");
 
     public AgentConfig {

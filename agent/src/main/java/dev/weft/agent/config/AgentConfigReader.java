@@ -99,6 +99,7 @@ public final class AgentConfigReader {
                 toml.loopbackOrOff(ConfigKey.HTTP_LISTEN, AgentConfig.DEFAULT_HTTP_LISTEN),
                 toml.numberOrZero(ConfigKey.METRICS_PORT, 0, 1, MAX_PORT),
                 toml.fileOrOff(ConfigKey.HOSTS_FILE, AgentConfig.DEFAULT_HOSTS_FILE),
+                toml.fileOrOff(ConfigKey.SSH_HOST_KEY, AgentConfig.DEFAULT_SSH_HOST_KEY),
                 toml.flag(ConfigKey.RELAY, false),
                 toml.flag(ConfigKey.READABLE_RELAYS, true),
                 planes(toml),

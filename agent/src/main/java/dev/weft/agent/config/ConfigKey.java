@@ -31,6 +31,9 @@ public enum ConfigKey {
     HOSTS_FILE(
             "hostsFile",
             "the hosts file that gets the members' names, NAME.weft: an absolute path, or \"off\" for no names"),
+    SSH_HOST_KEY(
+            "sshHostKey",
+            "the public Ed25519 key of this machine's SSH server, which the members are told: an absolute path, or \"off\""),
     RELAY("relay", "whether this machine carries the traffic of members that cannot reach each other: true or false"),
     READABLE_RELAYS(
             "readableRelays",

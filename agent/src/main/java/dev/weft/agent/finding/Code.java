@@ -207,6 +207,26 @@ public enum Code {
             Severity.WARNING,
             "The members' names cannot be written to the hosts file, or read from it.",
             "Check the file and the unit weft-hosts@NAME, or name another file with the setting 'hostsFile'."),
+    RESOLVER_PORT_TAKEN(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "The resolver cannot open port 61053 on a mesh address, so wildcards, services and guests' look-ups fail.",
+            "Move the program that holds the port; 'ss -lntup' shows it."),
+    RESOLVER_UNREGISTERED(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "systemd-resolved runs but does not know the resolver, so wildcards and services are not found.",
+            "Run 'weft hosts --apply' as root, which registers it or says why it cannot."),
+    KNOWN_HOSTS_FAILED(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "The members' SSH host keys cannot be written to the known-hosts file.",
+            "Run 'weft hosts --apply' as root, which writes them or says why it cannot."),
+    SSH_KEY_UNUSABLE(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "This machine's SSH host key cannot be published.",
+            "Set 'sshHostKey' to a public Ed25519 key that the agent may read, or to \"off\"."),
     HOSTS_FILE_EMPTY(
             Symptom.NAMES,
             Severity.NOTE,

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,28 +21,79 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Maps names to addresses. Every member that has not left or been revoked has a name. This includes dead members: they
  * keep their addresses, and a name must not pass to another machine when one fails. Members that share a name each get
  * their short id as a suffix.
  *
- * @param lines hosts file lines, without line endings
+ * @param network the network's name
+ * @param members by id, in the order of their names
+ * @param others the guests and the hosts behind routers
  * @param ambiguous the shared names, each with the names assigned instead
  */
-public record HostNames(List<String> lines, SortedMap<String, List<String>> ambiguous) {
+public record HostNames(
+        String network,
+        Map<NodeId, NamedHost> members,
+        List<NamedHost> others,
+        SortedMap<String, List<String>> ambiguous) {
     /** The top-level domain of all meshes. */
     public static final String DOMAIN = "weft";
     /** Leaves room for '-' and a short id after the name. */
     private static final int MAX_STEM = NodeName.MAX_LENGTH - 9;
 
     public HostNames {
-        lines = List.copyOf(lines);
+        others = List.copyOf(others);
+    }
+
+    /** Adds those of the hosts whose names are free. A name that several members share is not. */
+    public HostNames with(List<NamedHost> more) {
+        Set<String> taken = taken();
+        List<NamedHost> added = new ArrayList<>(others);
+        for (NamedHost host : more) {
+            if (taken.add(host.name())) {
+                added.add(host);
+            }
+        }
+        return new HostNames(network, members, added, ambiguous);
+    }
+
+    /** The labels that are not free. */
+    public Set<String> taken() {
+        Set<String> taken = new HashSet<>(ambiguous.keySet());
+        all().forEach(host -> taken.add(host.name()));
+        return taken;
+    }
+
+    /** The members, then the others. */
+    public List<NamedHost> all() {
+        return Stream.concat(members.values().stream(), others.stream()).toList();
+    }
+
+    /** Lines for the hosts file, without line endings. */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        for (NamedHost host : all()) {
+            String names = String.join(" ", fullNames(host));
+            host.addresses().forEach(address -> lines.add(address.getHostAddress() + " " + names));
+        }
+        return lines;
+    }
+
+    /** {@code NAME.weft} and {@code NAME.NETWORK.weft}. */
+    List<String> fullNames(NamedHost host) {
+        return List.of(host.name() + "." + DOMAIN, host.name() + "." + network + "." + DOMAIN);
+    }
+
+    /** All the names that this node's machine knows. Members go before guests, and guests before given names. */
+    public static HostNames of(Snapshot snapshot, NameDuties duties) {
+        return of(snapshot).with(duties.guests()).with(GivenNames.of(snapshot.view()));
     }
 
     /**
-     * The names for this node's machine. Omits an IPv6 address if either end lacks IPv6, or if a firewall or relay on
-     * the path drops it, because programs would try that address first.
+     * The members' names for this node's machine. Omits an IPv6 address if either end lacks IPv6, or if a firewall or
+     * relay on the path drops it, because programs would try that address first.
      */
     public static HostNames of(Snapshot snapshot) {
         View view = snapshot.view();
@@ -95,7 +147,7 @@ public record HostNames(List<String> lines, SortedMap<String, List<String>> ambi
     private static HostNames of(View view, Predicate<Member> isReachedByIpv6) {
         List<Member> members = named(view);
         Map<NodeId, String> labels = labels(members);
-        List<String> lines = new ArrayList<>();
+        Map<NodeId, NamedHost> hosts = new LinkedHashMap<>();
         SortedMap<String, List<String>> ambiguous = new TreeMap<>();
         for (Member member : members) {
             String label = labels.getOrDefault(member.id(), member.name());
@@ -104,19 +156,16 @@ public record HostNames(List<String> lines, SortedMap<String, List<String>> ambi
                         .computeIfAbsent(member.name(), name -> new ArrayList<>())
                         .add(label);
             }
-            String names = " " + label + "." + DOMAIN + " " + label + "." + view.networkName() + "." + DOMAIN;
+            List<InetAddress> addresses = new ArrayList<>();
             if (member.meshIp4() != null) {
-                lines.add(text(member.meshIp4()) + names);
+                addresses.add(member.meshIp4());
             }
             if (isReachedByIpv6.test(member)) {
-                lines.add(text(member.meshIp6()) + names);
+                addresses.add(member.meshIp6());
             }
+            hosts.put(member.id(), new NamedHost(label, addresses));
         }
-        return new HostNames(lines, ambiguous);
-    }
-
-    private static String text(InetAddress address) {
-        return address.getHostAddress();
+        return new HostNames(view.networkName(), hosts, List.of(), ambiguous);
     }
 
     /** A member's name may also collide with another member's suffixed name; then both get a suffix. */

@@ -22,8 +22,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The hosts file on disk. It is replaced atomically, so a reader sees either the old or the new file. If it cannot be
- * replaced (container runtimes bind-mount it), it is written in place, and a reader may briefly see a partial update.
+ * The hosts or known-hosts file on disk. It is replaced atomically, so a reader sees either the old or the new file. If
+ * it cannot be replaced (container runtimes bind-mount it), it is written in place, and a reader may briefly see a
+ * partial update.
  *
  * <p>The temporary file also locks out a second agent while this one reads and writes.
  */
@@ -46,9 +47,11 @@ final class HostsFile {
     }
 
     private final Path path;
+    private final BlockKind kind;
     private final Clock clock;
 
-    HostsFile(Path path, Clock clock) {
+    HostsFile(Path path, BlockKind kind, Clock clock) {
+        this.kind = kind;
         this.path = path;
         this.clock = clock;
     }
@@ -82,13 +85,13 @@ final class HostsFile {
                 : reason.contains("Read-only file system") ? Outcome.READ_ONLY : Outcome.DENIED;
     }
 
-    private static boolean isSo(Path file, NetworkId network, List<String> lines) throws IOException {
+    private boolean isSo(Path file, NetworkId network, List<String> lines) throws IOException {
         byte[] content = read(file);
         return Arrays.equals(content, changed(content, network, lines));
     }
 
-    private static byte[] changed(byte[] content, NetworkId network, List<String> lines) {
-        return HostsText.parse(content, network).with(lines).bytes();
+    private byte[] changed(byte[] content, NetworkId network, List<String> lines) {
+        return HostsText.parse(content, network, kind).with(lines).bytes();
     }
 
     static byte[] read(Path file) throws IOException {
@@ -123,8 +126,13 @@ final class HostsFile {
                 .close();
     }
 
-    private static Outcome replace(Path file, Path fresh, NetworkId network, List<String> lines) throws IOException {
+    private Outcome replace(Path file, Path fresh, NetworkId network, List<String> lines) throws IOException {
         byte[] content = changed(read(file), network, lines);
+        if (content.length == 0 && kind == BlockKind.KNOWN_HOSTS) {
+            // Unlike the hosts file, this one exists only for Weft.
+            boolean unused = Files.deleteIfExists(file);
+            return Outcome.WRITTEN;
+        }
         write(fresh, content);
         if (Files.exists(file)) {
             copyRights(file, fresh);
@@ -168,7 +176,7 @@ final class HostsFile {
         view.setPermissions(rights.permissions());
     }
 
-    private static Outcome inPlace(Path file, NetworkId network, List<String> lines) throws IOException {
+    private Outcome inPlace(Path file, NetworkId network, List<String> lines) throws IOException {
         byte[] content = changed(read(file), network, lines);
         try {
             write(file, content);

@@ -37,6 +37,8 @@ public final class HostsKeeper {
     /** The view that the file last matched. */
     private @Nullable View written;
 
+    private List<String> writtenLines = List.of();
+
     private final HandOver handOver;
     private boolean gone;
 
@@ -67,8 +69,13 @@ public final class HostsKeeper {
         return lastTrouble.isEmpty() ? "" : hosts + ": " + lastTrouble;
     }
 
+    /** Updates the file in a network without guests. */
+    public void update(Snapshot snapshot) {
+        update(snapshot, NameDuties.NONE);
+    }
+
     /** Updates the file to match the snapshot, if it differs. */
-    public synchronized void update(Snapshot snapshot) {
+    public synchronized void update(Snapshot snapshot, NameDuties duties) {
         if (hosts == null || gone || snapshot.standing() == Snapshot.Standing.JOINING) {
             return;
         }
@@ -77,7 +84,7 @@ public final class HostsKeeper {
             set(hosts, snapshot.view(), List.of());
             return;
         }
-        HostNames names = HostNames.of(snapshot);
+        HostNames names = HostNames.of(snapshot, duties);
         tellAmbiguous(names);
         set(hosts, snapshot.view(), names.lines());
     }
@@ -95,7 +102,7 @@ public final class HostsKeeper {
     private void set(Path file, View view, List<String> lines) {
         NetworkId whose = java.util.Objects.requireNonNull(network);
         try {
-            HostsFile.Outcome outcome = new HostsFile(file, clock).setBlock(whose, lines);
+            HostsFile.Outcome outcome = new HostsFile(file, BlockKind.HOSTS, clock).setBlock(whose, lines);
             switch (outcome) {
                 // A sandbox may make the file read-only for this process only.
                 case DENIED, READ_ONLY -> leave(file, whose, lines);
@@ -104,11 +111,11 @@ public final class HostsKeeper {
                     LOG.atInfo()
                             .addKeyValue("file", file)
                             .addKeyValue("lines", lines.size())
-                            .addKeyValue("cause", NameCauses.of(written, view))
+                            .addKeyValue("cause", NameCauses.of(written, view, lines.equals(writtenLines)))
                             .log("names.written");
-                    settled(view);
+                    settled(view, lines);
                 }
-                case UNCHANGED -> settled(view);
+                case UNCHANGED -> settled(view, lines);
                 case BUSY -> LOG.debug("somebody else changes {}", file);
             }
         } catch (IOException e) {
@@ -127,7 +134,8 @@ public final class HostsKeeper {
         }
     }
 
-    private void settled(View view) {
+    private void settled(View view, List<String> lines) {
+        writtenLines = lines;
         written = view;
         handOver.done();
         lastTrouble = "";

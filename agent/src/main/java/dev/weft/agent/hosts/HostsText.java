@@ -4,19 +4,16 @@ import dev.weft.controlplane.identity.NetworkId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
- * The content of a hosts file, in which each network has a block of lines between two markers. Everything else is
- * preserved byte for byte, so removing the block restores the original file.
+ * The content of a hosts or known-hosts file, in which each network has a block of lines between two markers.
+ * Everything else is preserved byte for byte, so removing the block restores the original file.
  */
 final class HostsText {
     private static final String REMARK = " (names of its members; the agent replaces these lines)";
     /** Records that the file had no final newline before the block was added, so that removal can restore this. */
     private static final String UNENDED = " after an unended line";
 
-    private static final Pattern LINE =
-            Pattern.compile("[0-9a-fA-F.:]{2,45}( [a-z0-9.-]{1,200}\\." + Pattern.quote(HostNames.DOMAIN) + "){1,2}");
     /** Maps bytes to characters one to one. */
     private static final java.nio.charset.Charset BYTES = StandardCharsets.ISO_8859_1;
 
@@ -25,17 +22,24 @@ final class HostsText {
     private final List<String> block;
     private final String after;
     private final NetworkId network;
+    private final BlockKind kind;
 
-    private HostsText(NetworkId network, String before, boolean unended, List<String> block, String after) {
+    private HostsText(
+            NetworkId network, BlockKind kind, String before, boolean unended, List<String> block, String after) {
         this.network = network;
+        this.kind = kind;
         this.before = before;
         this.unended = unended;
         this.block = List.copyOf(block);
         this.after = after;
     }
 
-    /** Finds the network's block. If it has been duplicated, keeps the first and drops the others. */
     static HostsText parse(byte[] content, NetworkId network) {
+        return parse(content, network, BlockKind.HOSTS);
+    }
+
+    /** Finds the network's block. If it has been duplicated, keeps the first and drops the others. */
+    static HostsText parse(byte[] content, NetworkId network, BlockKind kind) {
         List<String> lines = lines(new String(content, BYTES));
         StringBuilder before = new StringBuilder();
         StringBuilder after = new StringBuilder();
@@ -53,7 +57,7 @@ final class HostsText {
             boolean first = !found;
             found = true;
             unended = first ? afterUnended : unended;
-            while (next < lines.size() && isOurs(lines.get(next))) {
+            while (next < lines.size() && kind.allows(lines.get(next))) {
                 String ours = lines.get(next++).stripTrailing();
                 if (first) {
                     block.add(ours);
@@ -66,14 +70,11 @@ final class HostsText {
         }
         return new HostsText(
                 network,
+                kind,
                 before.toString(),
                 found ? unended : before.length() > 0 && before.charAt(before.length() - 1) != '\n',
                 block,
                 after.toString());
-    }
-
-    private static boolean isOurs(String line) {
-        return LINE.matcher(line.stripTrailing()).matches();
     }
 
     /** Splits the text, keeping the line endings. */
@@ -108,10 +109,10 @@ final class HostsText {
 
     /** @throws IllegalArgumentException when a line is not allowed in this block */
     HostsText with(List<String> lines) {
-        lines.stream().filter(line -> !isOurs(line)).findFirst().ifPresent(line -> {
+        lines.stream().filter(line -> !kind.allows(line)).findFirst().ifPresent(line -> {
             throw new IllegalArgumentException("\"" + line + "\" is not a line with names in ." + HostNames.DOMAIN);
         });
-        return new HostsText(network, before, unended, lines, after);
+        return new HostsText(network, kind, before, unended, lines, after);
     }
 
     byte[] bytes() {

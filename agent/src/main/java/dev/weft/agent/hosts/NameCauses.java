@@ -1,9 +1,11 @@
 package dev.weft.agent.hosts;
 
+import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -19,8 +21,9 @@ final class NameCauses {
      * The entries of the members whose lines changed.
      *
      * @param before the view at the last write; null if this agent has not written any names yet
+     * @param sameLines whether the lines are those of the last write
      */
-    static String of(@Nullable View before, View now) {
+    static String of(@Nullable View before, View now, boolean sameLines) {
         if (before == null) {
             return "start";
         }
@@ -36,8 +39,14 @@ final class NameCauses {
                         .ifPresent(causes::add);
             }
         }
-        // If no names changed, another program must have modified the file.
-        return causes.isEmpty() ? "drift" : String.join(",", causes);
+        List<Fact<NamedHost>> given = new ArrayList<>(now.facts().of(GivenNames.TOPIC));
+        given.removeAll(new HashSet<>(before.facts().of(GivenNames.TOPIC)));
+        given.stream().limit(MAX_SHOWN).forEach(fact -> causes.add(fact.entry().shortText()));
+        if (!causes.isEmpty()) {
+            return String.join(",", causes);
+        }
+        // If no line changed, another program must have modified the file.
+        return sameLines ? "drift" : before.facts().equals(now.facts()) ? "local" : "facts";
     }
 
     /** The data in a member's lines; empty when it has none. */

@@ -20,6 +20,12 @@ public final class WantedNames {
     /** The name of the file, beside the agent's socket. */
     public static final String FILE = "hosts";
 
+    /**
+     * Written after each of the files for the privileged unit. A path unit that watched them all would lose changes for
+     * as long as one of them does not exist.
+     */
+    static final String SIGNAL = "names-changed";
+
     static final String NO_NAMES = "or hostsFile = \"off\" in the settings, for no names";
 
     static final int MAX_BYTES = 4 * 1024 * 1024;
@@ -27,13 +33,19 @@ public final class WantedNames {
     private WantedNames() {}
 
     static void write(Path file, NetworkId network, List<String> lines) throws IOException {
-        StringBuilder text = new StringBuilder().append(network).append('\n');
+        write(file, network.toString(), lines);
+    }
+
+    /** Replaces a file for the privileged process in one step. */
+    static void write(Path file, String first, List<String> lines) throws IOException {
+        StringBuilder text = new StringBuilder(first).append('\n');
         lines.forEach(line -> text.append(line).append('\n'));
-        Path fresh = file.resolveSibling("." + FILE + ".new");
+        Path fresh = file.resolveSibling("." + file.getFileName() + ".new");
         Path unused = Files.writeString(fresh, text, StandardCharsets.US_ASCII);
         // The folder's permissions control who can read it.
         Path unusedToo = Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
         Path unusedMove = Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+        Path unusedSignal = Files.write(file.resolveSibling(SIGNAL), new byte[0]);
     }
 
     /** The lines of the network that are in the hosts file now. */
@@ -52,6 +64,10 @@ public final class WantedNames {
      * @return a summary for the user
      */
     public static String apply(Path file, Path hosts) {
+        return apply(file, hosts, BlockKind.HOSTS);
+    }
+
+    static String apply(Path file, Path hosts, BlockKind kind) {
         try {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 return "nothing to do: no agent has left names in " + file;
@@ -65,7 +81,7 @@ public final class WantedNames {
             }
             NetworkId network = NetworkId.parse(lines.get(0));
             HostsFile.Outcome outcome =
-                    new HostsFile(hosts, Clock.system()).setBlock(network, lines.subList(1, lines.size()));
+                    new HostsFile(hosts, kind, Clock.system()).setBlock(network, lines.subList(1, lines.size()));
             return switch (outcome) {
                 case UNCHANGED -> hosts + " has these names already";
                 case WRITTEN -> hosts + " has " + (lines.size() - 1) + " lines of network " + network.shortText();

@@ -1,4 +1,4 @@
-/** The names of the members, in the hosts file of this machine. */
+/** The names in {@code .weft}, and how they reach the hosts file, SSH and systemd-resolved on this machine. */
 @NullMarked
 package dev.weft.agent.hosts;
 

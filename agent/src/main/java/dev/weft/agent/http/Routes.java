@@ -64,6 +64,7 @@ final class Routes {
         new RulesRoutes(agent).register(routes);
         events.register(routes);
         new ServiceRoutes(agent).register(routes);
+        new NameRoutes(agent).register(routes);
         new InviteRoutes(agent, Clock.system()).register(routes);
         new RevocationRoutes(agent, Clock.system()).register(routes);
         new OwnerRoutes(agent).register(routes);

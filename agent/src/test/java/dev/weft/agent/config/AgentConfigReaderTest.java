@@ -37,6 +37,7 @@ class AgentConfigReaderTest {
             Endpoint.parse("127.0.0.1:51822"),
             0,
             Path.of("/etc/hosts"),
+            Path.of("/etc/ssh/ssh_host_ed25519_key.pub"),
             false,
             true,
             PlaneSettings.DEFAULT,
@@ -88,6 +89,7 @@ class AgentConfigReaderTest {
                         httpListen = "[::1]:7"
                         metricsPort = 9586
                         hostsFile = "/etc/hosts.mesh"
+                        sshHostKey = "/etc/ssh/ssh_host_ed25519_key.pub"
                         relay = true
                         readableRelays = true
                         plane = "static"
@@ -135,6 +137,7 @@ class AgentConfigReaderTest {
                 Endpoint.parse("[::1]:7"),
                 9586,
                 Path.of("/etc/hosts.mesh"),
+                AgentConfig.DEFAULT_SSH_HOST_KEY,
                 true,
                 true,
                 plane,
@@ -197,6 +200,7 @@ class AgentConfigReaderTest {
     @Test
     void namesCanBeSwitchedOff() throws IOException {
         assertThat(read("hostsFile = \"off\"").hostsFile()).isNull();
+        assertThat(read("sshHostKey = \"off\"").sshHostKey()).isNull();
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.MadeUpMesh;
+import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
@@ -101,6 +102,7 @@ class OpenApiTest {
     @Test
     void everyAnswerIsAsDescribed() throws Exception {
         showEverything();
+        agent.controlPlane.snapshot = SampleFacts.withName(agent.controlPlane.snapshot, "nas", "192.168.1.20");
         Set<String> called = new TreeSet<>();
         for (String[] call : calls()) {
             String method = call[0];
@@ -189,6 +191,11 @@ class OpenApiTest {
                         "DELETE|/v1/invites/{name}|/v1/invites/nothing|",
                         "POST|/v1/revocations/preview|/v1/revocations/preview|{}",
                         "POST|/v1/revocations/preview|/v1/revocations/preview|{\"node\":\"node2\"}",
+                        "GET|/v1/names|/v1/names|",
+                        "POST|/v1/names|/v1/names|{\"name\":\"nas\",\"addresses\":[\"192.168.1.20\"]}",
+                        "POST|/v1/names|/v1/names|{}",
+                        "DELETE|/v1/names/{name}|/v1/names/nas|",
+                        "DELETE|/v1/names/{name}|/v1/names/nothing|",
                         "GET|/v1/roles|/v1/roles|",
                         "POST|/v1/roles|/v1/roles|{\"node\":\"node2\",\"role\":\"owner\"}",
                         "POST|/v1/roles|/v1/roles|{\"node\":\"node2\",\"role\":\"owner\",\"force\":true}",
@@ -264,6 +271,7 @@ class OpenApiTest {
                 "RevocationRequest",
                 "PlaneRequest",
                 "RulesRequest",
+                "NameRequest",
                 "RoleRequest",
                 "RecoveryRequest",
                 "RecoveryKeyRequest");

@@ -1,6 +1,7 @@
 package dev.weft.agent.http.view;
 
 import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
@@ -45,6 +46,11 @@ public interface AgentNode {
     PlaneControl planes();
 
     RulesControl rules();
+
+    /** What guests and exits mean for the names on this machine. */
+    default NameDuties nameDuties() {
+        return NameDuties.NONE;
+    }
 
     /** The changes that the agent would apply now. */
     PlanJson plan();

@@ -94,6 +94,8 @@ public final class Namespaces {
                 """.formatted(own.path());
         PrivateFiles.write(table, lines.getBytes(StandardCharsets.UTF_8));
         LabTool.run(inNode(host, List.of("mount", "--all", "--fstab", table.toString())), "");
+        // In the overlay only: a node is not this machine, and must not publish its SSH host key.
+        LabTool.run(inNode(host, List.of("rm", "-f", "/etc/ssh/ssh_host_ed25519_key.pub")), "");
     }
 
     /** Wraps the command so that it runs inside the node. */

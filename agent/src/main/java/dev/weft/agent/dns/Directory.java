@@ -1,0 +1,43 @@
+package dev.weft.agent.dns;
+
+import dev.weft.agent.hosts.NameDuties;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import org.jspecify.annotations.Nullable;
+
+/** Whom the resolver answers, and from which zone. The zone is built only if somebody asks before the next change. */
+final class Directory {
+    private final Snapshot snapshot;
+    private final NameDuties duties;
+    private @Nullable Zone zone;
+
+    Directory(Snapshot snapshot, NameDuties duties) {
+        this.snapshot = snapshot;
+        this.duties = duties;
+    }
+
+    /** Linux accepts packets for a mesh address on any interface, so listening there does not keep a LAN out. */
+    boolean answers(InetAddress source) {
+        return source.isLoopbackAddress() || isInMesh(snapshot.view(), source) || forwardsFor(source);
+    }
+
+    boolean forwardsFor(InetAddress source) {
+        return duties.forwardsFor().stream().anyMatch(range -> range.contains(source));
+    }
+
+    synchronized Zone zone() {
+        if (zone == null) {
+            zone = new Zone(snapshot, duties);
+        }
+        return zone;
+    }
+
+    static boolean isInMesh(View view, InetAddress address) {
+        return address instanceof Inet4Address ipv4
+                ? view.ipv4Range().contains(ipv4)
+                : view.ipv6Range().contains((Inet6Address) address);
+    }
+}

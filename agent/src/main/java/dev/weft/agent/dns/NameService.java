@@ -1,0 +1,138 @@
+package dev.weft.agent.dns;
+
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
+import dev.weft.agent.hosts.HostKeyPublisher;
+import dev.weft.agent.hosts.HostsKeeper;
+import dev.weft.agent.hosts.MachineNames;
+import dev.weft.agent.hosts.NameDuties;
+import dev.weft.agent.hosts.ResolvedLink;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.network.Link;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.IpPrefix;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the hosts file, the SSH host keys, the resolver and its registration with systemd-resolved in step with the
+ * network.
+ */
+public final class NameService implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NameService.class);
+
+    private final HostsKeeper hosts;
+    private final @Nullable MachineNames machine;
+    private final HostKeyPublisher hostKey;
+    private final Supplier<Optional<Link>> meshInterface;
+    private final DnsServer server = new DnsServer(Upstream.ofThisMachine(Clock.system()), Clock.system());
+    private boolean gone;
+
+    /**
+     * Starts nothing yet.
+     *
+     * @param machine null if names are disabled on this machine; guests are served all the same
+     */
+    public NameService(
+            HostsKeeper hosts,
+            @Nullable MachineNames machine,
+            HostKeyPublisher hostKey,
+            Supplier<Optional<Link>> meshInterface) {
+        this.hosts = hosts;
+        this.machine = machine;
+        this.hostKey = hostKey;
+        this.meshInterface = meshInterface;
+    }
+
+    /** Called after every change, and every few seconds. */
+    public synchronized void update(Snapshot snapshot, NameDuties duties) {
+        hosts.update(snapshot, duties);
+        if (gone) {
+            return;
+        }
+        hostKey.update(snapshot);
+        if (machine != null) {
+            machine.knownHosts().update(snapshot);
+        }
+        try {
+            serve(snapshot, duties, meshInterface.get().orElse(null));
+        } catch (MachineException e) {
+            LOG.debug("cannot look at the mesh interface", e);
+        }
+    }
+
+    private void serve(Snapshot snapshot, NameDuties duties, @Nullable Link link) {
+        List<InetAddress> own = snapshot.view().member(snapshot.self()).stream()
+                .<InetAddress>flatMap(self -> Stream.of(self.meshIp4(), self.meshIp6()))
+                .filter(address -> link != null
+                        && link.addresses().stream().map(IpPrefix::address).anyMatch(held -> held.equals(address)))
+                .toList();
+        server.serve(
+                new Directory(snapshot, duties),
+                own.stream()
+                        .filter(address -> snapshot.standing() == Snapshot.Standing.MEMBER)
+                        .map(address -> new InetSocketAddress(address, NameDuties.DNS_PORT))
+                        .toList());
+        String network = snapshot.view().networkName();
+        if (machine != null) {
+            InetAddress exit = duties.exit();
+            machine.resolved()
+                    .update(
+                            link == null || own.isEmpty() || network.isEmpty()
+                                    ? null
+                                    : new ResolvedLink(
+                                            link.index(),
+                                            Objects.requireNonNullElse(exit, own.get(0)),
+                                            network,
+                                            exit != null));
+        }
+    }
+
+    /** Why the names are not in the hosts file, and the remedy; empty if they are there or are disabled. */
+    public String trouble() {
+        return hosts.trouble();
+    }
+
+    /** What keeps the resolver from answering this machine's programs, and SSH from knowing the members. */
+    public List<Finding> findings() {
+        Map<Code, String> troubles = new EnumMap<>(Code.class);
+        troubles.put(Code.RESOLVER_PORT_TAKEN, server.trouble());
+        troubles.put(Code.SSH_KEY_UNUSABLE, hostKey.trouble());
+        if (machine != null) {
+            troubles.put(Code.RESOLVER_UNREGISTERED, machine.resolved().trouble());
+            troubles.put(Code.KNOWN_HOSTS_FAILED, machine.knownHosts().trouble());
+        }
+        return troubles.entrySet().stream()
+                .filter(trouble -> !trouble.getValue().isEmpty())
+                .map(trouble -> trouble.getKey().found(trouble.getValue()))
+                .toList();
+    }
+
+    /** Removes the names; later updates are ignored. systemd-resolved forgets the resolver with the interface. */
+    public synchronized void remove(Snapshot snapshot) {
+        gone = true;
+        if (machine != null) {
+            machine.resolved().update(null);
+            machine.knownHosts().remove(snapshot.view().network());
+        }
+        hosts.remove(snapshot);
+        server.close();
+    }
+
+    /** Stops the resolver, and leaves the files as they are. */
+    @Override
+    public void close() {
+        server.close();
+    }
+}

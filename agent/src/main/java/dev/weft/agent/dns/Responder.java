@@ -1,0 +1,200 @@
+package dev.weft.agent.dns;
+
+import dev.weft.agent.hosts.HostNames;
+import dev.weft.agent.hosts.NamedHost;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.xbill.DNS.AAAARecord;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Header;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.PTRRecord;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.ReverseMap;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.SRVRecord;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/** Answers one DNS message. Only this class uses dnsjava, which is therefore not loaded before the first question. */
+final class Responder {
+    /** Short, so that a cache hides no change of the membership. */
+    static final int TTL_SECONDS = 5;
+
+    /** The most hosts in the answer for a service. */
+    static final int MAX_TARGETS = 64;
+
+    private static final int PLAIN_UDP_BYTES = 512;
+
+    /** Fits into the smallest IPv6 packet. */
+    private static final int MAX_UDP_BYTES = 1_232;
+
+    /** Of a whole address's name, including the root. */
+    private static final int IPV4_REVERSE_LABELS = 7;
+
+    private static final int IPV6_REVERSE_LABELS = 35;
+    private static final Name ORIGIN = Name.fromConstantString(HostNames.DOMAIN + ".");
+
+    /**
+     * The response to a question.
+     *
+     * @param bytes the message
+     * @param tryUpstream whether the machine's own resolvers should answer, and the message is only for their failure
+     */
+    @SuppressWarnings("ArrayRecordComponent") // only passed on
+    record Reply(byte[] bytes, boolean tryUpstream) {}
+
+    private final Zone zone;
+    private final Message response;
+
+    private Responder(Zone zone, Header asked, boolean mayForward) {
+        this.zone = zone;
+        response = new Message(asked.getID());
+        Header header = response.getHeader();
+        header.setFlag(Flags.QR);
+        header.setOpcode(asked.getOpcode());
+        if (asked.getFlag(Flags.RD)) {
+            header.setFlag(Flags.RD);
+        }
+        if (mayForward) {
+            header.setFlag(Flags.RA);
+        }
+    }
+
+    /** Empty for what is not a question at all: answering a response could start an endless exchange. */
+    static Optional<Reply> reply(byte[] bytes, Zone zone, boolean mayForward, boolean isTcp) {
+        Header header;
+        try {
+            header = new Header(bytes);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+        if (header.getFlag(Flags.QR)) {
+            return Optional.empty();
+        }
+        Responder responder = new Responder(zone, header, mayForward);
+        int maxBytes = PLAIN_UDP_BYTES;
+        int code;
+        try {
+            Message query = new Message(bytes);
+            OPTRecord options = query.getOPT();
+            if (options != null) {
+                maxBytes = Math.max(PLAIN_UDP_BYTES, Math.min(MAX_UDP_BYTES, options.getPayloadSize()));
+            }
+            code = responder.answer(query, mayForward);
+            if (options != null) {
+                responder.response.addRecord(new OPTRecord(MAX_UDP_BYTES, code >> 4, 0), Section.ADDITIONAL);
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            code = Rcode.FORMERR;
+        }
+        responder.response.getHeader().setRcode(code & 0xF);
+        return Optional.of(
+                new Reply(responder.response.toWire(isTcp ? Message.MAXLENGTH : maxBytes), code == Rcode.SERVFAIL));
+    }
+
+    /** Returns the response code, which is SERVFAIL for a question to pass on. */
+    private int answer(Message query, boolean mayForward) {
+        if (query.getHeader().getOpcode() != Opcode.QUERY) {
+            return Rcode.NOTIMP;
+        }
+        if (query.getSection(Section.QUESTION).size() != 1) {
+            return Rcode.FORMERR;
+        }
+        Record question = query.getQuestion();
+        response.addRecord(question, Section.QUESTION);
+        if (query.getOPT() != null && query.getOPT().getVersion() != 0) {
+            return Rcode.BADVERS;
+        }
+        if (question.getDClass() != DClass.IN || question.getType() == Type.AXFR || question.getType() == Type.IXFR) {
+            return Rcode.REFUSED;
+        }
+        if (question.getName().subdomain(ORIGIN)) {
+            return answerName(question);
+        }
+        return addressIn(question.getName())
+                .filter(zone::covers)
+                .map(address -> answerAddress(question, address))
+                .orElse(mayForward ? Rcode.SERVFAIL : Rcode.REFUSED);
+    }
+
+    private int answerName(Record question) {
+        Name name = question.getName();
+        List<String> labels = new ArrayList<>();
+        for (int i = 0; i < name.labels() - ORIGIN.labels(); i++) {
+            labels.add(name.getLabelString(i).toLowerCase(Locale.ROOT));
+        }
+        Optional<List<Zone.Target>> found = zone.find(labels);
+        List<Record> records = new ArrayList<>();
+        if (labels.isEmpty()) {
+            records.add(authority(ORIGIN));
+        }
+        for (Zone.Target target :
+                found.orElse(List.of()).stream().limit(MAX_TARGETS).toList()) {
+            if (target.port() != 0) {
+                records.add(new SRVRecord(name, DClass.IN, TTL_SECONDS, 0, 1, target.port(), nameOf(target.host())));
+            }
+            for (InetAddress address : target.host().addresses()) {
+                records.add(
+                        address instanceof Inet4Address
+                                ? new ARecord(name, DClass.IN, TTL_SECONDS, address)
+                                : new AAAARecord(name, DClass.IN, TTL_SECONDS, address));
+            }
+        }
+        addAnswers(question, records, ORIGIN);
+        return found.isPresent() ? Rcode.NOERROR : Rcode.NXDOMAIN;
+    }
+
+    private int answerAddress(Record question, InetAddress address) {
+        Name name = question.getName();
+        List<Record> records = zone.hostAt(address).stream()
+                .<Record>map(host -> new PTRRecord(name, DClass.IN, TTL_SECONDS, nameOf(host)))
+                .toList();
+        addAnswers(question, records, new Name(name, 1));
+        return records.isEmpty() ? Rcode.NXDOMAIN : Rcode.NOERROR;
+    }
+
+    /** Without an answer, the authority's record says how long that may be remembered. */
+    private void addAnswers(Record question, List<Record> records, Name apex) {
+        response.getHeader().setFlag(Flags.AA);
+        for (Record record : records) {
+            if (record.getType() == question.getType() || question.getType() == Type.ANY) {
+                response.addRecord(record, Section.ANSWER);
+            }
+        }
+        if (response.getSection(Section.ANSWER).isEmpty()) {
+            response.addRecord(authority(apex), Section.AUTHORITY);
+        }
+    }
+
+    private static Record authority(Name apex) {
+        int ttl = TTL_SECONDS;
+        return new SOARecord(apex, DClass.IN, ttl, ORIGIN, ORIGIN, 1, ttl, ttl, ttl, ttl);
+    }
+
+    private static Name nameOf(NamedHost host) {
+        return Name.fromConstantString(host.name() + "." + ORIGIN);
+    }
+
+    private static Optional<InetAddress> addressIn(Name name) {
+        try {
+            InetAddress address = ReverseMap.fromName(name);
+            int whole = address instanceof Inet4Address ? IPV4_REVERSE_LABELS : IPV6_REVERSE_LABELS;
+            return name.labels() == whole ? Optional.of(address) : Optional.empty();
+        } catch (UnknownHostException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.weft.agent.hosts;
+
+import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NetworkId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the members' SSH host keys in a known-hosts file, by the same ways as their names in the hosts file. */
+public final class KnownHostsKeeper {
+    /** The name of the file, beside the agent's socket, in which it leaves the lines for the privileged unit. */
+    static final String FILE = "known_hosts";
+
+    private static final long TAKEN_WITHIN_MILLIS = 120_000;
+    private static final Logger LOG = LoggerFactory.getLogger(KnownHostsKeeper.class);
+
+    private final Path file;
+    private final Path wanted;
+    private final Clock clock;
+    private final HandOver handOver = new HandOver(TAKEN_WITHIN_MILLIS);
+    private volatile String trouble = "";
+
+    /** @param wanted where to leave the lines when the file cannot be written */
+    KnownHostsKeeper(Path hosts, Path wanted, Clock clock) {
+        this.file = beside(hosts);
+        this.wanted = wanted;
+        this.clock = clock;
+    }
+
+    /** {@code /etc/ssh/weft_known_hosts} for {@code /etc/hosts}. */
+    private static Path beside(Path hosts) {
+        return hosts.resolveSibling("ssh").resolve("weft_known_hosts");
+    }
+
+    private static boolean hasSsh(Path file) {
+        return Files.isDirectory(file.resolveSibling(""));
+    }
+
+    /**
+     * Writes what an agent has left, which is not trusted.
+     *
+     * @return a summary for the user; empty if there is nothing to do
+     */
+    static String apply(Path wanted, Path hosts) {
+        Path file = beside(hosts);
+        return Files.exists(wanted) && hasSsh(file) ? WantedNames.apply(wanted, file, BlockKind.KNOWN_HOSTS) : "";
+    }
+
+    /** Updates the file to match the snapshot, if it differs. */
+    public void update(Snapshot snapshot) {
+        if (snapshot.standing() != Snapshot.Standing.JOINING) {
+            boolean isMember = snapshot.standing() == Snapshot.Standing.MEMBER;
+            set(snapshot.view().network(), isMember ? HostKeys.lines(snapshot.view()) : List.of());
+        }
+    }
+
+    /** Removes the network's keys, also from what is waiting for the privileged unit. */
+    public void remove(NetworkId network) {
+        set(network, List.of());
+        try {
+            if (Files.exists(wanted)) {
+                WantedNames.write(wanted, network, List.of());
+            }
+        } catch (IOException e) {
+            warn("cannot change " + wanted + ": " + e.getMessage());
+        }
+    }
+
+    private void set(NetworkId network, List<String> lines) {
+        if (!hasSsh(file)) {
+            return;
+        }
+        try {
+            switch (new HostsFile(file, BlockKind.KNOWN_HOSTS, clock).setBlock(network, lines)) {
+                case WRITTEN, UNCHANGED -> {
+                    handOver.done();
+                    trouble = "";
+                }
+                case DENIED, READ_ONLY -> leave(network, lines);
+                case IMMUTABLE -> warn("it is immutable");
+                case BUSY -> LOG.debug("somebody else changes {}", file);
+            }
+        } catch (IOException e) {
+            warn("cannot change it: " + e.getMessage());
+        }
+    }
+
+    private void leave(NetworkId network, List<String> lines) throws IOException {
+        WantedNames.write(wanted, network, lines);
+        List<String> inFile = HostsText.parse(HostsFile.read(file), network, BlockKind.KNOWN_HOSTS)
+                .block();
+        if (handOver.isOverdue(inFile, clock.monotonicMillis())) {
+            warn("this user may not write it, and nobody took the keys from " + wanted);
+        }
+    }
+
+    /** Why the keys are not in the file; empty if they are. */
+    public String trouble() {
+        return trouble;
+    }
+
+    private void warn(String reason) {
+        if (trouble.isEmpty()) {
+            trouble = file + ": " + reason;
+            LOG.atWarn()
+                    .addKeyValue("file", file)
+                    .addKeyValue("reason", reason)
+                    .addKeyValue("wayOut", "as root: weft hosts --apply, which writes the keys or says why it cannot")
+                    .log("ssh.keys-missing");
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package dev.weft.agent.hosts;
+
+import dev.weft.controlplane.identity.IpPrefix;
+import java.net.InetAddress;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What guests and exits mean for the names on this machine.
+ *
+ * @param guests all guests of the network
+ * @param forwardsFor the sources whose questions about other domains are passed on to this machine's own resolvers
+ * @param exit the mesh address of the exit that this machine uses, which then answers all of its questions
+ */
+public record NameDuties(
+        List<NamedHost> guests,
+        List<IpPrefix> forwardsFor,
+        @Nullable InetAddress exit) {
+    /**
+     * The resolver's port on every member's mesh addresses. It needs no privilege, and lies above the range from which
+     * Linux picks ports for clients.
+     */
+    public static final int DNS_PORT = 61053;
+
+    public static final NameDuties NONE = new NameDuties(List.of(), List.of(), null);
+
+    public NameDuties {
+        guests = List.copyOf(guests);
+        forwardsFor = List.copyOf(forwardsFor);
+    }
+}

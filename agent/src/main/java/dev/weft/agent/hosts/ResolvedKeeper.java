@@ -1,0 +1,109 @@
+package dev.weft.agent.hosts;
+
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.CommandRunner;
+import dev.weft.agent.os.MachineException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the resolver registered with systemd-resolved. Only root may do that, so the agent leaves its wish for the
+ * privileged unit, and leaves it again until it sees the result.
+ */
+public final class ResolvedKeeper {
+    static final long RETRY_MILLIS = 9_000;
+    static final int MAX_QUICK_TRIES = 6;
+
+    /** Other programs, such as network managers, sometimes reset an interface's settings. */
+    static final long RECHECK_MILLIS = 300_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ResolvedKeeper.class);
+
+    private final Path file;
+    private final BooleanSupplier isResolvedRunning;
+    private final CommandRunner runner;
+    private final Clock clock;
+    private @Nullable ResolvedLink wanted;
+    private @Nullable ResolvedLink inFile;
+    private long nextMillis;
+    private int tries;
+    private volatile String trouble = "";
+
+    /** @param file where to leave the wish */
+    ResolvedKeeper(Path file, BooleanSupplier isResolvedRunning, CommandRunner runner, Clock clock) {
+        this.file = file;
+        this.isResolvedRunning = isResolvedRunning;
+        this.runner = runner;
+        this.clock = clock;
+    }
+
+    /**
+     * Called every few seconds.
+     *
+     * @param link null while there is no interface
+     */
+    public void update(@Nullable ResolvedLink link) {
+        try {
+            if (link == null || !isResolvedRunning.getAsBoolean()) {
+                wanted = null;
+                trouble = "";
+                boolean unused = Files.deleteIfExists(file);
+                return;
+            }
+            if (!link.equals(wanted)) {
+                wanted = link;
+                tries = 0;
+                check(link);
+            } else if (clock.monotonicMillis() >= nextMillis) {
+                check(link);
+            }
+        } catch (IOException e) {
+            warn("cannot change " + file + ": " + e.getMessage());
+        } catch (MachineException e) {
+            // It was stopped, or has not noticed the interface yet.
+            LOG.debug("systemd-resolved does not answer: {}", e.getMessage());
+        }
+    }
+
+    private void check(ResolvedLink link) throws IOException {
+        tries++;
+        nextMillis = clock.monotonicMillis() + (tries <= MAX_QUICK_TRIES ? RETRY_MILLIS : RECHECK_MILLIS);
+        if (link.isRegistered(runner)) {
+            tries = 0;
+            trouble = "";
+            nextMillis = clock.monotonicMillis() + RECHECK_MILLIS;
+            // The unit applies the file whenever it runs, so an earlier wish must not stay there.
+            if (!link.equals(inFile) && Files.exists(file)) {
+                Files.delete(file);
+            }
+            return;
+        }
+        if (tries == MAX_QUICK_TRIES + 1) {
+            warn("nobody gave " + file + " to systemd-resolved");
+        }
+        link.write(file);
+        inFile = link;
+    }
+
+    /** Why systemd-resolved does not know the resolver; empty if it does, or does not run. */
+    public String trouble() {
+        return trouble;
+    }
+
+    private void warn(String reason) {
+        if (reason.equals(trouble)) {
+            return;
+        }
+        trouble = reason;
+        LOG.atWarn()
+                .addKeyValue("reason", reason)
+                .addKeyValue(
+                        "wayOut", "as root: weft hosts --apply, which registers the resolver or says why it cannot")
+                .log("dns.unregistered");
+    }
+}

@@ -1,0 +1,97 @@
+package dev.weft.agent.http;
+
+import dev.weft.agent.hosts.GivenNames;
+import dev.weft.agent.hosts.HostNames;
+import dev.weft.agent.hosts.NamedHost;
+import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.NamesJson;
+import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.http.view.OwnerNotes;
+import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.View;
+import dev.weft.program.http.Problem;
+import dev.weft.program.http.RequestBody;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Lists, gives and removes the names of hosts that run no agent. */
+final class NameRoutes {
+    private final AgentNode agent;
+
+    NameRoutes(AgentNode agent) {
+        this.agent = agent;
+    }
+
+    void register(RoutesConfig routes) {
+        Answers.read(routes, "/v1/names", context -> Answers.json(context, list(view())));
+        routes.post("/v1/names", this::add);
+        routes.delete("/v1/names/{name}", this::remove);
+    }
+
+    private View view() {
+        return agent.controlPlane().snapshot().view();
+    }
+
+    private void add(Context context) throws IOException {
+        NamesJson.Request request = RequestBody.read(context, NamesJson.Request.class, AgentServer.MAX_BODY_BYTES);
+        String name = Routes.checked("name", () -> GivenNames.label(Objects.requireNonNullElse(request.name(), "")));
+        List<@Nullable String> given = request.addresses();
+        List<String> texts =
+                given == null ? List.of() : given.stream().map(String::valueOf).toList();
+        List<InetAddress> addresses = Routes.checked("addresses", () -> GivenNames.addresses(texts));
+        if (taken(view()).contains(name)) {
+            throw new Problem(409, "a member or a guest is called '" + name + "', and keeps that name: choose another");
+        }
+        state(context, name, new NamedHost(name, addresses));
+    }
+
+    private void remove(Context context) throws IOException {
+        String name = Routes.checked("name", () -> GivenNames.label(context.pathParam("name")));
+        if (view().facts().of(GivenNames.TOPIC).stream()
+                .noneMatch(fact -> fact.key().equals(name))) {
+            throw new Problem(
+                    404, "no owner has given the name '" + name + "'; 'weft name' lists those that were given");
+        }
+        state(context, name, null);
+    }
+
+    private void state(Context context, String name, @Nullable NamedHost host) throws IOException {
+        Answers.json(
+                context, list(Routes.await(agent.controlPlane().governance().state(GivenNames.TOPIC, name, host))));
+    }
+
+    private Set<String> taken(View view) {
+        return HostNames.of(view).with(agent.nameDuties().guests()).taken();
+    }
+
+    private NamesJson list(View view) {
+        Set<String> taken = taken(view);
+        return new NamesJson(
+                view.facts().of(GivenNames.TOPIC).stream()
+                        .map(fact -> new NamesJson.NameJson(
+                                fact.key(),
+                                fact.value().addresses().stream()
+                                        .map(InetAddress::getHostAddress)
+                                        .toList(),
+                                taken.contains(fact.key()),
+                                author(fact, view)))
+                        .toList(),
+                OwnerNotes.tooOld(view, member -> true).orElse(null));
+    }
+
+    private static NamedNodeJson author(Fact<NamedHost> fact, View view) {
+        return new NamedNodeJson(
+                fact.author().toString(),
+                view.member(fact.author())
+                        .map(Member::name)
+                        .orElse(fact.author().shortText()));
+    }
+}
