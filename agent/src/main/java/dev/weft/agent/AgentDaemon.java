@@ -1,5 +1,6 @@
 package dev.weft.agent;
 
+import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.LoopWatch;
@@ -17,6 +18,8 @@ import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.plane.PlaneControl;
+import dev.weft.agent.portmap.PortMapKeeper;
+import dev.weft.agent.portmap.PortMapping;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
@@ -26,6 +29,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -107,6 +111,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private final KeyRotation rotation;
     private ControlPlane.@Nullable Subscription subscription;
     private @Nullable AgentServer server;
+    private volatile @Nullable PortMapKeeper portMaps;
     /** Changed by one request at a time, read by all. */
     private volatile List<Service> services = List.of();
 
@@ -149,6 +154,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         // Restore the last known peers first, so the machine is back in its mesh before it hears from anyone.
         Snapshot lastKnown = controlPlane().snapshot();
         services = announcedBefore(lastKnown);
+        // Before the first pass, which would otherwise take a relay's rules away for a moment.
+        decideRelay(lastKnown, List.of(), true);
         parts.dataplane().start(lastKnown);
         parts.planes().onChange(this::announcePlane);
         parts.starter().accept(currentFacts());
@@ -198,7 +205,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         Reach before = reach;
         reach = snapshot.reach();
         if (!before.observed().equals(reach.observed())
-                || !before.observedControl().equals(reach.observedControl())) {
+                || !before.observedControl().equals(reach.observedControl())
+                || !before.sightings().equals(reach.sightings())) {
             announceNow.ask();
         }
     }
@@ -215,7 +223,35 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         }
     }
 
+    /** Begins to ask the router. Only the launcher calls this, so that a daemon made of fakes never does. */
+    void mapPorts(AgentConfig config) {
+        PortMapKeeper keeper =
+                new PortMapKeeper(controlPlane().snapshot().self(), config.listenPort(), config.controlPort());
+        portMaps = keeper;
+        keeper.start(
+                () -> controlPlane().snapshot().view().members().stream()
+                        .anyMatch(member -> member.status().isPresent() && unreached.contains(member.id())),
+                mapping -> {
+                    parts.facts().mapping(mapping);
+                    announceNow.ask();
+                });
+    }
+
+    /** @param isStarting whether this machine's addresses are still unknown */
+    private void decideRelay(Snapshot snapshot, List<InetAddress> local, boolean isStarting) {
+        FactsSource facts = parts.facts();
+        boolean isOffered = DefaultRelay.ofThisMachine(facts.config())
+                .isOffered(
+                        snapshot,
+                        local,
+                        isStarting ? PortMapping.PENDING : facts.mapping(),
+                        !isStarting && parts.dataplane().attributes().containsKey(Service.MESH_RULES));
+        facts.relaysByDefault(isOffered);
+        parts.dataplane().relays(facts.isRelay());
+    }
+
     private LocalFacts currentFacts() {
+        decideRelay(controlPlane().snapshot(), addresses.now(), false);
         return parts.facts().facts(addresses.now(), reach, services);
     }
 
@@ -387,7 +423,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     @Override
     public void diagnose(Diagnosis diagnosis) {
-        AgentFindings.collect(diagnosis, parts, tunnels(), unreached);
+        AgentFindings.collect(diagnosis, parts, addresses.now(), tunnels(), unreached);
     }
 
     @Override
@@ -408,6 +444,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     public void down() {
         parts.names().remove(controlPlane().snapshot());
         parts.dataplane().tearDown();
+        Optional.ofNullable(portMaps).ifPresent(PortMapKeeper::release);
     }
 
     @Override
@@ -431,6 +468,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         }
         worker.shutdownNow();
         quietly(parts.names()::close);
+        Optional.ofNullable(portMaps).ifPresent(PortMapKeeper::close);
         quietly(parts.hints()::close);
         quietly(parts.planes()::stopFollowing);
         quietly(parts.dataplane()::close);

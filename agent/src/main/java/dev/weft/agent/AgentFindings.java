@@ -4,9 +4,13 @@ import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.Views;
+import dev.weft.agent.portmap.NatKind;
 import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -16,7 +20,11 @@ final class AgentFindings {
 
     /** @param unreached the members to which no direct path was found */
     static void collect(
-            Diagnosis diagnosis, AgentDaemon.Parts parts, Map<PublicKey32, TunnelJson> tunnels, Set<NodeId> unreached) {
+            Diagnosis diagnosis,
+            AgentDaemon.Parts parts,
+            List<InetAddress> addresses,
+            Map<PublicKey32, TunnelJson> tunnels,
+            Set<NodeId> unreached) {
         ControlPlane controlPlane = parts.controlPlane();
         Dataplane dataplane = parts.dataplane();
         diagnosis.add(Code.ENFORCEMENT_FAILED, dataplane.enforcementFailure());
@@ -28,6 +36,20 @@ final class AgentFindings {
                 parts.facts().runsTwice(),
                 parts.routes().last());
         diagnosis.members(dataplane.skipped(), controlPlane.closedPorts());
+        FactsSource facts = parts.facts();
+        if (facts.config().publicEndpoint() == null) {
+            // A server with several addresses may be seen at one that it does not announce.
+            List<Endpoint> sightings = controlPlane.snapshot().reach().sightings().stream()
+                    .filter(seen -> !addresses.contains(seen.address()))
+                    .toList();
+            diagnosis.add(Code.BEHIND_NAT, NatKind.of(sightings, facts.listenPort(), facts.mapping()));
+        }
+        if (facts.isRelay() && !facts.config().relay()) {
+            diagnosis.add(
+                    Code.RELAYS_BY_DEFAULT,
+                    "this machine relays for members without a direct path, and cannot read their traffic;"
+                            + " 'relay = false' declines");
+        }
         diagnosis.hostsFile(parts.names().trouble());
         diagnosis.add(parts.names().findings());
         diagnosis.add(Code.RULES_INEFFECTIVE, dataplane.rulesWarnings(controlPlane));

@@ -100,6 +100,9 @@ public final class AgentLauncher {
             if (plane.failure().isDone()) {
                 return;
             }
+            if (config.mapsPorts()) {
+                daemon.mapPorts(config);
+            }
             sayReady(plane.snapshot(), config, paths);
             manager.ready(
                     "in network " + plane.snapshot().view().networkName() + ", interface " + config.interfaceName());

@@ -36,6 +36,9 @@ interface Dataplane extends AutoCloseable {
     /** The key file now holds this key; the interface switches to it once the membership lists it too. */
     void useKey(PublicKey32 key);
 
+    /** Whether to relay from now on. */
+    default void relays(boolean now) {}
+
     /** Why the interface is not in the desired state; empty when it is. */
     String problem();
 

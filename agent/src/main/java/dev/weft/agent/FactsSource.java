@@ -4,6 +4,7 @@ import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.portmap.PortMapping;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.LocalFacts;
@@ -41,6 +42,8 @@ final class FactsSource {
     private final SlowStart start;
     private volatile boolean runsTwice;
     private volatile boolean passesIpv6;
+    private volatile boolean relaysByDefault;
+    private volatile PortMapping mapping;
     private volatile boolean carriesIpv6 = true;
 
     FactsSource(AgentConfig config, PublicKey32 wireguardKey) {
@@ -53,6 +56,7 @@ final class FactsSource {
     FactsSource(AgentConfig config, PublicKey32 wireguardKey, SlowStart start) {
         this.config = config;
         this.start = start;
+        this.mapping = config.mapsPorts() ? PortMapping.PENDING : PortMapping.NONE;
         this.wireguardKey = wireguardKey;
     }
 
@@ -74,8 +78,31 @@ final class FactsSource {
         return runsTwice;
     }
 
+    AgentConfig config() {
+        return config;
+    }
+
     boolean isRelay() {
-        return config.relay();
+        return config.relay() || relaysByDefault;
+    }
+
+    /** Records the decision of {@link DefaultRelay}. */
+    void relaysByDefault(boolean now) {
+        if (now != relaysByDefault) {
+            relaysByDefault = now;
+            LOG.atInfo()
+                    .addKeyValue("offered", now)
+                    .addKeyValue("wayOut", "the setting 'relay' decides otherwise")
+                    .log("relay.default");
+        }
+    }
+
+    void mapping(PortMapping now) {
+        mapping = now;
+    }
+
+    PortMapping mapping() {
+        return mapping;
     }
 
     /** Records whether the kernel forwards IPv6; this is announced for the members that use this relay. */
@@ -114,9 +141,12 @@ final class FactsSource {
         if (config.metricsPort() != 0) {
             services.add(new Service(AgentNode.METRICS_SERVICE, config.metricsPort(), Map.of()));
         }
-        if (config.relay()) {
+        if (isRelay()) {
             String passes = passesIpv6 ? Service.IPV4_AND_IPV6 : Service.IPV4_ONLY;
-            services.add(new Service(Service.RELAY, config.listenPort(), Map.of(Service.RELAY_PASSES, passes)));
+            Map<String, String> attributes = config.relay()
+                    ? Map.of(Service.RELAY_PASSES, passes)
+                    : Map.of(Service.RELAY_PASSES, passes, Service.RELAY_BY_DEFAULT, "yes");
+            services.add(new Service(Service.RELAY, config.listenPort(), attributes));
         }
         PublicEndpoint outer = config.publicEndpoint();
         if (outer != null && outer.address().isEmpty()) {
@@ -157,7 +187,11 @@ final class FactsSource {
      */
     LocalFacts facts(List<InetAddress> localAddresses, Reach reach, List<Service> services) {
         for (int optional = OPTIONAL.size(); ; optional--) {
+            // A relay that nobody asked for takes no room from the user's services.
             List<Service> all = Stream.concat(services.stream(), ofSettings(optional).stream())
+                    .filter(service -> services.size() <= maxServices()
+                            || config.relay()
+                            || !service.name().equals(Service.RELAY))
                     .toList();
             LocalFacts facts = factsWith(localAddresses, reach, all);
             if (optional == 0 || (all.size() <= LocalFacts.MAX_SERVICES && NodePlane.fits(facts))) {
@@ -168,17 +202,21 @@ final class FactsSource {
 
     private LocalFacts factsWith(List<InetAddress> localAddresses, Reach reach, List<Service> services) {
         List<InetAddress> announced = config.announceLocalAddresses() ? localAddresses : List.of();
+        PortMapping mapped = mapping;
+        boolean isConfirmed = mapped.isConfirmedBy(reach.sightings());
         return new LocalFacts(
                 config.name(),
                 wireguardKey,
                 endpoints(
                         configured(config.endpoints(), outer -> outer.wireguardPort(config.listenPort())),
-                        outside(reach.observed(), localAddresses),
+                        outside(PortMapping.beside(reach.observed(), mapped.wireguard(), isConfirmed), localAddresses),
                         announced,
                         config.listenPort()),
                 endpoints(
                         configured(config.controlEndpoints(), outer -> outer.controlPort(config.controlPort())),
-                        outside(reach.observedControl(), localAddresses),
+                        outside(
+                                PortMapping.beside(reach.observedControl(), mapped.control(), isConfirmed),
+                                localAddresses),
                         announced,
                         config.controlPort()),
                 services.stream()

@@ -98,6 +98,11 @@ final class ReconcilerDataplane implements Dataplane {
     }
 
     @Override
+    public void relays(boolean now) {
+        reconciler.relays(now);
+    }
+
+    @Override
     public String problem() {
         return reconciler.problem().orElse("");
     }

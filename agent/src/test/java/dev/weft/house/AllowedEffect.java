@@ -20,6 +20,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.SOCKET, "agent.dns.DnsServer", "the resolver's port on the mesh addresses"),
             allow(Effect.SOCKET, "agent.dns.Upstream", "asks the machine's resolvers for guests and users of an exit"),
             allow(Effect.CLOCK, "agent.cli.PingCommand", "times a member's answers"),
+            allow(Effect.SOCKET, "agent.portmap.RouterSockets", "asks the default gateway for a port mapping"),
             allow(
                     Effect.SOCKET,
                     "agent.os.machine.UserSpaceConnection",

@@ -54,6 +54,7 @@ public final class PackageOrder {
             "agent.wireguard",
             "agent.os.netlink",
             "agent.os.machine",
+            "agent.portmap",
             "agent.instance",
             "agent.hosts",
             "agent.dns",

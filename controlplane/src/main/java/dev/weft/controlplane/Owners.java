@@ -12,14 +12,17 @@ import org.jspecify.annotations.Nullable;
  * @param recoveryKey the id under which the recovery key signs, once it has; it is no member
  * @param isRecoverable whether the network has a recovery phrase
  * @param needsLevel whether the ledger holds decisions that agents below {@link FeatureLevel#OWNERS} ignore
+ * @param isFoundedWithPhrase whether the network's id commits to its recovery phrase, as it does only if version 0.3 or
+ *     later founded it
  */
 public record Owners(
         @Nullable NodeId founder,
         List<NodeId> bySeniority,
         @Nullable NodeId recoveryKey,
         boolean isRecoverable,
-        boolean needsLevel) {
-    public static final Owners UNKNOWN = new Owners(null, List.of(), null, false, false);
+        boolean needsLevel,
+        boolean isFoundedWithPhrase) {
+    public static final Owners UNKNOWN = new Owners(null, List.of(), null, false, false, false);
 
     public Owners {
         bySeniority = List.copyOf(bySeniority);

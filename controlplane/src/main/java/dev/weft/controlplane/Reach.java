@@ -18,6 +18,7 @@ import java.util.TreeSet;
  * @param silent members that have stopped responding inside their tunnel
  * @param ipv4Only members that respond inside their tunnel, but not over IPv6 because a firewall drops it
  * @param packetLimits members to which packets of full size do not get through, and the size in bytes that does
+ * @param sightings where each of the most recent reporters sees this node's WireGuard over IPv4, sorted
  */
 public record Reach(
         List<Endpoint> observed,
@@ -25,7 +26,8 @@ public record Reach(
         SortedMap<NodeId, NodeId> relays,
         SortedSet<NodeId> silent,
         SortedSet<NodeId> ipv4Only,
-        SortedMap<NodeId, Integer> packetLimits) {
+        SortedMap<NodeId, Integer> packetLimits,
+        List<Endpoint> sightings) {
     /** No member has reported anything. */
     public static final Reach NONE = new Reach(List.of(), List.of(), new TreeMap<>(), new TreeSet<>());
 
@@ -36,6 +38,18 @@ public record Reach(
         silent = Collections.unmodifiableSortedSet(new TreeSet<>(silent));
         ipv4Only = Collections.unmodifiableSortedSet(new TreeSet<>(ipv4Only));
         packetLimits = Collections.unmodifiableSortedMap(new TreeMap<>(packetLimits));
+        sightings = List.copyOf(sightings);
+    }
+
+    /** Creates an instance with no sightings. */
+    public Reach(
+            List<Endpoint> observed,
+            List<Endpoint> observedControl,
+            SortedMap<NodeId, NodeId> relays,
+            SortedSet<NodeId> silent,
+            SortedSet<NodeId> ipv4Only,
+            SortedMap<NodeId, Integer> packetLimits) {
+        this(observed, observedControl, relays, silent, ipv4Only, packetLimits, List.of());
     }
 
     /** Creates an instance with no packet limits. */

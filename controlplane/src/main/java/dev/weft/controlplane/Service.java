@@ -20,6 +20,11 @@ public record Service(String name, int port, Map<String, String> attributes) {
     /** A node that announces this service relays traffic between members that cannot reach each other. */
     public static final String RELAY = "weft-relay";
 
+    /**
+     * An attribute of {@link #RELAY}: the node relays by default, and so only for pairs whose tunnel it cannot read.
+     */
+    public static final String RELAY_BY_DEFAULT = "default";
+
     /** An attribute of {@link #RELAY}: the address families that the node forwards. */
     public static final String RELAY_PASSES = "passes";
 

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param sshHostKey the public key to publish; null for none
  * @param relay whether this machine carries the traffic of members that cannot reach each other
  * @param readableRelays whether its own traffic may pass a relay that can read it
+ * @param nat what the agent does about NATs by itself
  * @param planes which control plane leads, and where each finds the members
  * @param hook the program that is run on events
  * @param rules the inbound access that this machine allows from the mesh
@@ -50,6 +51,7 @@ public record AgentConfig(
         @Nullable Path sshHostKey,
         boolean relay,
         boolean readableRelays,
+        NatSettings nat,
         PlaneSettings planes,
         HookSettings hook,
         OwnRules rules,
@@ -68,5 +70,10 @@ public record AgentConfig(
     public AgentConfig {
         endpoints = List.copyOf(endpoints);
         controlEndpoints = List.copyOf(controlEndpoints);
+    }
+
+    /** Whether the router is asked for a mapping. Somebody who names the endpoints has seen to the router already. */
+    public boolean mapsPorts() {
+        return nat.portMapping() && publicEndpoint == null && endpoints.isEmpty() && announceLocalAddresses;
     }
 }

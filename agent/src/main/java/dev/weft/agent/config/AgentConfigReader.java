@@ -102,6 +102,7 @@ public final class AgentConfigReader {
                 toml.fileOrOff(ConfigKey.SSH_HOST_KEY, AgentConfig.DEFAULT_SSH_HOST_KEY),
                 toml.flag(ConfigKey.RELAY, false),
                 toml.flag(ConfigKey.READABLE_RELAYS, true),
+                new NatSettings(!toml.has(ConfigKey.RELAY), toml.flag(ConfigKey.PORT_MAPPING, true)),
                 planes(toml),
                 hook(toml),
                 toml.rules(ConfigKey.RULES),

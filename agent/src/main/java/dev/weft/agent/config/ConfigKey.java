@@ -34,7 +34,13 @@ public enum ConfigKey {
     SSH_HOST_KEY(
             "sshHostKey",
             "the public Ed25519 key of this machine's SSH server, which the members are told: an absolute path, or \"off\""),
-    RELAY("relay", "whether this machine carries the traffic of members that cannot reach each other: true or false"),
+    PORT_MAPPING(
+            "portMapping",
+            "whether a home router is asked to forward both ports, by PCP, NAT-PMP or UPnP: true or false"),
+    RELAY(
+            "relay",
+            "whether this machine carries the traffic of members that cannot reach each other: true or false (default:"
+                    + " if they reach it directly)"),
     READABLE_RELAYS(
             "readableRelays",
             "whether its traffic may pass a relay that can read it, as version 0.2 needs: true or false"),

@@ -59,6 +59,10 @@ final class TomlTable {
         return value.isTextual() ? value.textValue() : wrong(key, otherwise);
     }
 
+    boolean has(ConfigKey key) {
+        return value(key) != null;
+    }
+
     boolean flag(ConfigKey key, boolean otherwise) {
         JsonNode value = value(key);
         if (value == null) {

@@ -137,6 +137,19 @@ public enum Code {
             "The agent cannot make the WireGuard interface match the membership. It keeps trying.",
             "'weft plan' shows what is left to do, and the message quotes the command that failed. Remove what"
                     + " keeps that command from working."),
+    BEHIND_NAT(
+            Symptom.TUNNELS,
+            Severity.NOTE,
+            "A router translates this machine's address. Behind an easy NAT most paths are direct; behind a symmetric"
+                    + " one, other members behind NATs are reached through a relay.",
+            "Nothing, while the tunnels work. For more direct paths, allow UPnP on the router, or forward both UDP"
+                    + " ports and set 'publicEndpoint'. Behind a double NAT, both routers must forward them."),
+    RELAYS_BY_DEFAULT(
+            Symptom.TUNNELS,
+            Severity.NOTE,
+            "Other members reach this machine directly, so it passes on the encrypted traffic of pairs that have no"
+                    + " direct path. That uses its bandwidth.",
+            "Set 'relay = false' to decline, or 'relay = true' to keep it without this note."),
     NO_TUNNEL_WORKS(
             Symptom.TUNNELS,
             Severity.WARNING,

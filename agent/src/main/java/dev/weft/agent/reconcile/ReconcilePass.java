@@ -44,6 +44,7 @@ public final class ReconcilePass {
 
     private final Machine machine;
     private InterfaceConfig config;
+    private volatile boolean relays;
     private final SteadyTime clock;
     private final ActualReader reader;
     private final InterfaceGuard guard;
@@ -82,6 +83,7 @@ public final class ReconcilePass {
     public ReconcilePass(Machine machine, InterfaceConfig config, SteadyTime clock) {
         this.machine = machine;
         this.config = config;
+        relays = config.relay();
         this.clock = clock;
         access = new AccessControl(machine, config, clock);
         reader = new ActualReader(machine, config.name(), clock);
@@ -101,6 +103,10 @@ public final class ReconcilePass {
     /** See {@link Reconciler#useKey}. */
     void useKey(PublicKey32 key) {
         nextKey.use(key);
+    }
+
+    void relays(boolean now) {
+        relays = now;
     }
 
     ChangeLog log() {
@@ -415,6 +421,9 @@ public final class ReconcilePass {
 
     private Desired desired(Snapshot snapshot) {
         followKey(snapshot);
+        if (config.relay() != relays) {
+            config = config.withRelay(relays);
+        }
         boolean out = snapshot.standing() == Snapshot.Standing.REVOKED || snapshot.standing() == Snapshot.Standing.LEFT;
         InterfaceConfig chosen =
                 config.mtu() == InterfaceConfig.MTU_OF_UNDERLAY ? config.withMtu(underlay.mtu()) : config;

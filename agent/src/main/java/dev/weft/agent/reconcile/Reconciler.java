@@ -184,6 +184,11 @@ public final class Reconciler implements AutoCloseable {
         reconcilePass.useKey(key);
     }
 
+    /** Whether to relay from the next pass on, which the changed announcement brings about. */
+    public void relays(boolean now) {
+        reconcilePass.relays(now);
+    }
+
     /** Reads the interface and returns the plan that would be applied now. */
     public Plan plan() {
         Snapshot snapshot = latest();

@@ -40,6 +40,7 @@ class AgentConfigReaderTest {
             Path.of("/etc/ssh/ssh_host_ed25519_key.pub"),
             false,
             true,
+            NatSettings.DEFAULT,
             PlaneSettings.DEFAULT,
             HookSettings.NONE,
             OwnRules.NONE,
@@ -118,6 +119,13 @@ class AgentConfigReaderTest {
     }
 
     @Test
+    void portsAreMappedUnlessThatIsSwitchedOffOrTheEndpointsAreNamed() throws IOException {
+        assertThat(read("").mapsPorts()).isTrue();
+        assertThat(read("portMapping = false").mapsPorts()).isFalse();
+        assertThat(read("publicEndpoint = \"192.0.2.1\"").mapsPorts()).isFalse();
+    }
+
+    @Test
     void readableRelaysCanBeForbidden() throws IOException {
         assertThat(read("readableRelays = false").readableRelays()).isFalse();
     }
@@ -140,6 +148,7 @@ class AgentConfigReaderTest {
                 AgentConfig.DEFAULT_SSH_HOST_KEY,
                 true,
                 true,
+                new NatSettings(false, true),
                 plane,
                 hook,
                 OwnRules.NONE,
@@ -161,8 +170,9 @@ class AgentConfigReaderTest {
 
     @Test
     void filesOfVersion01MeanTheSame() {
-        assertThat(AgentConfigReader.read(OfferOfVersion01.file("weft.toml"), "myhost"))
-                .isEqualTo(DEFAULTS);
+        AgentConfig sample = AgentConfigReader.read(OfferOfVersion01.file("weft.toml"), "myhost");
+        assertThat(sample).usingRecursiveComparison().ignoringFields("nat").isEqualTo(DEFAULTS);
+        assertThat(sample.nat()).as("its 'relay = false' stays a refusal").isEqualTo(new NatSettings(false, true));
         assertThat(AgentConfigReader.read(OfferOfVersion01.file("every-setting.toml"), "myhost"))
                 .isEqualTo(everySetting(PlaneSettings.DEFAULT, HookSettings.NONE));
     }

@@ -63,7 +63,8 @@ final class Views {
                         .toList(),
                 recovery.signer(),
                 recovery.exists(),
-                ledger.rights().hasChanges() || !replacements.isEmpty());
+                ledger.rights().hasChanges() || !replacements.isEmpty(),
+                recovery.isCommitted());
     }
 
     static Member member(

@@ -49,6 +49,11 @@ public record InterfaceConfig(
                 name, listenPort, privateKeyFile, mtu, newKey, keepaliveSeconds, relay, readableRelays);
     }
 
+    public InterfaceConfig withRelay(boolean newRelay) {
+        return new InterfaceConfig(
+                name, listenPort, privateKeyFile, mtu, ownKey, keepaliveSeconds, newRelay, readableRelays);
+    }
+
     public InterfaceConfig withMtu(int newMtu) {
         return new InterfaceConfig(
                 name, listenPort, privateKeyFile, newMtu, ownKey, keepaliveSeconds, relay, readableRelays);

@@ -11,12 +11,12 @@ import java.util.TreeSet;
 
 /**
  * Tracks the peers that got no direct session in the expected time: {@link #FIRST_MILLIS}, plus {@link #EACH_MILLIS}
- * per endpoint. That allows at least two handshake initiations per endpoint. A peer whose session has proved dead is
- * unreached immediately.
+ * per endpoint. That is short, because attempts go on while a relay carries the traffic. A peer whose session has
+ * proved dead is unreached immediately.
  */
 final class PathWatch {
-    static final long FIRST_MILLIS = 4_000;
-    static final long EACH_MILLIS = 2_000;
+    static final long FIRST_MILLIS = 3_000;
+    static final long EACH_MILLIS = 500;
     /** Longer than any limit. */
     private static final long LONG_MILLIS = 600_000;
 

@@ -83,7 +83,8 @@ public final class RecoveryKeys {
         }
     }
 
-    private boolean isCommitted() {
+    /** Whether the genesis commits to a recovery key. */
+    public boolean isCommitted() {
         return salt.length > 0 && Arrays.equals(salt, 0, MARK.length, MARK, 0, MARK.length);
     }
 

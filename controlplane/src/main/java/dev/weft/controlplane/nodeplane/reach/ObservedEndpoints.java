@@ -54,6 +54,11 @@ public final class ObservedEndpoints {
         return elected(control4, control6);
     }
 
+    /** Each recent reporter's view of WireGuard over IPv4. */
+    List<Endpoint> sightings() {
+        return wireguard4.votes();
+    }
+
     private static List<Endpoint> elected(PortSightings ipv4, PortSightings ipv6) {
         return Stream.of(ipv4, ipv6)
                 .flatMap(portSightings -> portSightings.elected().stream())

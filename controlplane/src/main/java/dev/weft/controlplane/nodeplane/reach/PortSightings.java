@@ -4,6 +4,7 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -41,6 +42,10 @@ final class PortSightings {
         votes.clear();
         changedAt = Long.MIN_VALUE / 2;
         holdMillis = FIRST_HOLD_MILLIS;
+    }
+
+    List<Endpoint> votes() {
+        return votes.values().stream().sorted().toList();
     }
 
     boolean hasVotes() {

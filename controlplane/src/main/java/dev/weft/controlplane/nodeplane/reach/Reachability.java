@@ -18,6 +18,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.Tunnels;
 import dev.weft.controlplane.time.Moment;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -85,7 +86,13 @@ public final class Reachability {
 
     public Reach reach() {
         return new Reach(
-                observed.wireguard(), observed.control(), relays.chosen(), toldSilent, toldIpv4Only, toldLimits);
+                observed.wireguard(),
+                observed.control(),
+                relays.chosen(),
+                toldSilent,
+                toldIpv4Only,
+                toldLimits,
+                observed.sightings());
     }
 
     public Map<NodeId, TunnelProbe> tunnelProbes() {
@@ -157,6 +164,10 @@ public final class Reachability {
         Set<Endpoint> all = new HashSet<>(facts.endpoints());
         all.addAll(facts.controlEndpoints());
         Set<Endpoint> own = new HashSet<>(all);
+        // A port mapping that comes or goes does not mean that the machine has moved.
+        for (List<Endpoint> endpoints : List.of(facts.endpoints(), facts.controlEndpoints())) {
+            own.removeIf(endpoint -> Sightings.isTranslated(endpoint, endpoints));
+        }
         observed.wireguard().forEach(own::remove);
         observed.control().forEach(own::remove);
         if (!announced.isEmpty() && !own.equals(ownPlaces)) {
@@ -181,7 +192,11 @@ public final class Reachability {
     }
 
     public void sighted(NodeId sender, Sighted sighted) {
+        List<Endpoint> before = observed.sightings();
         observed.told(sender, sighted);
+        if (!before.equals(observed.sightings())) {
+            outbox.viewChanged();
+        }
     }
 
     public void requested(NodeId sender, RelayRequest request) {

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -242,7 +243,7 @@ public final class RelayChoice {
 
     /** Whether it announces that it carries others' traffic, and has not left. */
     private boolean isRelay(NodeId node) {
-        return isMember(node) && announcesRelay(node);
+        return isMember(node) && relayService(node).isPresent();
     }
 
     /** Whether the node's machine may be up, regardless of its agent. */
@@ -250,11 +251,18 @@ public final class RelayChoice {
         return members.isPresent(node) || members.isDead(node);
     }
 
-    private boolean announcesRelay(NodeId node) {
-        return ledger.record(node)
-                .flatMap(NodeRecord::announced)
-                .filter(announced -> announced.services().stream()
-                        .anyMatch(service -> service.name().equals(Service.RELAY)))
+    private Optional<Service> relayService(NodeId node) {
+        return ledger.record(node).flatMap(NodeRecord::announced).stream()
+                .flatMap(announced -> announced.services().stream())
+                .filter(service -> service.name().equals(Service.RELAY))
+                .findFirst();
+    }
+
+    /** Nobody has chosen to trust a relay by default, so it carries nothing that it could read. */
+    private boolean carries(NodeId one, NodeId other) {
+        return relayService(self)
+                .filter(service ->
+                        !service.attributes().containsKey(Service.RELAY_BY_DEFAULT) || (canNest(one) && canNest(other)))
                 .isPresent();
     }
 
@@ -262,7 +270,7 @@ public final class RelayChoice {
     void requested(NodeId sender, RelayRequest request, long now) {
         NodeId other = request.other();
         Map<NodeId, ?> sessions = tunnels.path().sessions();
-        boolean granted = announcesRelay(self)
+        boolean granted = carries(sender, other)
                 && !other.equals(sender)
                 && isMember(other)
                 && sessions.containsKey(sender)

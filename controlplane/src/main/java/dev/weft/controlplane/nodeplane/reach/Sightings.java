@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells peers the address they are seen at, if it is not one that they announce, so that a node behind a NAT learns its
- * mapping without a server. The reports stop once the peer announces that address.
+ * mapping without a server. The reports stop once the peer announces that address. A peer that is seen at a translated
+ * port which it announces is told so once: that confirms a port mapping, and shows the kind of its NAT.
  */
 public final class Sightings {
     /** A short delay, since a node that has just started or moved is about to announce its addresses itself. */
@@ -48,9 +49,16 @@ public final class Sightings {
     private final TunnelPaths tunnels;
     private final Transmitter transmitter;
     private final LruMap<NodeId, Told> told = new LruMap<>(MAX_TOLD);
+
+    /** The peers that were told that an announced endpoint works. */
+    private final LruMap<NodeId, Confirmed> confirmed = new LruMap<>(MAX_TOLD);
+
     private long lookAt = Long.MAX_VALUE;
 
     private record Told(Sighted sighted, long at) {}
+
+    /** @param announced changes when the peer's agent restarts, and so has forgotten all reports */
+    private record Confirmed(Endpoint seen, List<Endpoint> announced) {}
 
     public Sightings(
             CoreClock clock,
@@ -92,6 +100,14 @@ public final class Sightings {
             Optional<Sighted> sighted = ledger.record(peer)
                     .flatMap(NodeRecord::announced)
                     .map(announced -> look(announced, path.sessions().get(peer), addresses.heardOutside(peer, now)));
+            Optional<Confirmed> news = unconfirmed(peer, path.sessions().get(peer));
+            if (news.isPresent() && sent < MAX_TOLD_AT_ONCE) {
+                sent++;
+                confirmed.put(peer, news.get());
+                transmitter.send(peer, new Sighted(List.of(news.get().seen()), List.of()), now);
+            } else if (news.isPresent()) {
+                lookAt = now + CHANGED_MILLIS;
+            }
             if (sighted.isEmpty() || isNothing(sighted.get())) {
                 told.remove(peer);
                 continue;
@@ -106,6 +122,25 @@ public final class Sightings {
                 transmitter.send(peer, sighted.get(), now);
             }
         }
+    }
+
+    private Optional<Confirmed> unconfirmed(NodeId peer, @Nullable Endpoint seen) {
+        return seen == null
+                ? Optional.empty()
+                : ledger.record(peer)
+                        .flatMap(NodeRecord::announced)
+                        .map(Announced::endpoints)
+                        .filter(endpoints -> isTranslated(seen, endpoints))
+                        .map(endpoints -> new Confirmed(seen, endpoints))
+                        .filter(news -> !news.equals(confirmed.get(peer)));
+    }
+
+    /**
+     * Whether it is one of the endpoints, with another port than the last, which is the one that the node listens on.
+     */
+    static boolean isTranslated(Endpoint endpoint, List<Endpoint> endpoints) {
+        return endpoints.contains(endpoint)
+                && endpoint.port() != endpoints.get(endpoints.size() - 1).port();
     }
 
     private static Sighted look(Announced announced, @Nullable Endpoint wireguard, Optional<Endpoint> control) {

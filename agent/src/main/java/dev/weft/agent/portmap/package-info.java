@@ -1,0 +1,5 @@
+/** Asks a home router to forward this machine's two ports, by PCP, NAT-PMP or UPnP. */
+@NullMarked
+package dev.weft.agent.portmap;
+
+import org.jspecify.annotations.NullMarked;
