@@ -7,8 +7,6 @@ import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.reconcile.plan.Actual;
 import dev.weft.agent.reconcile.tunnel.HandshakeTimes;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
-import dev.weft.agent.wireguard.UserSpaceAnswer;
-import dev.weft.agent.wireguard.WireGuardDump;
 import dev.weft.agent.wireguard.WireGuardState;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +20,6 @@ final class ActualReader {
     private final String name;
     private final SteadyTime time;
     private final HandshakeTimes handshakes = new HandshakeTimes();
-    private final UserSpaceAnswer userSpaceAnswer = new UserSpaceAnswer();
     private volatile int index;
     private volatile boolean carriesIpv6 = true;
     /** Whether a link event has arrived since the last read. */
@@ -89,24 +86,17 @@ final class ActualReader {
 
     /** Reads only the WireGuard state, for frequent polling. Handshake times are converted to the steady clock. */
     WireGuardState wireguard() {
-        WireGuardState told = told();
+        WireGuardState state = readDevice();
         return new WireGuardState(
-                told.publicKey(),
-                told.listenPort(),
-                handshakes.steady(told.peers(), time.epochSeconds(), time.setAheadSeconds()),
-                told.malformed());
+                state.publicKey(),
+                state.listenPort(),
+                handshakes.steady(state.peers(), time.epochSeconds(), time.setAheadSeconds()),
+                state.malformed());
     }
 
-    private WireGuardState told() {
-        return machine.userSpaceWireguard(name)
-                .map(userSpaceAnswer::parse)
-                .or(() -> machine.kernelWireguard(name))
-                .orElseGet(this::fromDump);
-    }
-
-    private WireGuardState fromDump() {
+    private WireGuardState readDevice() {
         try {
-            return WireGuardDump.parse(machine.wireguardDump(name));
+            return machine.wireguard(name).read();
         } catch (CommandException e) {
             if (e.errorOutput().contains("Permission denied")) {
                 throw new MachineException(

@@ -115,7 +115,7 @@ final class Applier {
 
     private void configureWireGuard(Plan plan) {
         plan.only(Step.SetKeyAndPort.class)
-                .forEach(step -> machine.setPrivateKey(config.name(), config.privateKeyFile()));
+                .forEach(step -> machine.wireguard(config.name()).setPrivateKey(config.privateKeyFile()));
         WireGuardSet set = new WireGuardSet(config.name());
         plan.steps().forEach(step -> write(set, step));
         if (set.isEmpty()) {
@@ -154,9 +154,7 @@ final class Applier {
     }
 
     private void hand(WireGuardSet set) {
-        if (!machine.setUserSpaceWireguard(config.name(), set.lines())) {
-            set.commands().forEach(machine::wireguard);
-        }
+        machine.wireguard(config.name()).apply(set);
     }
 
     private void write(WireGuardSet set, Step step) {

@@ -6,7 +6,6 @@ import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.reconcile.plan.AccessTable;
-import dev.weft.agent.wireguard.WireGuardDump;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.Collection;
@@ -61,7 +60,8 @@ final class FormerInterface {
 
     private boolean hasKey(String device, PublicKey32 ownKey) {
         try {
-            return WireGuardDump.parse(machine.wireguardDump(device))
+            return machine.wireguard(device)
+                    .read()
                     .publicKey()
                     .filter(ownKey::equals)
                     .isPresent();

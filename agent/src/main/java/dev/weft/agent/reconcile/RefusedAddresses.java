@@ -49,8 +49,7 @@ final class RefusedAddresses {
                     .flatMap(RefusedAddresses::addresses)
                     .forEach(refused::add);
         }
-        boolean isNeeded =
-                wanted.isEmpty() || machine.userSpaceWireguard(interfaceName).isPresent();
+        boolean isNeeded = wanted.isEmpty() || machine.wireguard(interfaceName).isInUserSpace();
         change(isNeeded ? wanted : new TreeSet<>());
     }
 

@@ -1,11 +1,9 @@
 package dev.weft.agent.wireguard;
 
-import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
-import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.identity.SodiumCrypto;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +25,7 @@ public final class UserSpaceAnswer {
     /** "public_key=" and the key. */
     private static final int FIRST_LINE_CHARACTERS = 75;
 
-    private final Crypto crypto = SodiumCrypto.orPortable();
-    private final ParseCache<IpPrefix> prefixes = new ParseCache<>(IpPrefix::parse);
-    private final ParseCache<Endpoint> endpoints = new ParseCache<>(WireGuardDump::endpoint);
+    private final Crypto crypto = new BouncyCastleCrypto();
     /**
      * WireGuard reports only the private key. Deriving the public key is slow, so the pair is cached for the next
      * response.
@@ -48,7 +44,7 @@ public final class UserSpaceAnswer {
     public synchronized WireGuardState parse(String answer) {
         List<String> malformed = new ArrayList<>();
         SortedMap<PublicKey32, PeerState> peers = new TreeMap<>();
-        UserSpacePart own = new UserSpacePart(prefixes, endpoints);
+        UserSpacePart own = new UserSpacePart();
         int end = own.read(answer, 0);
         if (own.isMalformed()) {
             malformed.add("the interface with " + own.lines() + " fields");
@@ -64,7 +60,7 @@ public final class UserSpaceAnswer {
                     && UserSpacePart.beginsPeer(answer, start + told.lines.length())) {
                 end = start + told.lines.length();
             } else {
-                UserSpacePart part = new UserSpacePart(prefixes, endpoints);
+                UserSpacePart part = new UserSpacePart();
                 end = part.read(answer, start);
                 String lines = answer.substring(start, end);
                 told = part.peer().map(peer -> new Told(lines, peer)).orElse(null);
@@ -76,8 +72,6 @@ public final class UserSpaceAnswer {
                 now.put(first, told);
             }
         }
-        prefixes.endRound();
-        endpoints.endRound();
         before = now;
         return new WireGuardState(
                 own.isMalformed() ? Optional.empty() : own.privateKey().map(this::publicKey),

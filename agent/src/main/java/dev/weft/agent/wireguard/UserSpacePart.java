@@ -15,8 +15,6 @@ final class UserSpacePart {
     private static final String PEER = "public_key";
     private static final int MAX_16_BITS = 65_535;
 
-    private final ParseCache<IpPrefix> prefixes;
-    private final ParseCache<Endpoint> endpoints;
     private final SortedSet<IpPrefix> allowedIps = new TreeSet<>();
     private @Nullable PublicKey32 key;
     private @Nullable PrivateKey32 privateKey;
@@ -28,11 +26,6 @@ final class UserSpacePart {
     private int keepaliveSeconds;
     private int lines;
     private boolean malformed;
-
-    UserSpacePart(ParseCache<IpPrefix> prefixes, ParseCache<Endpoint> endpoints) {
-        this.prefixes = prefixes;
-        this.endpoints = endpoints;
-    }
 
     /**
      * Parses the lines from {@code start} up to the next peer's key. Returns the offset of that key's line, or the end
@@ -67,11 +60,11 @@ final class UserSpacePart {
 
     private void field(String text, int from, int value, int to) {
         if (isNamed(text, from, "allowed_ip")) {
-            allowedIps.add(prefixes.of(text.substring(value, to)));
+            allowedIps.add(IpPrefix.parse(text.substring(value, to)));
         } else if (isNamed(text, from, PEER)) {
             key = PublicKey32.fromBytes(HexFormat.of().parseHex(text, value, to));
         } else if (isNamed(text, from, "endpoint")) {
-            endpoint = endpoints.of(text.substring(value, to));
+            endpoint = WireGuardDump.endpoint(text.substring(value, to));
         } else if (isNamed(text, from, "last_handshake_time_sec")) {
             handshakeSeconds = number(text, value, to, Long.MAX_VALUE);
         } else if (isNamed(text, from, "rx_bytes")) {

@@ -9,7 +9,6 @@ import dev.weft.agent.reconcile.tunnel.AgentlessTunnels;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
-import dev.weft.agent.wireguard.UserSpaceAnswer;
 import dev.weft.agent.wireguard.WireGuardDump;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.MemberStatus;
@@ -87,11 +86,9 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
         first.close();
         Assumptions.assumeTrue(node(1).hasWireguardGo(), "the kernel has WireGuard here");
         Machine machine = node(1).machine();
-        UserSpaceAnswer answer = new UserSpaceAnswer();
         Eventually.within(5_000, "the same, while no packet is counted in between", () -> {
-            WireGuardState before =
-                    answer.parse(machine.userSpaceWireguard("wg0").orElseThrow());
-            WireGuardState dump = WireGuardDump.parse(machine.wireguardDump("wg0"));
+            WireGuardState before = machine.wireguard("wg0").read();
+            WireGuardState dump = WireGuardDump.parse(node(1).run("wg", "show", "wg0", "dump"));
             return before.peers().size() == 2 && before.publicKey().isPresent() && before.equals(dump);
         });
     }

@@ -17,13 +17,10 @@ import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.SourceAddresses;
+import dev.weft.agent.wireguard.UserSpaceAnswer;
 import dev.weft.agent.wireguard.WireGuardState;
-import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.identity.KeyFileException;
-import dev.weft.controlplane.identity.PrivateKey32;
 import java.net.InetAddress;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +36,7 @@ public final class Machine {
     private final NetworkState network;
     private final Nudger nudger;
     private final UserSpaceWireGuard userSpace;
+    private final UserSpaceAnswer userSpaceAnswer = new UserSpaceAnswer();
     private final InterfaceMaker maker;
     private final SourceAddresses sources;
 
@@ -209,53 +207,10 @@ public final class Machine {
         }
     }
 
-    /**
-     * The interface's state from userspace WireGuard; empty if none responds, in which case use {@link #wireguardDump}.
-     * One line holds the private key: parse it, never show it.
-     */
-    public Optional<String> userSpaceWireguard(String name) {
-        return userSpace.read(name);
-    }
-
-    /**
-     * Sets a WireGuard interface's private key without needing another program to read the file, since a security
-     * profile may confine {@code wg} to its own folder.
-     */
-    public void setPrivateKey(String name, Path keyFile) {
-        PrivateKey32 key;
-        try {
-            key = IdentityKeys.read(keyFile);
-        } catch (KeyFileException e) {
-            throw new MachineException(String.valueOf(e.getMessage()), e);
-        }
-        if (!userSpace.setPrivateKey(name, key) && !network.setPrivateKey(name, key)) {
-            // wg gives the best error message.
-            runner.run(List.of("wg", "set", name, "private-key", keyFile.toString()));
-        }
-    }
-
-    /**
-     * Applies settings to userspace WireGuard without starting a process.
-     *
-     * @return false if they were not accepted; {@link #wireguard} then applies them or reports the error
-     */
-    public boolean setUserSpaceWireguard(String name, String lines) {
-        return userSpace.set(name, lines);
-    }
-
-    /** The interface's state from the kernel's WireGuard; if empty, use {@link #wireguardDump}. */
-    public Optional<WireGuardState> kernelWireguard(String name) {
-        return kernel.apply(name);
-    }
-
-    /** What {@code wg show NAME dump} prints. Its first line holds the private key: parse it, never show it. */
-    public String wireguardDump(String name) {
-        return runner.run(List.of("wg", "show", name, "dump"));
-    }
-
-    /** Runs one {@code wg} command. */
-    public void wireguard(List<String> arguments) {
-        runner.run(arguments);
+    /** The WireGuard behind an interface. Ask for it anew each time, since the interface may have been replaced. */
+    public WireGuardDevice wireguard(String name) {
+        WireGuardDevice inKernel = new KernelDevice(name, runner, network, kernel);
+        return userSpace.hasSocket(name) ? new UserSpaceDevice(name, userSpace, userSpaceAnswer, inKernel) : inKernel;
     }
 
     /** Sends a small datagram to each mesh address. */

@@ -48,6 +48,15 @@ public final class UserSpaceWireGuard implements AutoCloseable {
         return FOLDER.resolve(name + ".sock");
     }
 
+    /** Whether the interface has a socket; if it has none, the connection to a former process is closed. */
+    synchronized boolean hasSocket(String name) {
+        boolean exists = Files.exists(folder.resolve(name + ".sock"));
+        if (!exists) {
+            close();
+        }
+        return exists;
+    }
+
     /** The interface's state, including its private key; empty if wireguard-go is absent or does not respond. */
     synchronized Optional<String> read(String name) {
         return ask(name, QUESTION);
@@ -55,8 +64,7 @@ public final class UserSpaceWireGuard implements AutoCloseable {
 
     private Optional<String> ask(String name, byte[] question) {
         Path socket = folder.resolve(name + ".sock");
-        if (!Files.exists(socket)) {
-            close();
+        if (!hasSocket(name)) {
             return Optional.empty();
         }
         UserSpaceConnection kept = connection;
