@@ -66,7 +66,7 @@ bench() {
 
 check_limits() {
     local each missed=()
-    for each in commands agent reconcile; do
+    for each in commands agent reconcile rules endurance; do
         say "bench $each"
         "$root/run" bench "$each" || missed+=("$each")
     done

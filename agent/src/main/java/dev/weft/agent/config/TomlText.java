@@ -3,10 +3,10 @@ package dev.weft.agent.config;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.toml.TomlFactory;
-import dev.weft.controlplane.encoding.JsonTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
 
     private static JsonNode tree(String text) throws JsonProcessingException {
         try (JsonParser parser = TOML.createParser(text)) {
-            return JsonTree.read(parser);
+            return new ObjectMapper().readValue(parser, JsonNode.class);
         } catch (JsonProcessingException e) {
             throw e;
         } catch (IOException e) {

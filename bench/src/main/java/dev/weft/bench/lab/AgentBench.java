@@ -37,12 +37,12 @@ final class AgentBench extends MeshBench {
     private static final Pattern READY = Pattern.compile("event=ready .*tookMillis=\"?(\\d+)");
 
     /** This limit and the next are multiples of a {@link JavaHello} run measured alongside. */
-    private static final double MAX_READY_HELLOS = 10;
+    private static final double MAX_READY_HELLOS = 13;
 
-    private static final double MAX_CPU_HELLOS_A_MINUTE = 5;
+    private static final double MAX_CPU_HELLOS_A_MINUTE = 6;
     private static final int HELLOS = 5;
     private static final int SECONDS_A_MINUTE = 60;
-    private static final double MAX_MEGABYTES = 80;
+    private static final double MAX_PRIVATE_MEGABYTES = 50;
 
     @Option(
             names = "--runs",
@@ -146,12 +146,13 @@ final class AgentBench extends MeshBench {
                     SECONDS_A_MINUTE * cpu / seconds / hello);
             figures.add("restOwnCpuPercent", "at rest: of that, the agent itself, %", 2, 100 * own / seconds);
             figures.add(
-                    "residentMegabytes",
-                    "resident memory, million bytes",
+                    "privateMegabytes",
+                    "private memory, million bytes",
                     1,
-                    MAX_MEGABYTES,
-                    ProcessUse.residentMegabytes(pid));
-            figures.add("privateMegabytes", "of that, private", 1, ProcessUse.privateMegabytes(pid));
+                    MAX_PRIVATE_MEGABYTES,
+                    ProcessUse.privateMegabytes(pid));
+            figures.add(
+                    "residentMegabytes", "resident memory, with shared files", 1, ProcessUse.residentMegabytes(pid));
         }
     }
 

@@ -88,14 +88,15 @@ final class EnduranceBench extends MeshBench {
     private void compare(Use before, Use after) {
         figures.add("megabytesBefore", "resident memory at the beginning, million bytes", 1, before.megabytes());
         figures.add("megabytesAfter", "at the end", 1, after.megabytes());
+        figures.add("megabytesMore", "more than at the beginning", 1, after.megabytes() - before.megabytes());
+        figures.add("privateBefore", "private memory at the beginning", 1, before.privateMegabytes());
+        figures.add("privateAfter", "at the end", 1, after.privateMegabytes());
         figures.add(
-                "megabytesMore",
+                "privateMore",
                 "more than at the beginning",
                 1,
                 MAX_GROWN_MEGABYTES,
-                after.megabytes() - before.megabytes());
-        figures.add("privateBefore", "private memory at the beginning", 1, before.privateMegabytes());
-        figures.add("privateAfter", "at the end", 1, after.privateMegabytes());
+                after.privateMegabytes() - before.privateMegabytes());
         figures.add(
                 "cpuPercent",
                 "CPU, % of a core",

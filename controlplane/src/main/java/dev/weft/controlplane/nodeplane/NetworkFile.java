@@ -4,8 +4,9 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weft.controlplane.encoding.JsonTree;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -37,7 +38,9 @@ record NetworkFile(int version, String network, List<ContactFile> contacts) {
     static NetworkFile read(byte[] text) throws IOException {
         JsonNode root;
         try (JsonParser parser = JSON.createParser(text)) {
-            root = JsonTree.read(parser);
+            root = new ObjectMapper()
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readValue(parser, JsonNode.class);
         }
         requireFields(root, Set.of(VERSION, NETWORK, CONTACTS));
         if (!root.get(VERSION).isInt()) {
