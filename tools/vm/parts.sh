@@ -238,7 +238,7 @@ part_clock() {
 }
 
 megabits() { # address: of node2, from node1
-    on node1 "iperf3 -J -t 5 -c $1" | jq -r '.end.sum_received.bits_per_second / 1e6 | round'
+    on node1 "iperf3 -J -t 5 -c $1" | jq -r '.end.sum_received.bits_per_second / 1e4 | round / 100'
 }
 median() { sort -n | sed -n "$((($1 + 1) / 2))p"; }
 part_throughput() {
