@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What the commands of ./run that boot containers share: their programs, and the small Debian that they boot.
 
-base_packages=systemd,systemd-sysv,dbus,udev,procps,iproute2,iputils-ping,nftables,kmod,wireguard-tools,wireguard-go,libsodium23,openjdk-17-jre-headless,netbase,man-db,bash-completion,zsh,fish,openssh-server,python3,python3-apt,sudo
+base_packages=systemd,systemd-sysv,dbus,udev,procps,iproute2,iputils-ping,nftables,kmod,wireguard-tools,wireguard-go,openjdk-17-jre-headless,netbase,man-db,bash-completion,zsh,fish,openssh-server,python3,python3-apt,sudo
 
 fresh_packages=systemd,systemd-sysv,dbus,udev,procps,iproute2,iputils-ping,kmod,netbase,openssh-server,python3,python3-apt,sudo
 systems=target/container
@@ -45,7 +45,7 @@ require_fresh_systems() {
 }
 
 make_mirror() { # suite
-    local system=$root/$systems/$1 mirror=$root/$systems/$1.mirror wanted=(default-jre-headless libsodium23 nftables wireguard-tools)
+    local system=$root/$systems/$1 mirror=$root/$systems/$1.mirror wanted=(default-jre-headless nftables wireguard-tools)
     rm -rf "$mirror"
     mkdir -p "$mirror"
     if [[ $1 == bullseye ]]; then

@@ -2,7 +2,7 @@
 # The container image of ./run release: a small Debian with its security updates, and the files of the tarball. It is written in the
 # OCI layout directly, so that no container engine is needed to make it.
 
-image_packages=iproute2,nftables,wireguard-tools,wireguard-go,libsodium23,netbase,tini
+image_packages=iproute2,nftables,wireguard-tools,wireguard-go,netbase,tini
 
 fill_image() { # folder
     local tree=$1 updates=$root/$release_work/updates

@@ -99,7 +99,6 @@ require_lab_tools() {
         nsenter:util-linux setsid:util-linux mount:mount ps:procps curl:curl; do
         command -v "${pair%%:*}" >/dev/null || missing+=("${pair#*:}")
     done
-    [[ $(ldconfig -p) == *libsodium.so.2[36]* ]] || missing+=(libsodium23)
     ((${#missing[@]} == 0)) || install_programs "${missing[@]}"
     as_root unshare --net --mount true 2>/dev/null ||
         fail "this machine does not let us make network namespaces (a container without privileges?)" \

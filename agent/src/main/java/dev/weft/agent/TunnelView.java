@@ -14,7 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Combines WireGuard's tunnel state with the results of in-tunnel probes and the relays in use. */
-final class TunnelView {
+public final class TunnelView {
     private TunnelView() {}
 
     /**
@@ -23,7 +23,7 @@ final class TunnelView {
      * @param unreached members that have had time to get a session but have none. If nothing was sent by then, no
      *     packets get out: WireGuard does not count packets that it could not send
      */
-    static Map<PublicKey32, TunnelJson> of(
+    public static Map<PublicKey32, TunnelJson> of(
             Map<PublicKey32, TunnelJson> wireguard,
             Snapshot snapshot,
             Map<NodeId, TunnelProbe> probes,

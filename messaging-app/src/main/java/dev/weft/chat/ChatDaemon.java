@@ -6,10 +6,10 @@ import dev.weft.chat.agent.AgentListener;
 import dev.weft.chat.agent.AgentView;
 import dev.weft.chat.conversation.ChatIdentity;
 import dev.weft.chat.files.FileFolder;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.SodiumCrypto;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
@@ -35,7 +35,7 @@ public final class ChatDaemon implements AutoCloseable {
      * @throws dev.weft.controlplane.identity.KeyFileException when the keys cannot be used
      */
     public static ChatDaemon start(ChatSettings settings) {
-        Crypto crypto = SodiumCrypto.orPortable();
+        Crypto crypto = new BouncyCastleCrypto();
         RandomGenerator random = Entropy.secure();
         StateFolder folder = StateFolder.lock(settings.stateFolder());
         try {

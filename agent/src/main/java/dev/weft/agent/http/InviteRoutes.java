@@ -14,8 +14,8 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.SodiumCrypto;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import dev.weft.program.http.Problem;
@@ -92,7 +92,7 @@ final class InviteRoutes {
 
     private static InviteToken read(String token) {
         try {
-            return InviteToken.parse(token, SodiumCrypto.orPortable());
+            return InviteToken.parse(token, new BouncyCastleCrypto());
         } catch (MalformedException e) {
             throw new IllegalStateException("the control plane issued an invalid token", e);
         }

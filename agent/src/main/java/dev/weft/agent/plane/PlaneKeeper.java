@@ -7,7 +7,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
-import dev.weft.controlplane.identity.SodiumCrypto;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.planes.MembersFile;
 import dev.weft.controlplane.planes.PlaneChoice;
@@ -217,6 +217,6 @@ public final class PlaneKeeper implements PlaneControl {
                 ledger,
                 clock.instant().truncatedTo(ChronoUnit.SECONDS),
                 node.keys().signing(),
-                SodiumCrypto.orPortable());
+                new BouncyCastleCrypto());
     }
 }

@@ -2,12 +2,12 @@ package dev.weft.controlplane.coordinator;
 
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.SodiumCrypto;
 import dev.weft.controlplane.time.SystemTime;
 import java.time.Instant;
 import java.util.HashMap;
@@ -55,7 +55,7 @@ public final class CoordinatorClient implements AutoCloseable {
             NetworkId network,
             LocalEntries entries,
             Listener listener) {
-        Crypto crypto = SodiumCrypto.orPortable();
+        Crypto crypto = new BouncyCastleCrypto();
         ClientCore core = new ClientCore(
                 coordinator,
                 new RegistrationClient(coordinator, keys, network, crypto, entries),
@@ -77,7 +77,7 @@ public final class CoordinatorClient implements AutoCloseable {
             CoordinatorAddress coordinator, IdentityKeys keys, NetworkId network, LocalEntries entries)
             throws CoordinatorException {
         RegistrationClient registrationClient =
-                new RegistrationClient(coordinator, keys, network, SodiumCrypto.orPortable(), entries);
+                new RegistrationClient(coordinator, keys, network, new BouncyCastleCrypto(), entries);
         HttpsLink link = new HttpsLink(coordinator);
         return new Previewer(coordinator, network, entries, link::ask).look(registrationClient, SystemTime.now());
     }

@@ -2,10 +2,7 @@ package dev.weft.controlplane.identity;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The cryptographic primitives that Weft uses. Both real implementations give the same results; simulations may
- * substitute a faster one.
- */
+/** The cryptographic primitives that Weft uses. Simulations may substitute a faster implementation. */
 public interface Crypto {
     int SIGNATURE_BYTES = 64;
     int NONCE_BYTES = 12;

@@ -17,13 +17,13 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedStore;
 import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.StoreException;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.identity.SodiumCrypto;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Verdict;
@@ -98,7 +98,7 @@ public final class NodePlane implements ControlPlane {
         StateFolder folder = StateFolder.lock(stateFolder);
         FeedStore store = null;
         try {
-            Crypto crypto = SodiumCrypto.orPortable();
+            Crypto crypto = new BouncyCastleCrypto();
             StateFolder.Membership membership = folder.readMembership();
             IdentityKeys keys = IdentityKeys.load(stateFolder);
             NodeId self = NodeId.of(crypto.signingPublicKey(keys.signing()));
@@ -164,7 +164,7 @@ public final class NodePlane implements ControlPlane {
      * @throws dev.weft.controlplane.identity.KeyFileException when the file cannot be read or written
      */
     public synchronized KeyChange changeWireguardKey() {
-        Crypto crypto = SodiumCrypto.orPortable();
+        Crypto crypto = new BouncyCastleCrypto();
         PrivateKey32 before = IdentityKeys.load(folder.path()).wireguard();
         PrivateKey32 after = PrivateKey32.random(Entropy.secure());
         IdentityKeys.replaceWireguard(folder.path(), after);
@@ -174,7 +174,7 @@ public final class NodePlane implements ControlPlane {
 
     private synchronized void useWireguardKeyAgain(PrivateKey32 before) {
         IdentityKeys.replaceWireguard(folder.path(), before);
-        wireguardPublicKey = SodiumCrypto.orPortable().agreementPublicKey(before);
+        wireguardPublicKey = new BouncyCastleCrypto().agreementPublicKey(before);
     }
 
     /**

@@ -10,8 +10,8 @@ import dev.weft.controlplane.coordinator.CoordinatorClient;
 import dev.weft.controlplane.coordinator.CoordinatorException;
 import dev.weft.controlplane.coordinator.Preview;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.SodiumCrypto;
 import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ final class Comparer {
         if (!all.addAll(others)) {
             return List.of();
         }
-        View after = Replay.view(held.view().network(), SodiumCrypto.orPortable(), held.self(), all);
+        View after = Replay.view(held.view().network(), new BouncyCastleCrypto(), held.self(), all);
         List<MemberChange> changes = new ArrayList<>();
         for (Member member : after.members()) {
             text(held.view().member(member.id()), member)

@@ -9,8 +9,8 @@ import dev.weft.controlplane.coordinator.CoordinatorClient;
 import dev.weft.controlplane.coordinator.CoordinatorState;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.SodiumCrypto;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.invite.NamedCoordinator;
 import dev.weft.controlplane.nodeplane.NodePlane;
@@ -94,7 +94,7 @@ public final class CoordinatorPlane extends LedPlane {
             return token;
         }
         try {
-            return InviteToken.parse(token, SodiumCrypto.orPortable())
+            return InviteToken.parse(token, new BouncyCastleCrypto())
                     .with(new NamedCoordinator(address.place(), address.key()))
                     .toText();
         } catch (MalformedException e) {

@@ -4,8 +4,8 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NetworkId;
-import dev.weft.controlplane.identity.SodiumCrypto;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +47,7 @@ public final class StaticPlane extends LedPlane {
     static MembersFile read(Path file, NetworkId network) {
         MembersFile members;
         try {
-            members = MembersFile.parse(MembersFileReader.read(file, MembersFile.MAX_BYTES), SodiumCrypto.orPortable());
+            members = MembersFile.parse(MembersFileReader.read(file, MembersFile.MAX_BYTES), new BouncyCastleCrypto());
         } catch (MalformedException e) {
             throw new ControlPlaneException(
                     file + " is not a complete members file: " + e.getMessage()

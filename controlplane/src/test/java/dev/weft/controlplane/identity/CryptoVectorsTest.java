@@ -13,11 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The primitives against the test vectors of their standards. */
 class CryptoVectorsTest {
-    private final Crypto crypto = underTest();
-
-    Crypto underTest() {
-        return new BouncyCastleCrypto();
-    }
+    private final Crypto crypto = new BouncyCastleCrypto();
 
     /** RFC 8032, section 7.1, tests 1 to 3. */
     @ParameterizedTest(name = "{0}")

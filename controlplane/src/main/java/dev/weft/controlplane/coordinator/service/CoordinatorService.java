@@ -4,11 +4,11 @@ import dev.weft.controlplane.coordinator.service.core.CoordinatorCore;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.SqliteFeedStore;
 import dev.weft.controlplane.feed.StoreException;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.SodiumCrypto;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
@@ -57,7 +57,7 @@ public final class CoordinatorService implements AutoCloseable {
         Stores stores = null;
         try {
             TlsIdentity tls = CoordinatorFolder.tls(settings.folder());
-            Crypto crypto = SodiumCrypto.orPortable();
+            Crypto crypto = new BouncyCastleCrypto();
             RandomGenerator random = Entropy.secure();
             SqliteFeedStore entries = SqliteFeedStore.open(
                     folder.ledgerFile(),
