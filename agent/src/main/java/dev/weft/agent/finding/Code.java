@@ -228,7 +228,7 @@ public enum Code {
     RESOLVER_UNREGISTERED(
             Symptom.NAMES,
             Severity.WARNING,
-            "systemd-resolved runs but does not know the resolver, so wildcards and services are not found.",
+            "The resolver is not registered with systemd-resolved, so wildcards and services are not found.",
             "Run 'weft hosts --apply' as root, which registers it or says why it cannot."),
     KNOWN_HOSTS_FAILED(
             Symptom.NAMES,

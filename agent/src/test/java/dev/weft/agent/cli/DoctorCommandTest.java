@@ -118,7 +118,7 @@ class DoctorCommandTest {
             for (String code : List.of("interface-broken", "not-a-member", "fork", "route-conflict", "cloned")) {
                 assertThat(List.of(status, doctor))
                         .allSatisfy(text -> assertThat(text).containsOnlyOnce("[" + code + "]"));
-                assertThat(metrics).contains("weft_findings{code=\"" + code + "\"");
+                assertThat(metrics).containsPattern("weft_findings\\{code=\"" + code + "\".*} 1\n");
             }
             assertThat(status).startsWith("error      runs twice [cloned]");
             assertThat(doctor).doesNotContain("no other route");

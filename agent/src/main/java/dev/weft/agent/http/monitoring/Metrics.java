@@ -65,9 +65,15 @@ public final class Metrics {
         text.gauge("weft_healthy", "As /healthz says.", Health.failures(agent).isEmpty() ? 1 : 0);
         List<FindingJson> findings = Views.findings(agent, snapshot, status);
         Map<Labels, Integer> counts = new LinkedHashMap<>();
+        for (Code code : Code.values()) {
+            counts.put(
+                    Labels.of("code", code.word())
+                            .and("severity", code.severity().word()),
+                    0);
+        }
         findings.forEach(finding ->
                 counts.merge(Labels.of("code", finding.code()).and("severity", finding.severity()), 1, Integer::sum));
-        text.gauges("weft_findings", "Findings in /v1/status, by code; a code without any has no sample.", counts);
+        text.gauges("weft_findings", "Findings in /v1/status, by code.", counts);
         text.gauge(
                 "weft_warnings",
                 "Warnings in /v1/status.",
