@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # ./run check: everything that has to pass before a release, with the long forms of the tests.
 
-long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120)
+long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120
+    -Dlab.nginx=../target/nginx/usr/sbin/nginx)
 check_parts=(test soak demo planes observe package container ansible release vm vagrant bench)
 declare -A arguments_of=(
     [test]="test ${long_forms[*]}"
@@ -24,6 +25,19 @@ check_usage() {
     for part in "${check_parts[@]}"; do printf '  %-10s ./run %s\n' "$part" "${arguments_of[$part]}"; done
 }
 
+# It is only unpacked, as its package would begin to serve.
+require_nginx() {
+    local folder=target/nginx
+    command -v openssl >/dev/null || install_programs openssl
+    [[ ! -x $folder/usr/sbin/nginx ]] || return 0
+    mkdir -p "$folder"
+    step "Fetching the lists of packages" apt-update "is this machine online?" apt_get update
+    step "Fetching nginx" nginx "is this machine online, and are its apt sources right?" \
+        env --chdir="$folder" apt-get -q -o APT::Sandbox::User=root download nginx
+    dpkg-deb -x "$folder"/nginx_*.deb "$folder"
+    rm "$folder"/nginx_*.deb
+}
+
 # A part that fails does not stop the others: one run shows everything that stands before a release.
 check() { # parts…
     local part arguments started log result results=() failed=()
@@ -40,6 +54,7 @@ check() { # parts…
             ${WEFT_TEST_JOBS:+"WEFT_TEST_JOBS=$WEFT_TEST_JOBS"} "$root/run" check "$@"
     fi
     trap give_back EXIT
+    [[ " $* " != *" test "* ]] || require_nginx
     for part; do
         read -ra arguments <<<"${arguments_of[$part]}"
         started=$SECONDS log=$logs/check-$part.log result=passed

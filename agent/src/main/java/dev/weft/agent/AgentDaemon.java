@@ -166,6 +166,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.dataplane().onAttributesChange(announceNow::ask);
         parts.dataplane().onPaths(path -> {
             unreached = path.unreached();
+            parts.hints().see(path);
             controlPlane().see(path);
             if (addresses.mayChangeWith(path)) {
                 lookAtAddressesSoon();

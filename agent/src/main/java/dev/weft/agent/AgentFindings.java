@@ -29,6 +29,7 @@ final class AgentFindings {
         Dataplane dataplane = parts.dataplane();
         diagnosis.add(Code.ENFORCEMENT_FAILED, dataplane.enforcementFailure());
         diagnosis.add(Code.ENDPOINT_UNRESOLVED, parts.hints().warnings());
+        diagnosis.add(parts.hints().tcpFindings());
         diagnosis.tunnels(
                 Views.tunnelFacts(tunnels),
                 unreached,

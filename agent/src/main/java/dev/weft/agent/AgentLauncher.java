@@ -22,6 +22,7 @@ import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.plane.PlaneKeeper;
 import dev.weft.agent.reconcile.SettingsRules;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
+import dev.weft.agent.tcp.TcpTransport;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
@@ -200,7 +201,10 @@ public final class AgentLauncher {
                 keeper,
                 names(paths, config, keeper.planes()),
                 new EndpointHints(
-                        () -> Enrolment.contacts(paths.stateFolder()), plane::setContacts, InetAddress::getAllByName),
+                                () -> Enrolment.contacts(paths.stateFolder()),
+                                plane::setContacts,
+                                InetAddress::getAllByName)
+                        .with(new TcpTransport(plane, keeper.planes()::snapshot, config, clock)),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
                 paths.recoveryPhraseFile(),
                 text -> {

@@ -1,5 +1,9 @@
 package dev.weft.agent;
 
+import dev.weft.agent.finding.Finding;
+import dev.weft.agent.tcp.TcpEndpoints;
+import dev.weft.agent.tcp.TcpTransport;
+import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -29,8 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows endpoints that are not in the ledger: those in the tokens that this machine was given, and what the members'
- * DNS names stand for. A name is looked up when it first appears, and again while its member is silent.
+ * Knows endpoints that are not in the ledger: those in the tokens that this machine was given, those of its connection
+ * over TCP, and what the members' DNS names stand for. A name is looked up when it first appears, and again while its
+ * member is silent.
  */
 final class EndpointHints implements AutoCloseable {
     /** How soon a running agent notices a silent member, or a token that {@code weft join} has stored. */
@@ -42,12 +47,13 @@ final class EndpointHints implements AutoCloseable {
     private final Supplier<List<Contact>> stored;
     private final Receiver controlPlane;
     private final NameLookups lookups;
+    private @Nullable TcpTransport tcp;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "endpoints");
         thread.setDaemon(true);
         return thread;
     });
-    private volatile Known known = new Known(List.of(), Map.of(), Map.of());
+    private volatile Known known = new Known(List.of(), Map.of(), Map.of(), Optional.empty());
     private volatile List<String> warnings = List.of();
 
     /** Is told where else to look for the members' agents. */
@@ -55,15 +61,41 @@ final class EndpointHints implements AutoCloseable {
         CompletableFuture<?> setContacts(List<Contact> stored, Map<NodeId, List<Endpoint>> resolved);
     }
 
-    /** The contacts from tokens, and the resolved endpoints of agents and of WireGuard. */
+    /** The contacts from tokens, and the resolved endpoints of agents and of WireGuard, and those over TCP. */
     private record Known(
-            List<Contact> contacts, Map<NodeId, List<Endpoint>> control, Map<NodeId, List<Endpoint>> wireguard) {}
+            List<Contact> contacts,
+            Map<NodeId, List<Endpoint>> control,
+            Map<NodeId, List<Endpoint>> wireguard,
+            Optional<TcpEndpoints> overTcp) {
+        Map<NodeId, List<Endpoint>> allControl() {
+            Map<NodeId, List<Endpoint>> all = new TreeMap<>(control);
+            overTcp.ifPresent(ends -> all.merge(
+                    ends.member(),
+                    List.of(ends.control()),
+                    (named, first) ->
+                            Stream.concat(first.stream(), named.stream()).toList()));
+            return all;
+        }
+    }
 
     /** @param stored reads the contacts from the state folder */
     EndpointHints(Supplier<List<Contact>> stored, Receiver controlPlane, NameLookups.Resolver resolver) {
         this.stored = stored;
         this.controlPlane = controlPlane;
         this.lookups = new NameLookups(resolver);
+    }
+
+    /** Also drives the transport, and closes it. */
+    EndpointHints with(TcpTransport transport) {
+        tcp = transport;
+        return this;
+    }
+
+    /** Takes the data plane's current paths. */
+    void see(DataPath path) {
+        if (tcp != null) {
+            tcp.see(path);
+        }
     }
 
     /**
@@ -90,13 +122,21 @@ final class EndpointHints implements AutoCloseable {
         return warnings;
     }
 
-    /** @param answered is called after a lookup with a new answer; null to start no lookups */
+    List<Finding> tcpFindings() {
+        return tcp == null ? List.of() : tcp.findings();
+    }
+
+    /** @param answered is called after a lookup with a new answer, and when TCP has changed; null to start neither */
     private void refresh(Snapshot snapshot, Set<NodeId> unreached, Runnable listener, @Nullable Runnable answered) {
         try {
             Known now = resolve(stored.get(), snapshot, unreached, answered);
+            if (tcp != null && answered != null) {
+                tcp.follow(now.contacts(), worker, answered);
+            }
             if (!now.equals(known)) {
-                var unused =
-                        controlPlane.setContacts(now.contacts(), now.control()).join();
+                var unused = controlPlane
+                        .setContacts(now.contacts(), now.allControl())
+                        .join();
                 known = now;
                 listener.run();
             }
@@ -154,7 +194,7 @@ final class EndpointHints implements AutoCloseable {
         });
         lookups.forgetAllBut(hosts);
         warnings = failures.stream().limit(MAX_WARNINGS).toList();
-        return new Known(contacts, control, wireguard);
+        return new Known(contacts, control, wireguard, tcp == null ? Optional.empty() : tcp.endpoints());
     }
 
     /** An address inside the mesh would send the tunnel through itself. */
@@ -192,7 +232,11 @@ final class EndpointHints implements AutoCloseable {
                                 .flatMap(contact -> contact.endpoints().stream()))
                 .filter(control -> isUnannounced(control, member))
                 .map(control -> wireguardBeside(control, member));
-        List<Endpoint> implied = Stream.concat(named.stream(), beside).toList();
+        Stream<Endpoint> overTcp = now.overTcp().stream()
+                .filter(ends -> ends.member().equals(member.id()))
+                .map(TcpEndpoints::wireguard);
+        List<Endpoint> implied =
+                Stream.concat(overTcp, Stream.concat(named.stream(), beside)).toList();
         return implied.isEmpty()
                 ? member
                 : new Member(
@@ -243,6 +287,9 @@ final class EndpointHints implements AutoCloseable {
 
     @Override
     public void close() {
+        if (tcp != null) {
+            tcp.close();
+        }
         lookups.close();
         worker.shutdownNow();
     }

@@ -148,6 +148,9 @@ final class FactsSource {
                     : Map.of(Service.RELAY_PASSES, passes, Service.RELAY_BY_DEFAULT, "yes");
             services.add(new Service(Service.RELAY, config.listenPort(), attributes));
         }
+        if (config.tcp() != null) {
+            services.add(config.tcp().url().service());
+        }
         PublicEndpoint outer = config.publicEndpoint();
         if (outer != null && outer.address().isEmpty()) {
             services.add(NamedEndpoint.service(

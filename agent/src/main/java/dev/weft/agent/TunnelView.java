@@ -2,6 +2,8 @@ package dev.weft.agent;
 
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.tcp.TcpEndpoints;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelProbe;
@@ -30,13 +32,15 @@ public final class TunnelView {
             Set<NodeId> unreached) {
         Map<PublicKey32, TunnelJson> tunnels = new HashMap<>(wireguard);
         for (Member member : snapshot.view().members()) {
-            tunnels.computeIfPresent(
-                    member.wireguardKey(),
-                    (key, tunnel) -> with(
-                            tunnel,
-                            probes.get(member.id()),
-                            relay(member, tunnel, snapshot),
-                            unreached.contains(member.id())));
+            tunnels.computeIfPresent(member.wireguardKey(), (key, tunnel) -> {
+                NamedNodeJson relay = relay(member, tunnel, snapshot);
+                return with(
+                        tunnel,
+                        probes.get(member.id()),
+                        relay,
+                        unreached.contains(member.id()),
+                        isOverTcp(relay == null ? tunnel : tunnelTo(relay, wireguard, snapshot)));
+            });
         }
         return tunnels;
     }
@@ -54,8 +58,23 @@ public final class TunnelView {
                         .orElse(null);
     }
 
+    private static TunnelJson tunnelTo(NamedNodeJson relay, Map<PublicKey32, TunnelJson> wireguard, Snapshot snapshot) {
+        return snapshot.view()
+                .member(NodeId.parse(relay.id()))
+                .map(member -> wireguard.get(member.wireguardKey()))
+                .orElse(TunnelJson.NONE);
+    }
+
+    private static boolean isOverTcp(TunnelJson tunnel) {
+        return tunnel.endpoint() != null && TcpEndpoints.isOverTcp(Endpoint.parse(tunnel.endpoint()));
+    }
+
     private static TunnelJson with(
-            TunnelJson tunnel, @Nullable TunnelProbe probe, @Nullable NamedNodeJson relay, boolean unreached) {
+            TunnelJson tunnel,
+            @Nullable TunnelProbe probe,
+            @Nullable NamedNodeJson relay,
+            boolean unreached,
+            boolean overTcp) {
         boolean hasTunnel = tunnel.state().equals(TunnelJson.UP) || relay != null;
         boolean silent = hasTunnel && probe != null && probe.isSilent();
         boolean mute = unreached && tunnel.state().equals(TunnelJson.UNKNOWN);
@@ -71,6 +90,7 @@ public final class TunnelView {
                 tunnel.lastHandshake(),
                 roundTrip.isPresent() ? roundTrip.getAsLong() : null,
                 tunnel.receivedBytes(),
-                tunnel.sentBytes());
+                tunnel.sentBytes(),
+                overTcp && hasTunnel);
     }
 }

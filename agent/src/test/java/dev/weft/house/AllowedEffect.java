@@ -19,6 +19,10 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.SOCKET, "agent.os.machine.DatagramNudger", "one datagram into a tunnel"),
             allow(Effect.SOCKET, "agent.dns.DnsServer", "the resolver's port on the mesh addresses"),
             allow(Effect.SOCKET, "agent.dns.Upstream", "asks the machine's resolvers for guests and users of an exit"),
+            allow(Effect.SOCKET, "agent.tcp.TcpListener", "accepts members whose UDP is blocked"),
+            allow(Effect.CLOCK, "agent.tcp.TcpListener", "waits before it accepts again after an error"),
+            allow(Effect.SOCKET, "agent.tcp.TcpLink", "connects to such a listener"),
+            allow(Effect.SOCKET, "agent.tcp.Bridge", "stands for the other end on loopback"),
             allow(Effect.CLOCK, "agent.cli.PingCommand", "times a member's answers"),
             allow(Effect.SOCKET, "agent.portmap.RouterSockets", "asks the default gateway for a port mapping"),
             allow(

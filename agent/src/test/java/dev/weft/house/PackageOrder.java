@@ -60,6 +60,7 @@ public final class PackageOrder {
             "agent.dns",
             "agent.plane",
             "agent.reconcile.plan",
+            "agent.tcp",
             "agent.reconcile.tunnel",
             "agent.reconcile",
             "agent.rules",

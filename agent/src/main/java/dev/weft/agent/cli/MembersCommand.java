@@ -107,7 +107,10 @@ final class MembersCommand extends PageCommand<MembersJson> {
         }
         NamedNodeJson relay = tunnel.relay();
         String readable = Boolean.TRUE.equals(tunnel.relayCanRead()) ? ", readable" : "";
-        return relay == null ? tunnel.state() : tunnel.state() + " (" + relay.name() + readable + ")";
+        if (relay == null) {
+            return tunnel.state() + (tunnel.overTcp() ? " (over TCP)" : "");
+        }
+        return tunnel.state() + " (" + relay.name() + readable + (tunnel.overTcp() ? ", over TCP)" : ")");
     }
 
     private static String roundTrip(@Nullable TunnelJson tunnel) {

@@ -80,15 +80,16 @@ final class PingCommand extends WeftCommand {
         // The requests may have woken the tunnel.
         MemberJson after = member(member.id());
         TunnelJson tunnel = tunnelOf(after);
-        boolean isDirect =
-                tunnel.state().equals(TunnelJson.UP) || tunnel.state().equals(TunnelJson.UNKNOWN);
+        boolean isDirect = tunnel.state().equals(TunnelJson.UP)
+                || tunnel.state().equals(TunnelJson.UNKNOWN)
+                || (tunnel.relay() == null && !roundTrips.isEmpty());
         Result result = new Result(
                 new NamedNodeJson(member.id(), member.name()),
                 address,
                 REQUESTS,
                 roundTrips,
                 tunnel,
-                isDirect || (tunnel.relay() == null && !roundTrips.isEmpty()) ? List.of() : after.endpoints());
+                isDirect && !tunnel.overTcp() ? List.of() : after.endpoints());
         if (output.isJson()) {
             printJson(result);
         } else {
@@ -151,10 +152,14 @@ final class PingCommand extends WeftCommand {
         NamedNodeJson relay = tunnel.relay();
         if (relay != null) {
             return "relayed by " + relay.name() + ", which "
-                    + (Boolean.FALSE.equals(tunnel.relayCanRead()) ? "cannot" : "can") + " read the traffic";
+                    + (Boolean.FALSE.equals(tunnel.relayCanRead()) ? "cannot" : "can") + " read the traffic"
+                    + (tunnel.overTcp() ? " and is reached over TCP" : "");
         }
         boolean works = tunnel.state().equals(TunnelJson.UP)
                 || !result.roundTripsMillis().isEmpty();
+        if (works && tunnel.overTcp()) {
+            return "direct, over TCP";
+        }
         return !works ? "none that works" : tunnel.endpoint() == null ? "direct" : "direct, to " + tunnel.endpoint();
     }
 }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param relay whether this machine carries the traffic of members that cannot reach each other
  * @param readableRelays whether its own traffic may pass a relay that can read it
  * @param nat what the agent does about NATs by itself
+ * @param tcp what it offers to members whose UDP is blocked; null if nothing
  * @param planes which control plane leads, and where each finds the members
  * @param hook the program that is run on events
  * @param rules the inbound access that this machine allows from the mesh
@@ -52,6 +53,7 @@ public record AgentConfig(
         boolean relay,
         boolean readableRelays,
         NatSettings nat,
+        @Nullable TcpSettings tcp,
         PlaneSettings planes,
         HookSettings hook,
         OwnRules rules,

@@ -84,6 +84,7 @@ public final class AgentConfigReader {
         if (listenPort == controlPort) {
             toml.wrong("listenPort and controlPort are both " + listenPort + ", but each needs a port of its own");
         }
+        boolean relay = toml.flag(ConfigKey.RELAY, false);
         return new AgentConfig(
                 NodeName.isValid(name) ? name : toml.wrong(ConfigKey.NAME, hostsName),
                 isInterface ? interfaceName : toml.wrong(ConfigKey.INTERFACE, AgentConfig.DEFAULT_INTERFACE),
@@ -100,9 +101,10 @@ public final class AgentConfigReader {
                 toml.numberOrZero(ConfigKey.METRICS_PORT, 0, 1, MAX_PORT),
                 toml.fileOrOff(ConfigKey.HOSTS_FILE, AgentConfig.DEFAULT_HOSTS_FILE),
                 toml.fileOrOff(ConfigKey.SSH_HOST_KEY, AgentConfig.DEFAULT_SSH_HOST_KEY),
-                toml.flag(ConfigKey.RELAY, false),
+                relay,
                 toml.flag(ConfigKey.READABLE_RELAYS, true),
                 new NatSettings(!toml.has(ConfigKey.RELAY), toml.flag(ConfigKey.PORT_MAPPING, true)),
+                TcpSettings.read(toml, relay),
                 planes(toml),
                 hook(toml),
                 toml.rules(ConfigKey.RULES),

@@ -44,6 +44,10 @@ public enum ConfigKey {
     READABLE_RELAYS(
             "readableRelays",
             "whether its traffic may pass a relay that can read it, as version 0.2 needs: true or false"),
+    TCP_URL(
+            "tcpUrl",
+            "wss://HOST[:PORT][/PATH] at which members whose UDP is blocked connect to this relay, or \"off\""),
+    TCP_LISTEN("tcpListen", "ADDRESS:PORT on which it listens for them, or \"auto\" for the port of tcpUrl"),
     PLANE(
             "plane",
             "who tells this machine who the members are: \"gossip\" (they themselves), \"coordinator\" (one service) or"

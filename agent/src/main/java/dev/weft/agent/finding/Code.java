@@ -131,6 +131,25 @@ public enum Code {
             "If only one machine runs with those keys, nothing needs doing. Give a copy its own identity with"
                     + " 'weft join --new-identity', and revoke a member whose keys were stolen."),
 
+    OVER_TCP(
+            Symptom.TUNNELS,
+            Severity.NOTE,
+            "UDP does not get through, so this machine is connected over TCP. That is slower, and works only while"
+                    + " both agents run.",
+            "None is needed. The agent returns to UDP when a firewall lets it out."),
+    TCP_FAILED(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "No member that offers TCP is reached over UDP, and the connection over TCP fails too.",
+            "Check that the member is up, and its setting 'tcpUrl'. If this network has a proxy, give the service"
+                    + " HTTPS_PROXY with 'systemctl edit weft@'."),
+    TCP_NOT_ACCEPTING(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "This machine offers TCP, but cannot listen on the port or has no room for more members.",
+            "For a port below 1024, add CAP_NET_BIND_SERVICE to AmbientCapabilities and CapabilityBoundingSet with"
+                    + " 'systemctl edit weft@'. If a web server has the port, let it pass the URL on to the address"
+                    + " in 'tcpListen'."),
     INTERFACE_BROKEN(
             Symptom.TUNNELS,
             Severity.WARNING,

@@ -4,6 +4,7 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.reconcile.plan.DesiredPeer;
+import dev.weft.agent.tcp.TcpEndpoints;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Endpoint;
@@ -18,9 +19,10 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Looks for a direct path to peers whose tunnel is nested. A peer has only one endpoint, so it is pointed at each of
- * its own for as long as it takes to send one packet, and then back at the relay. That packet opens this machine's NAT.
- * If it arrives, the other WireGuard follows it as it follows a roaming peer, and its answer moves this one too.
+ * Looks for a direct path to peers whose tunnel is nested, or runs over TCP. A peer has only one endpoint, so it is
+ * pointed at each of its own for as long as it takes to send one packet, and then back at the relay. That packet opens
+ * this machine's NAT. If it arrives, the other WireGuard follows it as it follows a roaming peer, and its answer moves
+ * this one too.
  */
 final class DirectTries {
     static final long FIRST_EVERY_MILLIS = 5_000;
@@ -57,8 +59,7 @@ final class DirectTries {
         List<PublicKey32> nested = view.members().stream()
                 .filter(member -> member.status().isPresent())
                 .map(member -> peers.get(member.wireguardKey()))
-                .filter(peer ->
-                        peer != null && peer.hasSession(clock.epochSeconds()) && RelayPorts.isNested(peer, view))
+                .filter(peer -> peer != null && peer.hasSession(clock.epochSeconds()) && isIndirect(peer, view))
                 .map(PeerState::key)
                 .filter(key -> desired.peers().containsKey(key))
                 .toList();
@@ -74,11 +75,19 @@ final class DirectTries {
         }
     }
 
+    private static boolean isIndirect(PeerState peer, View view) {
+        return peer.endpoint().filter(at -> isIndirect(at, view)).isPresent();
+    }
+
+    private static boolean isIndirect(Endpoint endpoint, View view) {
+        return RelayPorts.isInMesh(endpoint, view) || TcpEndpoints.isOutgoing(endpoint);
+    }
+
     private void tryEach(DesiredPeer peer, View view) {
         for (Endpoint direct : peer.endpoints()) {
-            if (!RelayPorts.isInMesh(direct, view) && machine.hasRouteTo(direct.address())) {
+            if (!isIndirect(direct, view) && machine.hasRouteTo(direct.address())) {
                 read(peer)
-                        .filter(present -> RelayPorts.isNested(present, view))
+                        .filter(present -> isIndirect(present, view))
                         .flatMap(PeerState::endpoint)
                         .ifPresent(relay -> tryOne(peer, direct, relay));
             }

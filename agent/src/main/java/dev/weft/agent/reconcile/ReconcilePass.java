@@ -19,6 +19,7 @@ import dev.weft.agent.reconcile.tunnel.OverdueSessions;
 import dev.weft.agent.reconcile.tunnel.PathReports;
 import dev.weft.agent.reconcile.tunnel.QuietWatch;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
+import dev.weft.agent.tcp.TcpTunnels;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.DataPath;
@@ -355,9 +356,10 @@ public final class ReconcilePass {
 
     /** A handshake through a relay is repeated there, since the other end may not have been ready for it. */
     private Optional<Endpoint> endpointAgain(DesiredPeer wanted, PeerState present) {
-        return Optional.ofNullable(lastView)
-                .filter(view -> RelayPorts.isNested(present, view))
-                .flatMap(view -> NestedTunnels.relayOf(wanted, view))
+        return TcpTunnels.connectionOf(wanted)
+                .or(() -> Optional.ofNullable(lastView)
+                        .filter(view -> RelayPorts.isNested(present, view))
+                        .flatMap(view -> NestedTunnels.relayOf(wanted, view)))
                 .or(() -> tries.again(wanted, present));
     }
 
@@ -502,8 +504,10 @@ public final class ReconcilePass {
                 reader.carriesIpv6() ? desired : desired.withoutIpv6(),
                 actual,
                 new StepCauses(Plan.empty(), view, lastView)::nameOf,
-                (wanted, present) -> NestedTunnels.next(wanted, present, view, applied, seconds)
-                        .or(() -> tries.next(wanted, present, seconds, millis)),
+                (wanted, present) -> TcpTunnels.concerns(wanted, present)
+                        ? TcpTunnels.next(wanted, present, applied, seconds)
+                        : NestedTunnels.next(wanted, present, view, applied, seconds)
+                                .or(() -> tries.next(wanted, present, seconds, millis)),
                 dead);
     }
 

@@ -1,6 +1,7 @@
 package dev.weft.controlplane.invite;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.encoding.CborReader;
 import dev.weft.controlplane.encoding.CborWriter;
 import dev.weft.controlplane.encoding.MalformedException;
@@ -21,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param controlKey the X25519 key that datagrams to it are sealed for
  * @param endpoints where its control plane may be reached; at most {@link #MAX_ENDPOINTS}
  * @param name the same by a DNS name; null if it has none
+ * @param url where it accepts those whose UDP is blocked; null if it does not
  */
 public record Contact(
         NodeId node,
         PublicKey32 controlKey,
         List<Endpoint> endpoints,
-        @Nullable NamedEndpoint name) {
+        @Nullable NamedEndpoint name,
+        @Nullable TcpUrl url) {
     public static final int MAX_ENDPOINTS = 8;
 
     public Contact {
@@ -36,14 +39,24 @@ public record Contact(
         }
     }
 
-    /** Creates a contact without a DNS name. */
+    /** Creates a contact without a DNS name or a URL. */
     public Contact(NodeId node, PublicKey32 controlKey, List<Endpoint> endpoints) {
-        this(node, controlKey, endpoints, null);
+        this(node, controlKey, endpoints, null, null);
+    }
+
+    /** Creates a contact with the DNS name and the URL that are among a member's services. */
+    public static Contact of(NodeId node, PublicKey32 controlKey, List<Endpoint> endpoints, List<Service> services) {
+        return new Contact(
+                node,
+                controlKey,
+                endpoints,
+                NamedEndpoint.controlIn(services).orElse(null),
+                TcpUrl.in(services).orElse(null));
     }
 
     /** Returns a copy with another DNS name, or with none if it is null. */
     public Contact named(@Nullable NamedEndpoint other) {
-        return new Contact(node, controlKey, endpoints, other);
+        return new Contact(node, controlKey, endpoints, other, url);
     }
 
     /** Returns a copy that tries these endpoints first. */
@@ -55,7 +68,8 @@ public record Contact(
                         .distinct()
                         .limit(MAX_ENDPOINTS)
                         .toList(),
-                name);
+                name,
+                url);
     }
 
     /** Whether the internet does not route to this endpoint: RFC 1918, 4193 and 6598, link-local and loopback. */
@@ -73,27 +87,41 @@ public record Contact(
 
     /** Writes the fields as one array. */
     public void encode(CborWriter writer) {
-        writer.array(name == null ? 3 : 4).bytes(node.toBytes()).bytes(controlKey.toBytes());
+        writer.array(url != null ? 5 : name != null ? 4 : 3)
+                .bytes(node.toBytes())
+                .bytes(controlKey.toBytes());
         encodeEndpoints(writer, endpoints);
         if (name != null) {
             writer.array(2).text(name.host()).number(name.port()).end();
+        } else if (url != null) {
+            writer.array(0).end();
+        }
+        if (url != null) {
+            writer.text(url.toString());
         }
         writer.end();
     }
 
     /** Reads what {@link #encode} wrote. */
     public static Contact decode(CborReader reader) throws MalformedException {
-        boolean hasName = reader.array(3, 4) == 4;
+        int fields = reader.array(3, 5);
         NodeId node = NodeId.fromBytes(reader.bytes(NodeId.BYTES));
         PublicKey32 controlKey = PublicKey32.fromBytes(reader.bytes(PublicKey32.BYTES));
         List<Endpoint> endpoints = decodeEndpoints(reader, MAX_ENDPOINTS);
-        NamedEndpoint name = hasName ? decodeName(reader) : null;
+        NamedEndpoint name = fields > 3 ? decodeName(reader) : null;
+        TcpUrl url = fields > 4
+                ? TcpUrl.read(reader.text(TcpUrl.MAX_LENGTH))
+                        .orElseThrow(() -> new MalformedException("the invite token has an invalid URL"))
+                : null;
         reader.end();
-        return new Contact(node, controlKey, endpoints, name);
+        return new Contact(node, controlKey, endpoints, name, url);
     }
 
-    private static NamedEndpoint decodeName(CborReader reader) throws MalformedException {
-        reader.array(2);
+    private static @Nullable NamedEndpoint decodeName(CborReader reader) throws MalformedException {
+        if (reader.array(0, 2) == 0) {
+            reader.end();
+            return null;
+        }
         String host = reader.text(NamedEndpoint.MAX_HOST_LENGTH);
         int port = (int) reader.number(1, 65535);
         reader.end();

@@ -55,8 +55,8 @@ public record InviteToken(
     }
 
     /**
-     * The one-line form: {@code weft1-}, {@code weft2-} with a coordinator or {@code weft3-} with DNS names, and
-     * base64url of fields and checksum.
+     * The one-line form: {@code weft1-}, {@code weft2-} with a coordinator or {@code weft3-} with DNS names or URLs,
+     * and base64url of fields and checksum.
      */
     public String toText() {
         byte[] fields = encode(this);
@@ -67,7 +67,7 @@ public record InviteToken(
     }
 
     private String prefix() {
-        if (contacts.stream().anyMatch(contact -> contact.name() != null)) {
+        if (contacts.stream().anyMatch(contact -> contact.name() != null || contact.url() != null)) {
             return PREFIX_WITH_NAMES;
         }
         return coordinator == null ? PREFIX : PREFIX_WITH_COORDINATOR;

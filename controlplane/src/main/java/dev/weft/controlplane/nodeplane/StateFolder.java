@@ -13,6 +13,7 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.NamedEndpoint;
+import dev.weft.controlplane.invite.TcpUrl;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -20,8 +21,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The files of one node: keys, ledger, and which network it is in. One process at a time works on them. */
@@ -159,7 +162,10 @@ final class StateFolder implements AutoCloseable {
                         .map(contact -> new NetworkFile.ContactFile(
                                 contact.node().toString(),
                                 contact.controlKey().toString(),
-                                Stream.concat(Stream.ofNullable(contact.name()), contact.endpoints().stream())
+                                Stream.concat(
+                                                Stream.of(contact.url(), contact.name())
+                                                        .filter(Objects::nonNull),
+                                                contact.endpoints().stream())
                                         .map(Object::toString)
                                         .toList()))
                         .toList());
@@ -190,26 +196,30 @@ final class StateFolder implements AutoCloseable {
             }
             return new Membership(
                     NetworkId.parse(file.network()),
-                    file.contacts().stream()
-                            .map(contact -> new Contact(
-                                    NodeId.parse(contact.node()),
-                                    PublicKey32.parse(contact.controlKey()),
-                                    contact.endpoints().stream()
-                                            .filter(text ->
-                                                    NamedEndpoint.parse(text).isEmpty())
-                                            .map(Endpoint::parse)
-                                            .toList(),
-                                    contact.endpoints().stream()
-                                            .flatMap(text -> NamedEndpoint.parse(text).stream())
-                                            .findFirst()
-                                            .orElse(null)))
-                            .toList());
+                    file.contacts().stream().map(StateFolder::contactOf).toList());
         } catch (IOException | IllegalArgumentException e) {
             throw new StoreException(
                     path + " is damaged (" + e.getMessage() + "). Nothing was changed. Restore it from a"
                             + " backup, or move the state folder away and join again with a new invite.",
                     e);
         }
+    }
+
+    /** The file has a contact's URL and DNS name among its endpoints. */
+    private static Contact contactOf(NetworkFile.ContactFile contact) {
+        List<Endpoint> endpoints = new ArrayList<>();
+        NamedEndpoint name = null;
+        TcpUrl url = null;
+        for (String text : contact.endpoints()) {
+            if (TcpUrl.read(text).isPresent()) {
+                url = TcpUrl.parse(text);
+            } else if (NamedEndpoint.parse(text).isPresent()) {
+                name = NamedEndpoint.parse(text).orElseThrow();
+            } else {
+                endpoints.add(Endpoint.parse(text));
+            }
+        }
+        return new Contact(NodeId.parse(contact.node()), PublicKey32.parse(contact.controlKey()), endpoints, name, url);
     }
 
     @Override

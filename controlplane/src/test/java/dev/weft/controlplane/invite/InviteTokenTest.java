@@ -43,6 +43,19 @@ class InviteTokenTest {
         }
     }
 
+    @Test
+    void aUrlIsReadBackWithAndWithoutAName() throws MalformedException {
+        TcpUrl longest = TcpUrl.parse("wss://mesh.test/" + "p".repeat(TcpUrl.MAX_LENGTH - 16));
+        Contact plain = contacts(1, Contact.MAX_ENDPOINTS).get(0);
+        Contact offering = new Contact(plain.node(), plain.controlKey(), plain.endpoints(), null, longest);
+        Contact named = offering.named(new NamedEndpoint("mesh.test", 1));
+        for (Contact contact : List.of(offering, named)) {
+            InviteToken token = new InviteToken(invite, inviteKey, List.of(contact, contact, contact, contact));
+            assertThat(token.toText()).startsWith("weft3-");
+            assertThat(InviteToken.parse(token.toText(), CRYPTO)).isEqualTo(token);
+        }
+    }
+
     /** Such a token is another kind of text: an agent that does not know it says with what a token starts. */
     @Test
     void aCoordinatorIsReadBackAndChangesNothingElse() throws MalformedException {

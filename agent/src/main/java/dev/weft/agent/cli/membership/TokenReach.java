@@ -37,7 +37,7 @@ final class TokenReach {
                 .flatMap(contact -> contact.endpoints().stream())
                 .toList();
         if (token.coordinator() != null
-                || token.contacts().stream().anyMatch(contact -> contact.name() != null)
+                || token.contacts().stream().anyMatch(contact -> contact.name() != null || contact.url() != null)
                 || endpoints.isEmpty()
                 || !endpoints.stream().allMatch(Contact::isPrivate)) {
             return Optional.empty();

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastHandshake RFC 3339; null when there was none
  * @param receivedBytes since the WireGuard peer was added
  * @param sentBytes since the WireGuard peer was added
+ * @param overTcp whether the path from this machine to the member, or to its relay, is a WebSocket
  */
 public record TunnelJson(
         String state,
@@ -26,7 +27,8 @@ public record TunnelJson(
         @Nullable String lastHandshake,
         @Nullable Long roundTripMillis,
         long receivedBytes,
-        long sentBytes) {
+        long sentBytes,
+        boolean overTcp) {
     public static final String UP = "up";
     public static final String DOWN = "down";
     public static final String RELAYED = "relayed";
@@ -36,6 +38,30 @@ public record TunnelJson(
 
     /** All possible states. */
     public static final List<String> STATES = List.of(UP, RELAYED, DOWN, UNKNOWN, NONE.state());
+
+    /** Over UDP. */
+    public TunnelJson(
+            String state,
+            @Nullable NamedNodeJson relay,
+            @Nullable Boolean relayCanRead,
+            @Nullable String endpoint,
+            @Nullable Integer packetBytes,
+            @Nullable String lastHandshake,
+            @Nullable Long roundTripMillis,
+            long receivedBytes,
+            long sentBytes) {
+        this(
+                state,
+                relay,
+                relayCanRead,
+                endpoint,
+                packetBytes,
+                lastHandshake,
+                roundTripMillis,
+                receivedBytes,
+                sentBytes,
+                false);
+    }
 
     /** Without an endpoint and a packet size; its relay, if it has one, cannot read it. */
     public TunnelJson(

@@ -16,6 +16,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.NamedEndpoint;
+import dev.weft.controlplane.invite.TcpUrl;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,8 @@ public interface AgentNode {
     String METRICS_SERVICE = "weft-metrics";
 
     /** Services that are derived from the settings and cannot be announced any other way. */
-    Set<String> FOLLOWING_SETTINGS = Set.of(METRICS_SERVICE, Service.RELAY, Service.MESH, NamedEndpoint.SERVICE);
+    Set<String> FOLLOWING_SETTINGS =
+            Set.of(METRICS_SERVICE, Service.RELAY, Service.MESH, NamedEndpoint.SERVICE, TcpUrl.SERVICE);
 
     String version();
 

@@ -4,6 +4,7 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.detector.Shuffle;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
@@ -12,7 +13,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.InviteToken;
-import dev.weft.controlplane.invite.NamedEndpoint;
+import dev.weft.controlplane.invite.TcpUrl;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
@@ -20,11 +21,11 @@ import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
 import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Issues invites. */
 public final class Inviter {
@@ -82,25 +83,28 @@ public final class Inviter {
         return new InviteToken(invite, inviteKey, contacts(own));
     }
 
-    /** This node first, then random others, so that a joining node reaches a member even if some are down. */
+    /**
+     * This node first, then random others, so that a joining node reaches a member even if some are down. Those that
+     * offer TCP are preferred, since a node without UDP reaches no other.
+     */
     private List<Contact> contacts(NodeRecord own) {
         List<NodeId> others = new ArrayList<>(members.present());
         Shuffle.inPlace(others, random);
         List<Contact> contacts = new ArrayList<>();
-        contacts.add(new Contact(self, own.controlKey(), ownEndpoints(own), nameOf(own)));
+        contacts.add(Contact.of(self, own.controlKey(), ownEndpoints(own), servicesOf(own)));
         others.stream()
                 .flatMap(other -> ledger.record(other).stream())
                 .filter(record -> !record.controlEndpoints().isEmpty())
+                .sorted(Comparator.comparing(
+                        record -> TcpUrl.in(servicesOf(record)).isEmpty()))
                 .limit(InviteToken.MAX_CONTACTS - 1L)
                 .forEach(record -> contacts.add(
-                        new Contact(record.id(), record.controlKey(), record.controlEndpoints(), nameOf(record))));
+                        Contact.of(record.id(), record.controlKey(), record.controlEndpoints(), servicesOf(record))));
         return contacts;
     }
 
-    private static @Nullable NamedEndpoint nameOf(NodeRecord record) {
-        return record.announced()
-                .flatMap(announced -> NamedEndpoint.controlIn(announced.services()))
-                .orElse(null);
+    private static List<Service> servicesOf(NodeRecord record) {
+        return record.announced().map(announced -> announced.services()).orElse(List.of());
     }
 
     /** The endpoints in this node's record may have been announced by a clone. */

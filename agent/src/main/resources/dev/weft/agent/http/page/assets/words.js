@@ -61,9 +61,9 @@ export const statusMeans = (member) => STATUSES[member.status]?.[1] ?? '';
 
 export function tunnel(member) {
   if (member.self || !member.tunnel) return '';
-  const { state, relay, relayCanRead } = member.tunnel;
+  const { state, relay, relayCanRead, overTcp } = member.tunnel;
   if (state === 'up' && member.status === 'dead') return 'Direct (agent offline)';
-  return tunnelLabel(state) + (relay ? ` via ${relay.name}` : '') + (relayCanRead ? ', readable' : '');
+  return tunnelLabel(state) + (relay ? ` via ${relay.name}` : '') + (relayCanRead ? ', readable' : '') + (overTcp ? ', over TCP' : '');
 }
 
 export function tunnelMeans(member) {

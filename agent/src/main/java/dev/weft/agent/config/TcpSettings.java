@@ -1,0 +1,49 @@
+package dev.weft.agent.config;
+
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.invite.TcpUrl;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The WebSocket that this machine offers to members whose UDP is blocked.
+ *
+ * @param url where they connect
+ * @param listen where the agent listens; null for the URL's port on all addresses
+ */
+public record TcpSettings(TcpUrl url, @Nullable Endpoint listen) {
+    /** The address to bind. */
+    public InetSocketAddress listenAddress() {
+        return listen == null ? new InetSocketAddress(url.port()) : listen.toSocketAddress();
+    }
+
+    /** Returns null if the machine offers none. */
+    static @Nullable TcpSettings read(TomlTable toml, boolean relay) {
+        String url = toml.text(ConfigKey.TCP_URL, "off");
+        String listen = toml.text(ConfigKey.TCP_LISTEN, "auto");
+        Endpoint address = null;
+        try {
+            address = listen.equals("auto") ? null : Endpoint.parse(listen);
+        } catch (IllegalArgumentException e) {
+            var unused = toml.wrong(ConfigKey.TCP_LISTEN, listen);
+        }
+        if (url.equals("off")) {
+            if (address != null) {
+                var unused = toml.wrong(
+                        ConfigKey.TCP_LISTEN, "it needs tcpUrl, which tells the others where to connect", listen);
+            }
+            return null;
+        }
+        try {
+            TcpSettings settings = new TcpSettings(TcpUrl.parse(url), address);
+            if (!relay) {
+                toml.wrong(
+                        "tcpUrl needs relay = true: members that connect over TCP reach the others through this one");
+            }
+            return settings;
+        } catch (IllegalArgumentException e) {
+            var unused = toml.wrong(ConfigKey.TCP_URL, String.valueOf(e.getMessage()), url);
+            return null;
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dev.weft.agent.tcp;
+
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.NodeId;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Joins a WebSocket to this machine's two UDP ports. Its sockets are connected to these ports, and a record has no
+ * address, so the other end can send nowhere else. The only queues are the kernel's buffers, which drop when full.
+ */
+final class Bridge implements Closeable {
+    /** Well below the minute after which nginx closes an idle connection. */
+    static final int KEEPALIVE_MILLIS = 3_000;
+
+    /** A connection on which nothing arrives for this long is dead. */
+    static final int SILENCE_MILLIS = 4 * KEEPALIVE_MILLIS;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Bridge.class);
+    private static final InetAddress OWN_PORTS = Endpoint.parseAddress("127.0.0.1");
+    private static final int SOCKET_BUFFER_BYTES = 2 << 20;
+
+    private final Selector selector;
+    private final DatagramChannel control;
+    private final DatagramChannel wireguard;
+
+    /** The UDP ports of this machine. */
+    record Ports(int wireguard, int control) {}
+
+    private Bridge(Selector selector, DatagramChannel control, DatagramChannel wireguard) {
+        this.selector = selector;
+        this.control = control;
+        this.wireguard = wireguard;
+    }
+
+    static Bridge open(InetAddress address, Ports ports) throws IOException {
+        Selector selector = Selector.open();
+        DatagramChannel control = null;
+        try {
+            control = connect(address, ports.control(), selector);
+            return new Bridge(selector, control, connect(address, ports.wireguard(), selector));
+        } catch (IOException e) {
+            closeQuietly(selector);
+            if (control != null) {
+                closeQuietly(control);
+            }
+            throw e;
+        }
+    }
+
+    private static DatagramChannel connect(InetAddress address, int port, Selector selector) throws IOException {
+        DatagramChannel channel = DatagramChannel.open(StandardProtocolFamily.INET);
+        try {
+            channel.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER_BYTES)
+                    .bind(new InetSocketAddress(address, 0))
+                    .connect(new InetSocketAddress(OWN_PORTS, port))
+                    .configureBlocking(false)
+                    .register(selector, SelectionKey.OP_READ);
+            return channel;
+        } catch (IOException e) {
+            closeQuietly(channel);
+            throw e;
+        }
+    }
+
+    TcpEndpoints endpoints(NodeId member) throws IOException {
+        return new TcpEndpoints(
+                member, Endpoint.of((InetSocketAddress) wireguard.getLocalAddress()), Endpoint.of((InetSocketAddress)
+                        control.getLocalAddress()));
+    }
+
+    /**
+     * Carries datagrams in both directions, and ends only by an exception.
+     *
+     * @param connection is closed if sending fails
+     * @param isMember until it holds, the other end's datagrams do not reach WireGuard
+     */
+    void carry(WebSocket socket, Closeable connection, BooleanSupplier isMember) throws IOException {
+        Thread sender = new Thread(() -> send(socket, connection), "tcp-send");
+        sender.setDaemon(true);
+        sender.start();
+        Records records = new Records(socket);
+        while (true) {
+            int channel = records.next();
+            if (channel == Records.CONTROL) {
+                deliver(records.datagram(), control);
+            } else if (channel == Records.WIREGUARD && isMember.getAsBoolean()) {
+                deliver(records.datagram(), wireguard);
+            }
+        }
+    }
+
+    private static void deliver(ByteBuffer datagram, DatagramChannel to) throws IOException {
+        try {
+            int unused = to.write(datagram);
+        } catch (PortUnreachableException e) {
+            // The interface is being made again. Both protocols repeat what is lost.
+        }
+    }
+
+    private void send(WebSocket socket, Closeable connection) {
+        ByteBuffer batch = ByteBuffer.allocate(WebSocket.MAX_WRITE_BYTES);
+        try {
+            while (true) {
+                int unused = selector.select(key -> {}, KEEPALIVE_MILLIS);
+                // The control plane goes first, so that a transfer does not starve its probes.
+                collect(control, Records.CONTROL, batch.clear());
+                collect(wireguard, Records.WIREGUARD, batch);
+                if (batch.position() == 0) {
+                    batch.put((byte) Records.KEEPALIVE).putShort((short) 0);
+                }
+                socket.write(batch.array(), batch.position());
+            }
+        } catch (IOException | ClosedSelectorException e) {
+            LOG.debug("tcp.send-ended", e);
+        } finally {
+            closeQuietly(connection);
+        }
+    }
+
+    private static void collect(DatagramChannel from, int channel, ByteBuffer batch) throws IOException {
+        while (batch.remaining() >= Records.HEADER_BYTES + Records.MAX_DATAGRAM_BYTES) {
+            int start = batch.position();
+            int length;
+            try {
+                length = from.read(batch.slice(start + Records.HEADER_BYTES, Records.MAX_DATAGRAM_BYTES));
+            } catch (PortUnreachableException e) {
+                continue;
+            }
+            if (length <= 0) {
+                return;
+            }
+            batch.put((byte) channel).putShort((short) length).position(start + Records.HEADER_BYTES + length);
+        }
+    }
+
+    @Override
+    public void close() {
+        closeQuietly(selector);
+        closeQuietly(control);
+        closeQuietly(wireguard);
+    }
+
+    static void closeQuietly(Closeable closeable) {
+        try {
+            closeable.close();
+        } catch (IOException e) {
+            LOG.debug("close.failed", e);
+        }
+    }
+}

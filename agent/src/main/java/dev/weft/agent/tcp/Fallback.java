@@ -1,0 +1,168 @@
+package dev.weft.agent.tcp;
+
+import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when this machine needs TCP: while it has a direct tunnel over UDP to none of the members that offer TCP.
+ * Neighbours in the same blocked network therefore do not count. It has no clock, thread or socket of its own.
+ */
+final class Fallback {
+    /** UDP gets this long to work, after a start and after it has failed. */
+    static final long GRACE_MILLIS = 3_000;
+
+    /** UDP must work for this long before the connection is closed. */
+    static final long STEADY_MILLIS = 10_000;
+
+    /** A link is given up if it is not open after this long, or carries no tunnel for this long. */
+    static final long FRUITLESS_MILLIS = 30_000;
+
+    static final long FIRST_PAUSE_MILLIS = 1_000;
+    static final long MAX_PAUSE_MILLIS = 30_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Fallback.class);
+
+    private final Function<Offer, Link> dial;
+    private @Nullable Attempt attempt;
+    private long dialAt;
+
+    /** The attempts since the last that carried a tunnel. */
+    private int failures;
+
+    /** After a connection breaks, its session looks like one over UDP until the probes have failed. */
+    private boolean isBroken;
+
+    private String report = "";
+
+    private static final class Attempt {
+        private final Offer offer;
+        private final Link link;
+        private boolean isOpen;
+        private long fruitfulAt;
+        private long withoutUdpAt;
+
+        private Attempt(Offer offer, Link link, long now) {
+            this.offer = offer;
+            this.link = link;
+            this.fruitfulAt = now;
+            this.withoutUdpAt = now;
+        }
+    }
+
+    Fallback(Function<Offer, Link> dial, long now) {
+        this.dial = dial;
+        this.dialAt = now + GRACE_MILLIS;
+    }
+
+    /** The ends of the connection; empty if there is none. */
+    Optional<TcpEndpoints> endpoints() {
+        return attempt == null || !attempt.isOpen ? Optional.empty() : attempt.link.endpoints();
+    }
+
+    /** Says that TCP is in use, or why it fails although it is needed; empty otherwise. */
+    String report() {
+        return report;
+    }
+
+    void look(List<Offer> offers, Snapshot snapshot, DataPath path, long now) {
+        if (attempt != null) {
+            judge(attempt, offers, snapshot, path, now);
+        } else if (offers.isEmpty()
+                || (!isBroken && offers.stream().anyMatch(offer -> hasUdp(offer.member(), snapshot, path)))) {
+            rest(now);
+        } else if (now >= dialAt) {
+            Offer offer = offers.get(failures % offers.size());
+            attempt = new Attempt(offer, dial.apply(offer), now);
+        }
+    }
+
+    private void judge(Attempt current, List<Offer> offers, Snapshot snapshot, DataPath path, long now) {
+        NodeId member = current.offer.member();
+        String whom = snapshot.view().member(member).map(Member::name).orElse("a member in the token") + " at "
+                + current.offer.url();
+        if (!current.isOpen && current.link.endpoints().isPresent()) {
+            current.isOpen = true;
+            current.withoutUdpAt = now;
+            report = "UDP does not get through, so this machine is connected over TCP to " + whom;
+            LOG.atInfo().addKeyValue("url", current.offer.url()).log("tcp.connected");
+        }
+        if (!hasUdp(member, snapshot, path)) {
+            current.withoutUdpAt = now;
+        }
+        // A newcomer has no tunnels before the whole ledger has arrived, and the listener ends a join that is refused.
+        boolean isJoining = snapshot.standing() == Snapshot.Standing.JOINING;
+        if (current.isOpen && (isJoining || session(member, snapshot, path).isPresent())) {
+            current.fruitfulAt = now;
+        }
+        Optional<String> failure = current.link
+                .failure()
+                .or(() -> now - current.fruitfulAt < FRUITLESS_MILLIS
+                        ? Optional.empty()
+                        : Optional.of(current.isOpen ? "its WireGuard does not answer" : "it does not answer"));
+        if (!offers.contains(current.offer) || now - current.withoutUdpAt >= STEADY_MILLIS) {
+            LOG.atInfo().addKeyValue("url", current.offer.url()).log("tcp.unneeded");
+            close();
+            rest(now);
+        } else if (failure.isPresent()) {
+            close();
+            failed(current, whom, failure.get(), offers.size(), now);
+        } else if (current.isOpen && current.fruitfulAt == now && now - dialAt >= FRUITLESS_MILLIS) {
+            failures = 0;
+        }
+    }
+
+    private void failed(Attempt last, String whom, String reason, int offers, long now) {
+        String text = "neither UDP nor TCP reaches " + whom + ": " + reason;
+        if (!text.equals(report)) {
+            LOG.atWarn()
+                    .addKeyValue("url", last.offer.url())
+                    .addKeyValue("reason", reason)
+                    .log("tcp.failed");
+        }
+        report = text;
+        isBroken = last.isOpen;
+        failures++;
+        int rounds = failures / offers;
+        dialAt = failures % offers != 0
+                ? now
+                : now + Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(rounds - 1, Short.SIZE));
+    }
+
+    private void rest(long now) {
+        dialAt = now + GRACE_MILLIS;
+        failures = 0;
+        isBroken = false;
+        report = "";
+    }
+
+    private static boolean hasUdp(NodeId member, Snapshot snapshot, DataPath path) {
+        return session(member, snapshot, path)
+                .filter(endpoint -> !TcpEndpoints.isOverTcp(endpoint))
+                .isPresent();
+    }
+
+    /** WireGuard keeps a session for minutes after its path has failed, so the probes must agree with it. */
+    private static Optional<Endpoint> session(NodeId member, Snapshot snapshot, DataPath path) {
+        return snapshot.view()
+                .member(member)
+                .filter(known -> known.status().isUndoubted()
+                        && !snapshot.reach().silent().contains(member))
+                .map(known -> path.sessions().get(member));
+    }
+
+    void close() {
+        if (attempt != null) {
+            attempt.link.close();
+            attempt = null;
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package dev.weft.agent.tcp;
+
+import java.util.Optional;
+
+/** One attempt to connect to a member that offers TCP, and the connection that results. No method blocks. */
+interface Link {
+    /** Empty until both ends have proved their keys. */
+    Optional<TcpEndpoints> endpoints();
+
+    /** Why it has ended; empty while it has not. */
+    Optional<String> failure();
+
+    void close();
+}

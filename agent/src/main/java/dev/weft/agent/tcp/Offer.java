@@ -1,0 +1,41 @@
+package dev.weft.agent.tcp;
+
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.invite.TcpUrl;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A member that accepts WebSockets, and where. */
+record Offer(NodeId member, TcpUrl url) {
+    /**
+     * The offers in the ledger and in the tokens that this machine was given. All members try them in the same order,
+     * because two that are both connected over TCP reach each other only through the same relay.
+     */
+    static List<Offer> all(Snapshot snapshot, List<Contact> contacts) {
+        if (snapshot.standing() == Snapshot.Standing.LEFT || snapshot.standing() == Snapshot.Standing.REVOKED) {
+            return List.of();
+        }
+        Stream<Offer> announced = snapshot.view().members().stream()
+                .filter(Offer::counts)
+                .flatMap(member -> TcpUrl.in(member.services()).map(url -> new Offer(member.id(), url)).stream());
+        Stream<Offer> invited = contacts.stream()
+                .flatMap(contact -> Stream.ofNullable(contact.url()).map(url -> new Offer(contact.node(), url)))
+                .filter(offer ->
+                        snapshot.view().member(offer.member).map(Offer::counts).orElse(true));
+        return Stream.concat(announced, invited)
+                .filter(offer -> !offer.member.equals(snapshot.self()))
+                .distinct()
+                .sorted(Comparator.comparing(Offer::member))
+                .toList();
+    }
+
+    /** Whether it has neither left nor been revoked. Without UDP, a machine and its members seem dead to each other. */
+    static boolean counts(Member member) {
+        return member.status().isPresent() || member.status() == MemberStatus.DEAD;
+    }
+}

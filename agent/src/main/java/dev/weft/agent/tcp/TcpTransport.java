@@ -1,0 +1,212 @@
+package dev.weft.agent.tcp;
+
+import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.config.TcpSettings;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
+import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.Entropy;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.identity.SelfSignedTls;
+import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.nodeplane.NodePlane;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An agent's use of TCP: the listener, if the settings ask for it, and its own connection, while it needs one. In a
+ * network where nobody offers TCP, it has no timer, thread or socket.
+ */
+public final class TcpTransport implements AutoCloseable {
+    private static final long LOOK_MILLIS = 1_000;
+    private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
+
+    private final NodePlane plane;
+    private final Supplier<Snapshot> snapshot;
+    private final AgentConfig config;
+    private final Clock clock;
+    private volatile DataPath path = DataPath.NONE;
+    private volatile List<Finding> findings = List.of();
+    private List<Contact> contacts = List.of();
+    private @Nullable Running running;
+    private boolean isClosed;
+
+    /**
+     * Starts nothing yet.
+     *
+     * @param snapshot that of the control plane that leads
+     */
+    public TcpTransport(NodePlane plane, Supplier<Snapshot> snapshot, AgentConfig config, Clock clock) {
+        this.snapshot = snapshot;
+        this.plane = plane;
+        this.config = config;
+        this.clock = clock;
+    }
+
+    /** Takes the data plane's current paths. */
+    public void see(DataPath now) {
+        path = now;
+    }
+
+    /**
+     * Starts once there is something to do; call it every few seconds.
+     *
+     * @param fromTokens the contacts of the tokens that this machine was given
+     * @param worker runs the timer and the listener
+     * @param listener is called when {@link #endpoints} has changed
+     */
+    public synchronized void follow(List<Contact> fromTokens, ScheduledExecutorService worker, Runnable listener) {
+        contacts = fromTokens;
+        if (running == null
+                && !isClosed
+                && (config.tcp() != null || !Offer.all(snapshot.get(), contacts).isEmpty())) {
+            running = new Running(worker, listener);
+            var unused = worker.scheduleWithFixedDelay(running::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** The ends of the connection that this machine has made; empty if there is none. */
+    public synchronized Optional<TcpEndpoints> endpoints() {
+        return running == null ? Optional.empty() : running.fallback.endpoints();
+    }
+
+    /** What the user should know of the listener and the connection. */
+    public List<Finding> findings() {
+        return findings;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (running != null) {
+            running.fallback.close();
+            if (running.server != null) {
+                running.server.close();
+            }
+        }
+    }
+
+    private static Stream<Finding> found(Code code, String text) {
+        return text.isEmpty() ? Stream.empty() : Stream.of(code.found(text));
+    }
+
+    private final class Running {
+        private final ScheduledExecutorService worker;
+        private final Runnable listener;
+        private final Fallback fallback = new Fallback(this::dial, clock.monotonicMillis());
+        private final Bridge.Ports ports = new Bridge.Ports(config.listenPort(), config.controlPort());
+        private final Handshake handshake = new Handshake(
+                new BouncyCastleCrypto(), plane.snapshot().view().network(), plane.keys(), Entropy.secure());
+        private @Nullable SSLSocketFactory tls;
+        private @Nullable TcpListener server;
+        private String serverTrouble = "";
+
+        private Running(ScheduledExecutorService worker, Runnable listener) {
+            this.worker = worker;
+            this.listener = listener;
+        }
+
+        private void look() {
+            try {
+                if (lookForChange()) {
+                    listener.run();
+                }
+            } catch (RuntimeException e) {
+                // The timer would end without a word.
+                LOG.error("tcp.failed", e);
+            }
+        }
+
+        private boolean lookForChange() {
+            synchronized (TcpTransport.this) {
+                if (isClosed) {
+                    return false;
+                }
+                TcpSettings offered = config.tcp();
+                if (offered != null) {
+                    serve(offered);
+                }
+                Optional<TcpEndpoints> before = fallback.endpoints();
+                Snapshot now = snapshot.get();
+                fallback.look(Offer.all(now, contacts), now, path, clock.monotonicMillis());
+                Code ofLink = fallback.endpoints().isPresent() ? Code.OVER_TCP : Code.TCP_FAILED;
+                findings = Stream.concat(found(Code.TCP_NOT_ACCEPTING, serverTrouble), found(ofLink, fallback.report()))
+                        .toList();
+                return !fallback.endpoints().equals(before);
+            }
+        }
+
+        /** A port that cannot be had does not stop the agent, which the members with UDP still need. */
+        private void serve(TcpSettings offered) {
+            String trouble;
+            try {
+                if (tls == null) {
+                    tls = SelfSignedTls.context(SelfSignedTls.newKeys(), "localhost")
+                            .getSocketFactory();
+                }
+                if (server == null) {
+                    server = new TcpListener(offered.listenAddress(), tls, handshake, ports, this::isMember, clock);
+                    LOG.atInfo()
+                            .addKeyValue("port", server.port())
+                            .addKeyValue("url", offered.url())
+                            .log("tcp.listening");
+                }
+                server.tend();
+                trouble = server.isFull()
+                        ? TcpListener.MAX_MEMBERS + " members are connected over TCP, and no more are accepted"
+                        : "";
+            } catch (IOException e) {
+                String reason = TcpLink.reason(e);
+                trouble = "members without UDP cannot connect: cannot listen on TCP port "
+                        + offered.listenAddress().getPort() + " (" + reason + ")";
+            }
+            if (!trouble.isEmpty() && !trouble.equals(serverTrouble)) {
+                LOG.atWarn().addKeyValue("reason", trouble).log("tcp.not-accepting");
+            }
+            serverTrouble = trouble;
+        }
+
+        private boolean isMember(NodeId node) {
+            return snapshot.get().view().member(node).filter(Offer::counts).isPresent();
+        }
+
+        private Link dial(Offer offer) {
+            Optional<PublicKey32> invited = contacts.stream()
+                    .filter(contact -> contact.node().equals(offer.member()))
+                    .map(Contact::controlKey)
+                    .findFirst();
+            CompletableFuture<PublicKey32> key = plane.read(
+                            ledger -> ledger.record(offer.member()).map(NodeRecord::controlKey))
+                    .thenApply(known -> known.or(() -> invited).orElseThrow());
+            return TcpLink.open(
+                    new TcpLink.Setup(handshake, ports, System.getenv(), TcpLink::isElsewhere, this::lookSoon),
+                    offer.member(),
+                    offer.url(),
+                    key);
+        }
+
+        private void lookSoon() {
+            try {
+                worker.execute(this::look);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the agent ends");
+            }
+        }
+    }
+}
