@@ -43,6 +43,7 @@
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
     <dnsjava.version>3.7.1</dnsjava.version>
+    <zxing.version>3.5.4</zxing.version>
     <jna.version>5.19.1</jna.version>
     <sqlite.version>3.54.1.0</sqlite.version>
   </properties>
@@ -109,6 +110,11 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.google.zxing</groupId>
+        <artifactId>core</artifactId>
+        <version>${zxing.version}</version>
       </dependency>
       <dependency>
         <groupId>io.javalin</groupId>

@@ -38,6 +38,11 @@
       <artifactId>jna</artifactId>
     </dependency>
     <dependency>
+      <!-- The QR code of a guest. -->
+      <groupId>com.google.zxing</groupId>
+      <artifactId>core</artifactId>
+    </dependency>
+    <dependency>
       <!-- Cheap cryptography for tests. -->
       <groupId>dev.weft</groupId>
       <artifactId>weft-controlplane</artifactId>

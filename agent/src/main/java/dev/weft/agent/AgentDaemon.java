@@ -6,7 +6,6 @@ import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.LoopWatch;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
-import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.json.ExplanationJson;
@@ -20,6 +19,8 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.portmap.PortMapKeeper;
 import dev.weft.agent.portmap.PortMapping;
+import dev.weft.agent.routing.GuestControl;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
@@ -125,6 +126,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     private final DelayedTask routesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::lookAtRoutes);
     private final DelayedTask announceNow = new DelayedTask(worker, 0, this::announceIfChanged);
+    private final DelayedTask gatewayNow = new DelayedTask(worker, 0, this::announceGateway);
     private final DelayedTask namesSoon = new DelayedTask(worker, NAMES_SETTLE_MILLIS, this::updateNames);
     private boolean closed;
 
@@ -163,7 +165,11 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             lookAtAddressesSoon();
             routesSoon.ask();
         });
-        parts.dataplane().onAttributesChange(announceNow::ask);
+        parts.dataplane().onAttributesChange(() -> {
+            announceNow.ask();
+            namesSoon.ask();
+            gatewayNow.ask();
+        });
         parts.dataplane().onPaths(path -> {
             unreached = path.unreached();
             parts.hints().see(path);
@@ -268,6 +274,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private void lookAround() {
         parts.facts().runsTwice(cloneWatch.look(controlPlane().status().counters()));
         announceIfChanged();
+        announceGateway();
         // Another program may have changed the hosts file.
         namesSoon.ask();
     }
@@ -314,6 +321,19 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     @Override
     public RulesControl rules() {
         return parts.dataplane().rules(controlPlane());
+    }
+
+    @Override
+    public RoutingMachine routing() {
+        return parts.dataplane().routing();
+    }
+
+    private void announceGateway() {
+        try {
+            new GuestControl(controlPlane(), routing()).announceGateway();
+        } catch (RuntimeException e) {
+            LOG.debug("cannot announce the port for guests yet", e);
+        }
     }
 
     @Override
@@ -430,11 +450,6 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     @Override
     public Optional<Path> recoveryPhraseFile() {
         return Optional.of(parts.recoveryPhraseFile()).filter(Files::exists);
-    }
-
-    @Override
-    public NameDuties nameDuties() {
-        return parts.dataplane().nameDuties();
     }
 
     private void updateNames() {

@@ -5,6 +5,7 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.Views;
 import dev.weft.agent.portmap.NatKind;
+import dev.weft.agent.routing.RoutingFindings;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
@@ -54,6 +55,7 @@ final class AgentFindings {
         diagnosis.hostsFile(parts.names().trouble());
         diagnosis.add(parts.names().findings());
         diagnosis.add(Code.RULES_INEFFECTIVE, dataplane.rulesWarnings(controlPlane));
+        diagnosis.add(RoutingFindings.of(controlPlane.snapshot(), dataplane.routing(), tunnels));
         diagnosis.add(Code.PLANE_STALE, parts.planes().state().trouble());
     }
 }

@@ -20,6 +20,7 @@ import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.plane.PlaneKeeper;
+import dev.weft.agent.reconcile.ExitChoice;
 import dev.weft.agent.reconcile.SettingsRules;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.agent.tcp.TcpTransport;
@@ -77,7 +78,9 @@ public final class AgentLauncher {
             dataplane = new ReconcilerDataplane(
                     interfaceConfig(plane, paths, config),
                     new SettingsRules(config.rules(), paths.stateFolder().resolve(SettingsRules.FILE)),
-                    config.controlPort());
+                    config.controlPort(),
+                    config.guestPort(),
+                    new ExitChoice(paths.stateFolder()));
             daemon = AgentDaemon.start(
                     parts(plane, dataplane, paths, config, hook, version),
                     version,
@@ -146,7 +149,9 @@ public final class AgentLauncher {
             ReconcilerDataplane dataplane = new ReconcilerDataplane(
                     interfaceConfig(plane, paths, config),
                     new SettingsRules(config.rules(), null),
-                    config.controlPort());
+                    config.controlPort(),
+                    config.guestPort(),
+                    new ExitChoice(paths.stateFolder()));
             dataplane.view(plane.snapshot());
             names(paths, config, plane).remove(plane.snapshot());
             dataplane.tearDown();

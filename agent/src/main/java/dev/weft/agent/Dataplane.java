@@ -1,10 +1,10 @@
 package dev.weft.agent;
 
-import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.metrics.MetricsText;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.DataPath;
@@ -63,6 +63,8 @@ interface Dataplane extends AutoCloseable {
     /** The access rules and how this machine enforces them. */
     RulesControl rules(ControlPlane controlPlane);
 
+    RoutingMachine routing();
+
     /** Warnings for the user about access rules that are not enforced. */
     default List<String> rulesWarnings(ControlPlane controlPlane) {
         return List.of();
@@ -73,17 +75,14 @@ interface Dataplane extends AutoCloseable {
         return "";
     }
 
-    /** Sets the listener for changes to the {@link #attributes}. It must not block. */
+    /**
+     * Sets the listener for changes to the {@link #attributes} and to the state of {@link #routing}. It must not block.
+     */
     default void onAttributesChange(Runnable listener) {}
 
     /** The data plane attributes that this machine announces. */
     default Map<String, String> attributes() {
         return Map.of();
-    }
-
-    /** What guests and exits mean for the names on this machine. */
-    default NameDuties nameDuties() {
-        return NameDuties.NONE;
     }
 
     /** The state of each tunnel, by the peer's key. */

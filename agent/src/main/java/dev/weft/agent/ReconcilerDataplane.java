@@ -13,11 +13,15 @@ import dev.weft.agent.os.SpawnWatch;
 import dev.weft.agent.os.TimedRunner;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.reconcile.AccessControl;
+import dev.weft.agent.reconcile.ExitChoice;
 import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.reconcile.RoutingReconciler;
 import dev.weft.agent.reconcile.SettingsRules;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
+import dev.weft.agent.routing.ReconciledRouting;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.agent.rules.SignedRulesControl;
 import dev.weft.controlplane.ControlPlane;
@@ -47,15 +51,18 @@ final class ReconcilerDataplane implements Dataplane {
     private final Machine machine = Machine.local(commands);
     private final String interfaceName;
     private final Reconciler reconciler;
+    private final RoutingMachine routing;
     private volatile Collection<InetAddress> reached = List.of();
     private volatile List<Member> members = List.of();
     private final Histogram passes = new Histogram(0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5);
 
     /** @param own the inbound access that this machine's settings allow */
-    ReconcilerDataplane(InterfaceConfig config, SettingsRules own, int controlPort) {
+    ReconcilerDataplane(InterfaceConfig config, SettingsRules own, int controlPort, int guestPort, ExitChoice exit) {
         this.interfaceName = config.name();
         this.reconciler = new Reconciler(config, machine);
         reconciler.access().use(own, controlPort);
+        reconciler.routing().use(new RoutingReconciler.Settings(controlPort, guestPort, exit::get));
+        this.routing = new ReconciledRouting(reconciler, machine, exit, Clock.system());
         reconciler.onPass(millis -> passes.add(millis / 1e3));
     }
 
@@ -122,12 +129,17 @@ final class ReconcilerDataplane implements Dataplane {
 
     @Override
     public RulesControl rules(ControlPlane controlPlane) {
-        return new SignedRulesControl(controlPlane, reconciler.access());
+        return new SignedRulesControl(controlPlane, reconciler.access(), reconciler.routing()::carriers);
     }
 
     @Override
     public List<String> rulesWarnings(ControlPlane controlPlane) {
-        return new SignedRulesControl(controlPlane, reconciler.access()).warnings();
+        return new SignedRulesControl(controlPlane, reconciler.access(), reconciler.routing()::carriers).warnings();
+    }
+
+    @Override
+    public RoutingMachine routing() {
+        return routing;
     }
 
     @Override

@@ -2,7 +2,9 @@ package dev.weft.agent;
 
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
+import dev.weft.agent.testing.FakeRouting;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot;
@@ -78,5 +80,10 @@ class FakeDataplane implements Dataplane {
     @Override
     public void close() {
         calls.add("close");
+    }
+
+    @Override
+    public RoutingMachine routing() {
+        return new FakeRouting();
     }
 }

@@ -1,11 +1,13 @@
 package dev.weft.agent.cli;
 
 import dev.weft.agent.cli.command.PageCommand;
+import dev.weft.agent.cli.routing.GuestCommand;
 import dev.weft.agent.cli.text.NaturalOrder;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.NamedNodeJson;
@@ -48,6 +50,11 @@ final class MembersCommand extends PageCommand<MembersJson> {
     @Override
     protected void show(MembersJson answer, Screen screen) {
         print(answer.members(), true, screen);
+        List<GuestJson> guests = answer.guests();
+        if (guests != null) {
+            screen.out().println();
+            GuestCommand.print(guests, screen);
+        }
     }
 
     /** Prints one line per member; tunnel state is known only for the present. */

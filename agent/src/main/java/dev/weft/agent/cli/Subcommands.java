@@ -12,6 +12,9 @@ import dev.weft.agent.cli.membership.RoleCommand;
 import dev.weft.agent.cli.membership.WhoamiCommand;
 import dev.weft.agent.cli.plane.CoordinatorCommand;
 import dev.weft.agent.cli.plane.PlaneCommand;
+import dev.weft.agent.cli.routing.ExitCommand;
+import dev.weft.agent.cli.routing.GuestCommand;
+import dev.weft.agent.cli.routing.RouteCommand;
 import dev.weft.agent.cli.rules.RulesCommand;
 import dev.weft.agent.lab.command.LabCommand;
 import java.util.List;
@@ -29,6 +32,7 @@ record Subcommands(List<Subcommand> list) {
         EVERYDAY("Everyday"),
         MEMBERSHIP("Add and remove machines"),
         ACCESS("Access and keys"),
+        BEYOND("Beyond the members"),
         MACHINE("Run this machine"),
         HISTORY("Inspect and experiment"),
         PLANES("Control planes"),
@@ -60,6 +64,9 @@ record Subcommands(List<Subcommand> list) {
             new Subcommand(Task.ACCESS, "recover", RecoverCommand.class),
             new Subcommand(Task.ACCESS, "rules", RulesCommand.class),
             new Subcommand(Task.ACCESS, "rotate-key", RotateKeyCommand.class),
+            new Subcommand(Task.BEYOND, "route", RouteCommand.class),
+            new Subcommand(Task.BEYOND, "exit", ExitCommand.class),
+            new Subcommand(Task.BEYOND, "guest", GuestCommand.class),
             new Subcommand(Task.MACHINE, "up", UpCommand.class),
             new Subcommand(Task.MACHINE, "down", DownCommand.class),
             new Subcommand(Task.MACHINE, "agent", AgentCommand.class),

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param interfaceName the WireGuard interface
  * @param listenPort UDP port of WireGuard
  * @param controlPort UDP port of the control plane
+ * @param guestPort UDP port of the interface for guests
  * @param mtu 0: let the agent choose
  * @param keepaliveSeconds 0: never; {@link #KEEPALIVE_WHERE_NEEDED}
  * @param publicEndpoint where both ports are reached from outside a NAT; null if not set
@@ -40,6 +41,7 @@ public record AgentConfig(
         String interfaceName,
         int listenPort,
         int controlPort,
+        int guestPort,
         int mtu,
         int keepaliveSeconds,
         @Nullable PublicEndpoint publicEndpoint,
@@ -62,6 +64,9 @@ public record AgentConfig(
     public static final String DEFAULT_INTERFACE = "wg0";
     public static final int DEFAULT_LISTEN_PORT = 51820;
     public static final int DEFAULT_CONTROL_PORT = 51821;
+    /** How far above its port for members a gateway receives guests, unless the settings say otherwise. */
+    static final int GUEST_PORT_OFFSET = 5;
+
     /** Every 25 s, and only where a NAT mapping would otherwise expire. */
     public static final int KEEPALIVE_WHERE_NEEDED = -1;
 

@@ -90,6 +90,11 @@ public final class AgentConfigReader {
                 isInterface ? interfaceName : toml.wrong(ConfigKey.INTERFACE, AgentConfig.DEFAULT_INTERFACE),
                 listenPort,
                 controlPort,
+                toml.number(
+                        ConfigKey.GUEST_PORT,
+                        Math.min(MAX_PORT, listenPort + AgentConfig.GUEST_PORT_OFFSET),
+                        1,
+                        MAX_PORT),
                 toml.numberOrZero(ConfigKey.MTU, 0, MIN_MTU, MAX_MTU),
                 toml.numberOrZero(
                         ConfigKey.KEEPALIVE_SECONDS, AgentConfig.KEEPALIVE_WHERE_NEEDED, 1, MAX_KEEPALIVE_SECONDS),

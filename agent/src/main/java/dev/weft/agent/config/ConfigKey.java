@@ -9,6 +9,9 @@ public enum ConfigKey {
     INTERFACE("interface", "the WireGuard interface that the agent makes: 1 to 15 characters"),
     LISTEN_PORT("listenPort", "UDP port of WireGuard: 1 to 65535"),
     CONTROL_PORT("controlPort", "UDP port on which the agents talk to each other: 1 to 65535"),
+    GUEST_PORT(
+            "guestPort",
+            "UDP port on which guests connect, if this machine is a gateway: 1 to 65535 (default: listenPort + 5)"),
     MTU("mtu", "largest packet inside the mesh in bytes: 1280 to 9000, or 0 to let the agent choose"),
     KEEPALIVE_SECONDS(
             "keepaliveSeconds",

@@ -10,6 +10,7 @@ import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.RouteOverlap;
+import dev.weft.agent.reconcile.plan.Topology;
 import dev.weft.controlplane.feed.DiskReserve;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NetworkId;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks this machine from an agent's point of view, and reports what is fine, what is not, and what to do. */
@@ -99,7 +101,16 @@ public final class Doctor {
     }
 
     private void beside(List<KnownMember> others) {
-        checks.add(new Firewall(runner, List.of(config.listenPort(), config.controlPort())).look());
+        Firewall firewall = new Firewall(runner, List.of(config.listenPort(), config.controlPort()));
+        checks.add(firewall.look());
+        List<String> forwarding = Stream.of(config.interfaceName(), Topology.guestInterface(config.interfaceName()))
+                .filter(name -> machine.link(name)
+                        .filter(link -> link.forwards() && !link.rules().isEmpty())
+                        .isPresent())
+                .toList();
+        if (!forwarding.isEmpty()) {
+            checks.add(firewall.forwarding(forwarding));
+        }
         checks.add(new ClockCheck(runner, now).look(others));
         checks.add(disk());
     }

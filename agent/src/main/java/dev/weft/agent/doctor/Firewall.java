@@ -46,6 +46,13 @@ final class Firewall {
                 : Check.fine(TOPIC, "does not drop incoming packets by default");
     }
 
+    /** See {@link ForwardFilter#look}. */
+    Check forwarding(List<String> interfaces) {
+        return answer("nft", "list", "tables").isEmpty()
+                ? Check.found("forwarding", Code.NOT_PERMITTED, "unknown: checking needs root, and nft")
+                : ForwardFilter.look(interfaces, command -> ask(command.toArray(String[]::new)));
+    }
+
     private Check ofFirewalld() {
         boolean open = ask("firewall-cmd", "--list-services").matches("(?s).*\\bweft\\b.*")
                 || ports.stream()

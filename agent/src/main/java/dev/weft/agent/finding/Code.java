@@ -229,6 +229,36 @@ public enum Code {
             "The firewall's rules could not be read.",
             "Run 'weft doctor' as root, with nft or iptables installed."),
 
+    ROUTING_FAILED(
+            Symptom.ROUTES,
+            Severity.WARNING,
+            "The agent cannot set up a route, an exit or the interface for guests. The members' own tunnels are unaffected.",
+            "Mend what the message names, such as a missing nft or a taken 'guestPort'. The agent tries again every 5 s."),
+    ROUTE_UNAPPROVED(
+            Symptom.ROUTES,
+            Severity.NOTE,
+            "A member offers a route or an exit, which has no effect until an owner approves it.",
+            "Approve it on an owner, or withdraw it with 'weft route remove' or 'weft exit remove'."),
+    FORWARDING_BLOCKED(
+            Symptom.ROUTES,
+            Severity.WARNING,
+            "This machine forwards for the members, but Docker, ufw, firewalld or another packet filter drops forwarded packets by default.",
+            "Let packets from and to Weft's interfaces pass, with the command in the message. Weft's own tables still limit where they go."),
+    IPV6_NOT_FORWARDED(
+            Symptom.ROUTES,
+            Severity.WARNING,
+            "This machine routes an IPv6 range, but its kernel forwards no IPv6. The agent leaves that setting alone, because it affects every interface.",
+            "Set net.ipv6.conf.all.forwarding=1. If the machine gets its own address from router advertisements, also set accept_ra=2 for that interface."),
+    EXIT_IN_USE(
+            Symptom.ROUTES,
+            Severity.NOTE,
+            "This machine sends all traffic for the internet through another member.",
+            "None is needed. 'weft exit off' ends it."),
+    EXIT_UNUSABLE(
+            Symptom.ROUTES,
+            Severity.WARNING,
+            "The chosen exit does not answer, or is no longer one. Traffic is blocked rather than sent past it.",
+            "Choose another with 'weft exit use', or return to this machine's own connection with 'weft exit off'."),
     NAME_SHARED(
             Symptom.NAMES,
             Severity.WARNING,

@@ -18,6 +18,7 @@ public final class AgentPage {
             "place.js",
             "reach.js",
             "rules.js",
+            "guests.js",
             "style.css",
             "verdict.js",
             "words.js");

@@ -49,8 +49,7 @@ final class Routes {
         routes.before(context -> context.header("Vary", "Accept-Encoding"));
         routes.before(AccessCheck::check);
         Answers.read(routes, "/v1/status", context -> Answers.json(context, Views.status(agent, snapshot())));
-        Answers.read(
-                routes, "/v1/members", context -> Answers.json(context, Views.members(snapshot(), agent.tunnels())));
+        Answers.read(routes, "/v1/members", context -> Answers.json(context, Views.members(agent)));
         Answers.read(routes, "/v1/members/{idOrName}", this::member);
         Answers.read(
                 routes,
@@ -62,6 +61,7 @@ final class Routes {
         Answers.read(routes, "/v1/plan", context -> Answers.json(context, agent.plan()));
         new PlaneRoutes(agent).register(routes);
         new RulesRoutes(agent).register(routes);
+        new RoutingRoutes(agent).register(routes);
         events.register(routes);
         new ServiceRoutes(agent).register(routes);
         new NameRoutes(agent).register(routes);

@@ -37,7 +37,7 @@ final class TextRoutes {
     }
 
     private void members(Context context) throws IOException {
-        MembersJson members = Views.members(snapshot(), agent.tunnels());
+        MembersJson members = Views.members(agent);
         write(context, isJson(context) ? json(members) : agent.text().of(members, width(context), hasColour(context)));
     }
 

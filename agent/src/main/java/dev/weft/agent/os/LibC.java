@@ -58,6 +58,8 @@ public final class LibC {
 
     static native int ioctl(int descriptor, NativeLong request, byte[] argument);
 
+    public static native int geteuid();
+
     public static native int close(int descriptor);
 
     static native int fcntl(int descriptor, int command, int argument);

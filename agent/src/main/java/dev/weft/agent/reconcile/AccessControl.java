@@ -6,13 +6,14 @@ import dev.weft.agent.os.machine.FilterTable;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.reconcile.plan.AccessTable;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
+import dev.weft.agent.reconcile.plan.Topology;
 import dev.weft.agent.reconcile.plan.UntrackedSockets;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.identity.Ipv6Range;
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.OwnRules;
 import dev.weft.controlplane.rules.Rulebook;
@@ -72,7 +73,11 @@ public final class AccessControl {
 
     /** Everything that a table depends on. */
     private record Inputs(
-            View view, List<AuthorRules> ruleSets, List<SignedRules> trials, AccessTable.OwnPorts ports) {}
+            View view,
+            List<AuthorRules> ruleSets,
+            List<SignedRules> trials,
+            Topology topology,
+            AccessTable.OwnPorts ports) {}
 
     AccessControl(Machine machine, InterfaceConfig config, SteadyTime clock) {
         this.machine = machine;
@@ -118,13 +123,7 @@ public final class AccessControl {
 
     /** TCP connections with members. */
     public List<Connection> connections(View now) {
-        return machine.connections(rangesOf(now));
-    }
-
-    private static List<IpPrefix> rangesOf(View view) {
-        return List.of(
-                IpPrefix.parse(view.ipv4Range().toString()),
-                new IpPrefix(view.ipv6Range().first(), Ipv6Range.PREFIX_LENGTH));
+        return machine.connections(Ranges.mesh(now));
     }
 
     public State state() {
@@ -142,7 +141,7 @@ public final class AccessControl {
     }
 
     /** The desired nftables table. */
-    synchronized AccessTable wanted(Snapshot snapshot) {
+    synchronized AccessTable wanted(Snapshot snapshot, Topology topology) {
         View view = snapshot.view();
         Rulebook rulebook = rulebook(snapshot);
         AuthorRules own = settings.resolve(snapshot).rules();
@@ -150,18 +149,18 @@ public final class AccessControl {
                 inForce.trialEnds(view, rulebook.above(snapshot.self()), wallMillis(), clock.monotonicMillis()).stream()
                         .map(end -> new TrialEnd(end.trial(), end.afterwards().with(own)))
                         .toList();
-        // A firewall that admits only replies needs to track the tunnel's outgoing packets.
-        int untracked = !view.rules().isEmpty() && table.isAlone() ? listenPort : 0;
+
         Inputs inputs = new Inputs(
                 view,
                 rulebook.ruleSets(),
                 trialEnds.stream().map(TrialEnd::trial).toList(),
-                new AccessTable.OwnPorts(controlPort, listenPort, untracked));
+                topology,
+                new AccessTable.OwnPorts(controlPort, listenPort));
         if (!inputs.equals(builtFrom)) {
             // Cached: needed on every check of the interface, and slow to build with many rules.
-            built = AccessTable.of(rulebook.into(snapshot.self()), trialEnds, view, interfaceName, inputs.ports());
+            built = AccessTable.of(rulebook, trialEnds, view, topology, interfaceName, inputs.ports());
             builtFrom = inputs;
-            mesh = rangesOf(view);
+            mesh = Ranges.mesh(view);
         }
         cannotFilter = false;
         if (built.equals(AccessTable.NONE)) {

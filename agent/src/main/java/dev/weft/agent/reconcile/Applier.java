@@ -27,8 +27,11 @@ final class Applier {
     private final Machine machine;
     private final InterfaceConfig config;
     private final AccessControl access;
+    private final String portSetting;
 
-    Applier(Machine machine, InterfaceConfig config, AccessControl access) {
+    /** @param portSetting the setting to name if the port is taken */
+    Applier(Machine machine, InterfaceConfig config, AccessControl access, String portSetting) {
+        this.portSetting = portSetting;
         this.machine = machine;
         this.access = access;
         this.config = config;
@@ -48,7 +51,7 @@ final class Applier {
         try {
             carryOut(plan);
         } catch (CommandException e) {
-            throw machine.explain(e, config.name(), config.listenPort());
+            throw machine.explain(e, config.name(), config.listenPort(), portSetting);
         }
     }
 
@@ -173,6 +176,10 @@ final class Applier {
             }
             case REMOVE_PEER -> set.removePeer(((Step.RemovePeer) step).key());
             case CREATE_INTERFACE,
+                    REMOVE_INTERFACE,
+                    SET_TABLE,
+                    ADD_TABLE_ROUTE,
+                    REMOVE_TABLE_ROUTE,
                     SET_ACCESS,
                     SET_MTU,
                     ADD_ADDRESS,
@@ -200,6 +207,10 @@ final class Applier {
             case LINK_UP -> List.of("link set" + device + " up");
             case ADD_ROUTE -> List.of(routeCommand(((Step.AddRoute) step).address(), device));
             case CREATE_INTERFACE,
+                    REMOVE_INTERFACE,
+                    SET_TABLE,
+                    ADD_TABLE_ROUTE,
+                    REMOVE_TABLE_ROUTE,
                     SET_ACCESS,
                     SET_KEY_AND_PORT,
                     ADD_RULE,

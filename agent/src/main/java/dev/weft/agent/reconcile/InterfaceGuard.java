@@ -13,6 +13,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.routing.Ranges;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,9 +44,7 @@ final class InterfaceGuard {
                     + " name in weft.toml");
         }
         if (!rangesChecked) {
-            IpPrefix ipv4 = IpPrefix.parse(view.ipv4Range().toString());
-            IpPrefix ipv6 = new IpPrefix(view.ipv6Range().first(), Ipv6Range.PREFIX_LENGTH);
-            List<IpPrefix> ranges = List.of(ipv4, ipv6);
+            List<IpPrefix> ranges = Ranges.mesh(view);
             List<Route> routes = machine.routes();
             boolean isRenamed = new FormerInterface(machine, config.name()).remove(routes, ranges, ownKey);
             RouteOverlap.check(ranges, isRenamed ? machine.routes() : routes, config.name());

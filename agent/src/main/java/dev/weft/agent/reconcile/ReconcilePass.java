@@ -10,7 +10,9 @@ import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.agent.reconcile.plan.Paths;
 import dev.weft.agent.reconcile.plan.Plan;
 import dev.weft.agent.reconcile.plan.Planner;
+import dev.weft.agent.reconcile.plan.RoutingBuilder;
 import dev.weft.agent.reconcile.plan.Step;
+import dev.weft.agent.reconcile.plan.Topology;
 import dev.weft.agent.reconcile.tunnel.AgentlessTunnels;
 import dev.weft.agent.reconcile.tunnel.EndpointTries;
 import dev.weft.agent.reconcile.tunnel.HandshakeWatch;
@@ -18,6 +20,7 @@ import dev.weft.agent.reconcile.tunnel.NestedTunnels;
 import dev.weft.agent.reconcile.tunnel.OverdueSessions;
 import dev.weft.agent.reconcile.tunnel.PathReports;
 import dev.weft.agent.reconcile.tunnel.QuietWatch;
+import dev.weft.agent.reconcile.tunnel.RouterChoice;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.agent.tcp.TcpTunnels;
 import dev.weft.agent.wireguard.PeerState;
@@ -26,8 +29,13 @@ import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -65,6 +73,10 @@ public final class ReconcilePass {
     private final NarrowRoutes narrow;
     private final DirectTries directTries;
     private final RelayTable relayTable;
+    private final RoutingReconciler routing;
+    /** What was last derived for {@link #routing}, along with a desired state. */
+    private @Nullable RoutingBuilder routed;
+
     private RelayPorts ports = RelayPorts.NONE;
     private @Nullable View portsFrom;
     private final PathReports reports = new PathReports();
@@ -89,7 +101,7 @@ public final class ReconcilePass {
         access = new AccessControl(machine, config, clock);
         reader = new ActualReader(machine, config.name(), clock);
         guard = new InterfaceGuard(machine, config);
-        applier = new Applier(machine, config, access);
+        applier = new Applier(machine, config, access, "listenPort");
         enforcement = new Enforcement(machine, config.name());
         log = new ChangeLog(config.name());
         refused = new RefusedAddresses(machine, config.name());
@@ -97,6 +109,7 @@ public final class ReconcilePass {
         directTries = new DirectTries(machine, reader, applier, clock);
         relayTable = new RelayTable(machine, config.name(), clock);
         underlay = new Underlay(machine, config.name(), clock);
+        routing = new RoutingReconciler(machine, config, access, underlay, clock);
         watch = new HandshakeWatch(config.ownKey());
         starts = new SessionStarts(machine, watch, clock);
     }
@@ -124,6 +137,10 @@ public final class ReconcilePass {
 
     RelayTable relayTable() {
         return relayTable;
+    }
+
+    RoutingReconciler routing() {
+        return routing;
     }
 
     ActualReader reader() {
@@ -167,13 +184,17 @@ public final class ReconcilePass {
         }
         Desired desired = desired(snapshot);
         Actual actual = read();
-        return plan(desired, actual, snapshot.view(), dead(snapshot, actual));
+        List<Step> steps = new ArrayList<>(
+                plan(desired, actual, snapshot.view(), dead(snapshot, actual)).steps());
+        steps.addAll(routing.plan(Objects.requireNonNull(routed)));
+        return new Plan(steps);
     }
 
     /** Whether a new snapshot asks for anything that was not applied yet. */
     synchronized boolean isNews(Snapshot snapshot) {
         return !Desired.isUnknown(snapshot)
                 && (!desired(snapshot).equals(applied)
+                        || !Objects.equals(routed, routing.state().routing())
                         || !enforcement.isUpToDate(snapshot.view())
                         || !snapshot.reach().silent().isEmpty());
     }
@@ -205,7 +226,12 @@ public final class ReconcilePass {
         guard.check(snapshot, before);
         look(view, before.peers());
         log.silent(agentless.silent(), view);
+        routing.look(view, topology(snapshot), before.peers(), quiet);
         Desired desired = desired(snapshot);
+        RoutingBuilder beyond = Objects.requireNonNull(routed);
+        if (routing.closes(beyond)) {
+            routing.update(beyond);
+        }
         // While no table can be written, what it reads as follows from what is desired.
         Actual actual = before.withAccess(access.read());
         log.skipped(desired.skipped(), view);
@@ -231,6 +257,7 @@ public final class ReconcilePass {
                     ? back
                     : plan(desired, actual, view, anew);
             settled = converge(plan, desired, actual, view, added);
+            routing.update(beyond);
             refused.update(view, desired);
             narrow.update(view, snapshot.reach().packetLimits(), settled);
             if (config.relay()) {
@@ -269,10 +296,26 @@ public final class ReconcilePass {
         if (mayBeOpen(snapshot)) {
             enforcement.missed(reason);
         }
+        RoutingBuilder beyond = routed;
+        if (beyond != null && beyond.exit() != null) {
+            keepConfined(beyond);
+        }
         try {
             settled = reader.readLink();
         } catch (MachineException e) {
             settled = null;
+        }
+    }
+
+    /**
+     * A machine that uses an exit must not leak because its interface cannot be set up. It forwards nothing meanwhile.
+     */
+    private void keepConfined(RoutingBuilder beyond) {
+        try {
+            routing.update(new RoutingBuilder(
+                    beyond.topology().empty(), beyond.site(), beyond.own(), Map.of(), beyond.exit(), beyond.narrow()));
+        } catch (MachineException e) {
+            log.failed(e, 0);
         }
     }
 
@@ -365,7 +408,8 @@ public final class ReconcilePass {
 
     /** When the next pass is due without further events: at {@code pollMillis}, or immediately. */
     synchronized long nextPassMillis(long pollMillis) {
-        return isBack ? clock.monotonicMillis() : pollMillis;
+        long now = clock.monotonicMillis();
+        return isBack ? now : routing.hasStandby() ? Math.min(pollMillis, now + RouterChoice.LOOK_MILLIS) : pollMillis;
     }
 
     synchronized OptionalLong nextLookMillis() {
@@ -381,12 +425,7 @@ public final class ReconcilePass {
         if (agentless.silent().isEmpty() || applied == null || !interfaceExists()) {
             return;
         }
-        Desired all = Desired.of(
-                admitted(snapshot.view(), access.wanted(snapshot)),
-                snapshot.self(),
-                applied.config(),
-                Set.of(),
-                paths(snapshot));
+        Desired all = desired(snapshot, applied.config(), Set.of());
         Plan plan = plan(all, read(), snapshot.view(), Set.of());
         applier.apply(new Plan(plan.only(Step.ChangePeer.class)
                 .filter(step -> step.allowedIps().isPresent())
@@ -399,6 +438,12 @@ public final class ReconcilePass {
         if (!interfaceExists()) {
             access.remove();
             relayTable.remove();
+            routing.tearDown();
+            machine.rules(
+                    "del",
+                    machine.rules().stream()
+                            .filter(rule -> rule.lasts() && rule.input().equals(config.name()))
+                            .toList());
             return;
         }
         Actual actual = read();
@@ -409,6 +454,7 @@ public final class ReconcilePass {
         machine.deleteInterface(config.name());
         access.remove();
         relayTable.remove();
+        routing.tearDown();
         refused.clear();
         // Routing rules are not deleted with the interface.
         machine.rules("del", List.copyOf(actual.forwarding().rules()));
@@ -426,16 +472,47 @@ public final class ReconcilePass {
         if (config.relay() != relays) {
             config = config.withRelay(relays);
         }
-        boolean out = snapshot.standing() == Snapshot.Standing.REVOKED || snapshot.standing() == Snapshot.Standing.LEFT;
-        InterfaceConfig chosen =
-                config.mtu() == InterfaceConfig.MTU_OF_UNDERLAY ? config.withMtu(underlay.mtu()) : config;
-        if (out) {
-            return Desired.nothing(chosen);
+        return desired(
+                snapshot,
+                config.mtu() == InterfaceConfig.MTU_OF_UNDERLAY ? config.withMtu(underlay.mtu()) : config,
+                agentless.silent());
+    }
+
+    private Desired desired(Snapshot snapshot, InterfaceConfig chosen, Set<NodeId> silent) {
+        View view = snapshot.view();
+        Topology topology = topology(snapshot);
+        Desired members = Desired.nothing(chosen);
+        if (snapshot.standing() != Snapshot.Standing.REVOKED && snapshot.standing() != Snapshot.Standing.LEFT) {
+            AccessTable table = access.wanted(snapshot, topology);
+            members = lastDesired
+                    .of(admitted(view, table), snapshot.self(), chosen, silent, paths(snapshot))
+                    .withAccess(table);
         }
-        AccessTable table = access.wanted(snapshot);
-        return lastDesired
-                .of(admitted(snapshot.view(), table), snapshot.self(), chosen, agentless.silent(), paths(snapshot))
-                .withAccess(table);
+        boolean hasIpv6 = reader.carriesIpv6();
+        RoutingBuilder beyond = routing.wanted(
+                snapshot,
+                members.addresses().isEmpty() || access.cannotFilter() ? topology.empty() : topology,
+                members.addresses().stream()
+                        .filter(address -> hasIpv6 || address.isIpv4())
+                        .map(IpPrefix::address)
+                        .toList(),
+                hasIpv6);
+        routed = beyond;
+        Map<PublicKey32, Set<IpPrefix>> ranges = new HashMap<>();
+        SortedMap<PublicKey32, DesiredPeer> peers = members.peers();
+        // A member that claims another's key has no peer, and must not put its ranges on that one.
+        beyond.rangesByMember()
+                .forEach((id, carried) -> view.member(id)
+                        .filter(member -> peers.containsKey(member.wireguardKey())
+                                && peers.get(member.wireguardKey())
+                                        .allowedIps()
+                                        .contains(IpPrefix.host(member.meshIp6())))
+                        .ifPresent(member -> ranges.put(member.wireguardKey(), carried)));
+        return members.with(ranges, beyond.meshRules());
+    }
+
+    private Topology topology(Snapshot snapshot) {
+        return Topology.of(snapshot.view(), snapshot.self(), clock.systemSeconds());
     }
 
     /** Without a packet filter, WireGuard is the only gate, and it admits a member to every port or to none. */

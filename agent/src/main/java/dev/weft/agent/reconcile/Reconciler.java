@@ -65,7 +65,7 @@ public final class Reconciler implements AutoCloseable {
     private volatile Runnable underlayListener = () -> {};
     private volatile LongConsumer passListener = millis -> {};
     private volatile Runnable appliedListener = () -> {};
-    private @Nullable Applied reported;
+    private @Nullable List<Object> reported;
 
     public Reconciler(InterfaceConfig config, Machine machine) {
         this(config, machine, Clock.system(), DEFAULT_POLL_MILLIS);
@@ -126,7 +126,7 @@ public final class Reconciler implements AutoCloseable {
         passListener = listener;
     }
 
-    /** Sets the listener for changes of {@link #applied}; it must not block. */
+    /** Sets the listener for changes of {@link #applied} and of the state of {@link #routing}; it must not block. */
     public void onApplied(Runnable listener) {
         appliedListener = listener;
     }
@@ -198,6 +198,20 @@ public final class Reconciler implements AutoCloseable {
     /** The access rules that bind this machine, and their enforcement. */
     public AccessControl access() {
         return reconcilePass.access();
+    }
+
+    /** Routes, guests and the exit. */
+    public RoutingReconciler routing() {
+        return reconcilePass.routing();
+    }
+
+    /** Runs a pass on this thread, after a change that no snapshot shows. */
+    public void passNow() {
+        Snapshot snapshot = latest();
+        if (snapshot != null) {
+            reconcilePass.pass(snapshot);
+            appliedListener.run();
+        }
     }
 
     /** The history of peer changes. */
@@ -389,7 +403,7 @@ public final class Reconciler implements AutoCloseable {
             reconcilePass.log().failed(e, retryMillis(failures));
             reconcilePass.failed(snapshot, String.valueOf(e.getMessage()));
         }
-        Applied now = applied();
+        List<Object> now = List.of(applied(), routing().state());
         if (!now.equals(reported)) {
             reported = now;
             appliedListener.run();

@@ -79,12 +79,8 @@ final class RelayTable {
         try {
             if (built.isEmpty()) {
                 table.remove();
-            } else if (!table.isPossible()) {
-                throw new MachineException("nft is not installed: apt-get install nftables");
-            } else if (!built.equals(table.read())) {
-                table.write(built, "");
-                // Takes the listing that later reads compare with, before the access table can change the generation.
-                String unused = table.read();
+            } else {
+                table.keep(built);
             }
             trouble = "";
         } catch (MachineException e) {

@@ -4,12 +4,16 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.Link;
+import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.UnderlayRoutes;
+import dev.weft.agent.reconcile.plan.Topology;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +47,7 @@ final class Underlay {
 
     private long askedMillis = Long.MIN_VALUE / 2;
     private List<IpPrefix> onLink = List.of();
+    private List<Route> routes = List.of();
 
     Underlay(Machine machine, String interfaceName, Clock clock) {
         this.machine = machine;
@@ -91,6 +96,28 @@ final class Underlay {
         return onLink;
     }
 
+    /** The other interfaces through which hosts of a range are reached; for everything, those of the default routes. */
+    Set<String> devicesTo(IpPrefix range) {
+        lookIfChanged();
+        List<Route> others = routes.stream()
+                .filter(route -> !route.device().isEmpty()
+                        && !route.device().equals(interfaceName)
+                        && !route.device().equals(Topology.guestInterface(interfaceName)))
+                .toList();
+        int closest = others.stream()
+                .map(Route::destination)
+                .filter(wide -> wide.contains(range))
+                .mapToInt(IpPrefix::prefixLength)
+                .max()
+                .orElse(0);
+        return others.stream()
+                .filter(route -> route.destination().overlaps(range)
+                        && route.destination().prefixLength() >= closest)
+                .filter(route -> range.prefixLength() > 0 || route.destination().prefixLength() == 0)
+                .map(Route::device)
+                .collect(Collectors.toSet());
+    }
+
     private void lookIfChanged() {
         long now = clock.monotonicMillis();
         if (changed && now - lookedMillis >= LOOK_AT_MOST_EVERY_MILLIS) {
@@ -105,7 +132,8 @@ final class Underlay {
     private void look() {
         try {
             List<Link> links = machine.links();
-            mtu = UnderlayRoutes.mtu(links, machine.routes(), interfaceName);
+            routes = machine.routes();
+            mtu = UnderlayRoutes.mtu(links, routes, interfaceName);
             onLink = links.stream()
                     .filter(link ->
                             link.up() && !link.loopback() && !link.name().equals(interfaceName))

@@ -4,6 +4,7 @@ import dev.weft.agent.rules.AccessJson.ReasonJson;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
@@ -17,6 +18,7 @@ import dev.weft.controlplane.rules.Rulebook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,17 +28,26 @@ final class AccessExplanation {
     private final MemberNames names;
     private final Rulebook rulebook;
     private final NodeId sender;
+    private final Destination destination;
+    /** The member that enforces the rules. */
     private final NodeId receiver;
+
     private final Incoming incoming;
 
-    AccessExplanation(Snapshot snapshot, Rulebook rulebook, String from, String to) {
+    AccessExplanation(Snapshot snapshot, Rulebook rulebook, String from, String to, Map<IpPrefix, NodeId> carriers) {
         MemberFinder finder = MemberFinder.in(snapshot.view());
         this.snapshot = snapshot;
         this.rulebook = rulebook;
         this.names = new MemberNames(snapshot.view());
         this.sender = finder.find(from.toLowerCase(Locale.ROOT));
-        this.receiver = finder.find(to.toLowerCase(Locale.ROOT));
-        this.incoming = rulebook.into(receiver);
+        this.destination = Destination.of(
+                to.toLowerCase(Locale.ROOT),
+                sender,
+                snapshot.view(),
+                rulebook,
+                sender.equals(snapshot.self()) ? carriers : Map.of());
+        this.receiver = destination.enforcer();
+        this.incoming = destination.incoming();
     }
 
     /**
@@ -57,14 +68,15 @@ final class AccessExplanation {
                 incoming.why(sender, first, deciding.ranges(first).get(0).first());
         return new AccessJson(
                 names.of(sender),
-                names.of(receiver),
+                destination.name(),
                 port,
                 deciding.tcp().isEmpty() || deciding.udp().isEmpty() ? first.keyword() : "",
                 allowed,
                 AccessMatrix.text(incoming.from(sender)),
                 reasons.stream().map(this::json).distinct().toList(),
                 wayOut(reasons, port == 0 ? "" : " port " + asked),
-                caveats(asked));
+                caveats(asked),
+                destination.path());
     }
 
     private ReasonJson json(Incoming.Reason reason) {
@@ -83,7 +95,7 @@ final class AccessExplanation {
         Incoming.Reason refusal =
                 reasons.stream().filter(reason -> !reason.allows()).findFirst().orElse(null);
         if (refusal == null) {
-            return "sign: deny " + names.of(sender) + " to " + names.of(receiver);
+            return "sign: deny " + names.of(sender) + " to " + destination.name();
         }
         String author = names.of(refusal.ruleSet().signer());
         Rule rule = refusal.rule();
@@ -92,7 +104,7 @@ final class AccessExplanation {
         }
         return rule != null
                 ? "take line " + rule.line() + " out of the rules of " + author
-                : "add to the rules of " + author + ": allow " + names.of(sender) + " to " + names.of(receiver)
+                : "add to the rules of " + author + ": allow " + names.of(sender) + " to " + destination.name()
                         + onPort;
     }
 
@@ -121,7 +133,9 @@ final class AccessExplanation {
             });
         }
         PortSet refused = asked.minus(incoming.from(sender));
-        if (member.controlEndpoints().stream().anyMatch(endpoint -> refused.contains(Protocol.UDP, endpoint.port()))) {
+        if (destination.path().isEmpty()
+                && member.controlEndpoints().stream()
+                        .anyMatch(endpoint -> refused.contains(Protocol.UDP, endpoint.port()))) {
             caveats.add("the UDP port on which its agent listens stays open to all members");
         }
         return caveats.stream().distinct().toList();

@@ -14,6 +14,7 @@ import java.util.Objects;
  * @param ports all allowed ports in rule syntax, or {@code all} or {@code none}
  * @param reasons the decision of each author whose rules apply; all of them must allow the access
  * @param wayOut how to change the outcome
+ * @param path for an address behind a router or an exit, and for a guest: how packets get there, and on whose word
  * @param caveats why packets may fare differently, as far as this machine knows
  */
 public record AccessJson(
@@ -25,10 +26,12 @@ public record AccessJson(
         String ports,
         List<ReasonJson> reasons,
         String wayOut,
-        List<String> caveats) {
-    /** An older agent omits the protocol and the caveats. */
+        List<String> caveats,
+        List<String> path) {
+    /** An older agent omits the protocol, the caveats and the path. */
     public AccessJson {
         protocol = Objects.requireNonNullElse(protocol, "");
+        path = Objects.requireNonNullElse(path, List.of());
         caveats = Objects.requireNonNullElse(caveats, List.of());
     }
 

@@ -1,11 +1,16 @@
 package dev.weft.agent.rules;
 
 import dev.weft.agent.rules.RulesCheckJson.RowJson;
-import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.OfferedRoute;
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.Party;
 import dev.weft.controlplane.rules.PortSet;
 import dev.weft.controlplane.rules.Rulebook;
 import java.util.ArrayList;
@@ -15,6 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Which members may reach which, before and after a rule change. Members with the same access share a row. */
 final class AccessMatrix {
@@ -36,14 +44,31 @@ final class AccessMatrix {
 
     List<RowJson> rows() {
         Map<Column, List<String>> receivers = new LinkedHashMap<>();
-        for (Member member : view.members()) {
-            Incoming before = now.into(member.id());
-            Incoming after = then.into(member.id());
-            if (MemberNames.isCurrent(member) && !(before.isFree() && after.isFree())) {
+        BiConsumer<String, Function<Rulebook, Incoming>> add = (name, rules) -> {
+            Incoming before = rules.apply(now);
+            Incoming after = rules.apply(then);
+            if (!(before.isFree() && after.isFree())) {
                 receivers
                         .computeIfAbsent(column(before, after), column -> new ArrayList<>())
-                        .add(names.of(member.id()));
+                        .add(name);
             }
+        };
+        Guest.withMembers(view).stream()
+                .filter(MemberNames::isCurrent)
+                .forEach(member -> add.accept(names.of(member.id()), rules -> rules.into(member.id())));
+        for (OfferedRoute route : OfferedRoute.in(view)) {
+            Offer offer = route.offer();
+            Stream<IpPrefix> named = Stream.concat(now.namedRanges(), then.namedRanges())
+                    .filter(hosts -> offer.isExit()
+                            ? !Ranges.isPrivate(hosts)
+                            : offer.range().contains(hosts));
+            Stream.concat(Stream.of(offer.range()), named)
+                    .distinct()
+                    .filter(hosts -> route.isApproved())
+                    .forEach(hosts -> add.accept(
+                            (hosts.prefixLength() == 0 ? Party.Exit.WORD : Ranges.text(hosts)) + " via "
+                                    + names.of(route.router()),
+                            rules -> rules.behind(route.router(), offer, hosts)));
         }
         List<RowJson> rows = new ArrayList<>();
         receivers.forEach((column, to) -> {
@@ -68,8 +93,7 @@ final class AccessMatrix {
         Map<Access, List<String>> byAccess = new LinkedHashMap<>();
         named.stream()
                 .filter(sender -> !sender.equals(after.receiver()))
-                .filter(sender ->
-                        view.member(sender).filter(MemberNames::isCurrent).isPresent())
+                .filter(sender -> then.isMember(sender))
                 .sorted(Comparator.comparing(names::of))
                 .forEach(sender -> {
                     Access access = new Access(text(after.from(sender)), text(before.from(sender)));

@@ -11,6 +11,7 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
@@ -24,11 +25,13 @@ import dev.weft.controlplane.rules.SignedText;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +41,12 @@ public final class SignedRulesControl implements RulesControl {
 
     private final ControlPlane controlPlane;
     private final AccessControl access;
+    private final Supplier<Map<IpPrefix, NodeId>> carriers;
 
-    public SignedRulesControl(ControlPlane controlPlane, AccessControl access) {
+    /** @param carriers the router that this machine uses for each range */
+    public SignedRulesControl(
+            ControlPlane controlPlane, AccessControl access, Supplier<Map<IpPrefix, NodeId>> carriers) {
+        this.carriers = carriers;
         this.controlPlane = controlPlane;
         this.access = access;
     }
@@ -241,6 +248,6 @@ public final class SignedRulesControl implements RulesControl {
     @Override
     public AccessJson explain(String from, String to, int port, @Nullable Protocol protocol) {
         Snapshot snapshot = controlPlane.snapshot();
-        return new AccessExplanation(snapshot, access.rulebook(snapshot), from, to).of(port, protocol);
+        return new AccessExplanation(snapshot, access.rulebook(snapshot), from, to, carriers.get()).of(port, protocol);
     }
 }

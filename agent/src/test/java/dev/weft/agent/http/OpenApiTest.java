@@ -103,6 +103,7 @@ class OpenApiTest {
     void everyAnswerIsAsDescribed() throws Exception {
         showEverything();
         agent.controlPlane.snapshot = SampleFacts.withName(agent.controlPlane.snapshot, "nas", "192.168.1.20");
+        agent.controlPlane.snapshot = SampleFacts.withExitAndGuest(agent.controlPlane.snapshot, "node2");
         Set<String> called = new TreeSet<>();
         for (String[] call : calls()) {
             String method = call[0];
@@ -191,6 +192,20 @@ class OpenApiTest {
                         "DELETE|/v1/invites/{name}|/v1/invites/nothing|",
                         "POST|/v1/revocations/preview|/v1/revocations/preview|{}",
                         "POST|/v1/revocations/preview|/v1/revocations/preview|{\"node\":\"node2\"}",
+                        "GET|/v1/routes|/v1/routes|",
+                        "POST|/v1/routes|/v1/routes|{\"range\":\"192.168.1.0/24\",\"as\":\"10.201.1.0/24\"}",
+                        "POST|/v1/routes|/v1/routes|{\"range\":\"192.168.1.1/24\"}",
+                        "POST|/v1/routes/approve|/v1/routes/approve|{\"node\":\"node2\",\"range\":\"exit\"}",
+                        "POST|/v1/routes/remove|/v1/routes/remove|{\"node\":\"node2\",\"range\":\"exit\"}",
+                        "POST|/v1/routes/remove|/v1/routes/remove|{}",
+                        "POST|/v1/exit|/v1/exit|{\"node\":\"node2\"}",
+                        "POST|/v1/exit|/v1/exit|{}",
+                        "GET|/v1/guests|/v1/guests|",
+                        "POST|/v1/guests|/v1/guests|{\"name\":\"anna\",\"endpoint\":\"gate.test\",\"publicKey\":\""
+                                + Samples.key(8) + "\"}",
+                        "POST|/v1/guests|/v1/guests|{}",
+                        "DELETE|/v1/guests/{name}|/v1/guests/phone|",
+                        "DELETE|/v1/guests/{name}|/v1/guests/nobody|",
                         "GET|/v1/names|/v1/names|",
                         "POST|/v1/names|/v1/names|{\"name\":\"nas\",\"addresses\":[\"192.168.1.20\"]}",
                         "POST|/v1/names|/v1/names|{}",
@@ -272,6 +287,8 @@ class OpenApiTest {
                 "PlaneRequest",
                 "RulesRequest",
                 "NameRequest",
+                "RouteRequest",
+                "GuestRequest",
                 "RoleRequest",
                 "RecoveryRequest",
                 "RecoveryKeyRequest");

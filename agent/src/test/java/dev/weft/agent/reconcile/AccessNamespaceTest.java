@@ -155,7 +155,7 @@ class AccessNamespaceTest extends NamespaceMesh {
     @Test
     void aFirewallThatLetsInAnswersOnlySeesWhatTheTunnelSends() {
         rule("deny " + THIRD + " to all");
-        Eventually.within(REPAIRED_WITHIN_MILLIS, "no tracking for nobody", () -> table().contains("notrack"));
+        Eventually.within(REPAIRED_WITHIN_MILLIS, "enforced", () -> !pings(3, 1));
         assertThat(pings(2, 1)).isTrue();
 
         node(1).run("nft", """
@@ -165,7 +165,6 @@ class AccessNamespaceTest extends NamespaceMesh {
                 }
                 }""");
 
-        Eventually.within(REPAIRED_WITHIN_MILLIS, "tracked", () -> !table().contains("notrack"));
         pings(1, 2);
         awaitPings(2, 1);
         assertThat(pings(3, 1)).isFalse();

@@ -7,6 +7,8 @@ import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
+import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.net.InetAddress;
 import java.util.List;
@@ -119,8 +121,13 @@ final class NamespaceNetwork implements NetworkState, AutoCloseable {
     }
 
     @Override
-    public boolean mayHaveIptables() {
-        return call(netlink::mayHaveIptables);
+    public List<Rule> rules() {
+        return call(netlink::rules);
+    }
+
+    @Override
+    public List<TableRoute> routesThrough(String name) {
+        return call(() -> netlink.routesThrough(name));
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.machine.UserSpaceWireGuard;
 import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
+import dev.weft.agent.reconcile.plan.Topology;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.agent.rules.SignedRulesControl;
@@ -65,13 +66,13 @@ class OlderAgentsTest {
             invited(4, saying(Service.RULES_ENFORCED))
         };
         plane.snapshot = Worlds.snapshot(1, members);
-        SignedRulesControl rules = new SignedRulesControl(plane, access);
+        SignedRulesControl rules = new SignedRulesControl(plane, access, Map::of);
         assertThat(rules.check(new RulesRequestJson("deny node4 to all", null, null))
                         .open())
                 .containsExactly("node2");
 
         plane.snapshot = Worlds.saying(plane.snapshot, 1, "deny " + Worlds.node(4) + " to all");
-        access.set(access.wanted(plane.snapshot), false);
+        access.set(access.wanted(plane.snapshot, Topology.of(plane.snapshot.view(), plane.snapshot.self(), 0)), false);
 
         assertThat(rules.warnings()).singleElement().asString().contains("that bind them: node2. ");
     }

@@ -12,6 +12,7 @@ import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.metrics.DiskMetrics;
 import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.plane.PlaneControl;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** An agent without a WireGuard interface that records the commands it receives. */
 public final class FakeAgentNode implements AgentNode {
     public final FakeControlPlane controlPlane = new FakeControlPlane();
+    public final FakeRouting routing = new FakeRouting();
     public final FakePlanes planes = new FakePlanes();
     public final CountDownLatch stopped = new CountDownLatch(1);
     /** How often its status was requested. */
@@ -69,6 +71,11 @@ public final class FakeAgentNode implements AgentNode {
     @Override
     public FakeControlPlane controlPlane() {
         return controlPlane;
+    }
+
+    @Override
+    public RoutingMachine routing() {
+        return routing;
     }
 
     @Override

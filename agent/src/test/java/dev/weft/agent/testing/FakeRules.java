@@ -68,6 +68,7 @@ public final class FakeRules implements RulesControl {
                 "22",
                 List.of(new AccessJson.ReasonJson("node1", ENTRY, SINCE, false, 0, "no line allows it")),
                 "add to the rules of node1: allow " + from + " to " + to + " port " + port,
-                List.of());
+                List.of(),
+                List.of("Path: through node2."));
     }
 }

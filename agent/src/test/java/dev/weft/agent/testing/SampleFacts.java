@@ -8,6 +8,10 @@ import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.rules.MemberFinder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +23,21 @@ public final class SampleFacts {
 
     public static Snapshot withName(Snapshot snapshot, String name, String addresses) {
         return with(snapshot, GivenNames.TOPIC, snapshot.self(), name, Map.of("addresses", addresses));
+    }
+
+    /** That member is an approved exit, and this node the gateway of the guest {@code phone}. */
+    public static Snapshot withExitAndGuest(Snapshot snapshot, String exitName) {
+        NodeId self = snapshot.self();
+        NodeId exit = MemberFinder.in(snapshot.view()).find(exitName);
+        Guest phone = new Guest("phone", Samples.key(9), 7, self, null, List.of("visitors"), false);
+        Snapshot all = withValue(snapshot, Offer.OFFERED, exit, Offer.EXIT_KEY, Offer.EXIT);
+        all = withValue(all, Offer.APPROVED, self, Offer.EXIT.approvalKey(exit), Offer.EXIT);
+        all = withValue(all, Gateway.TOPIC, self, Gateway.KEY, new Gateway(Samples.key(7), 51825));
+        return withValue(all, Guest.TOPIC, self, phone.name(), phone);
+    }
+
+    public static <T> Snapshot withValue(Snapshot snapshot, Topic<T> topic, NodeId author, String key, T value) {
+        return with(snapshot, topic, author, key, topic.writer().apply(value));
     }
 
     /** The fields need not be valid. */

@@ -1,6 +1,7 @@
 package dev.weft.controlplane.identity;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.random.RandomGenerator;
@@ -17,6 +18,9 @@ public record IdentityKeys(PrivateKey32 signing, PrivateKey32 control, PrivateKe
     public static final String WIREGUARD_FILE = "wireguard.key";
     public static final String CONTROL_FILE = "control.key";
     public static final String SIGNING_FILE = "identity.key";
+
+    /** The key of the interface for guests, which only a gateway has. */
+    public static final String GUESTS_FILE = "guests.key";
 
     private static final int MAX_FILE_BYTES = 256;
 
@@ -80,5 +84,13 @@ public record IdentityKeys(PrivateKey32 signing, PrivateKey32 control, PrivateKe
                             + " state folder away and join again with a new invite.",
                     e);
         }
+    }
+
+    /** Reads a key that is made when it is first needed. */
+    public static PrivateKey32 readOrCreate(Path file) {
+        if (Files.notExists(file)) {
+            write(file, PrivateKey32.random(Entropy.secure()));
+        }
+        return read(file);
     }
 }

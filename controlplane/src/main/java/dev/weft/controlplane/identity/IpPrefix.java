@@ -2,7 +2,9 @@ package dev.weft.controlplane.identity;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * An IP address with a prefix length: the address of an interface, a route's destination, an allowed range.
@@ -55,6 +57,20 @@ public record IpPrefix(InetAddress address, int prefixLength) implements Compara
     /** Whether the other range lies in this one. */
     public boolean contains(IpPrefix other) {
         return prefixLength <= other.prefixLength && overlaps(other);
+    }
+
+    /** The fewest ranges that cover this one without the other. */
+    public List<IpPrefix> minus(IpPrefix other) {
+        if (!overlaps(other)) {
+            return List.of(this);
+        }
+        List<IpPrefix> rest = new ArrayList<>();
+        for (int bit = prefixLength; bit < other.prefixLength; bit++) {
+            byte[] bytes = other.address.getAddress();
+            bytes[bit / Byte.SIZE] ^= (byte) (0x80 >> bit % Byte.SIZE);
+            rest.add(new IpPrefix(AddressBytes.toAddress(bytes), bit + 1).network());
+        }
+        return rest;
     }
 
     /** Whether the two ranges share an address. */

@@ -1,7 +1,9 @@
 package dev.weft.controlplane.rules;
 
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.RuleFile.Line;
 import dev.weft.controlplane.rules.RuleFile.Tag;
 import java.util.Arrays;
@@ -16,6 +18,8 @@ final class LineParser {
 
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?");
     private static final Pattern UNSEEN = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}]");
+    private static final Pattern ADDRESS =
+            Pattern.compile("([0-9]+(\\.[0-9]+)+|[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*)(/.*)?");
     private static final String RULE = "'allow MEMBER to MEMBER port 22,443'";
 
     private final MemberFinder finder;
@@ -59,6 +63,9 @@ final class LineParser {
         Party to = party(words.get(3));
         if (from instanceof Party.Offering) {
             throw new IllegalArgumentException("a service only receives: write it after 'to'");
+        } else if (from instanceof Party.Routed) {
+            throw new IllegalArgumentException(
+                    "a range only receives: write it after 'to'. Hosts behind a router send with its rights, so name the router");
         }
         PortSet ports = words.size() == 4 ? PortSet.ALL : ports(words.subList(4, words.size()));
         boolean allows = words.get(0).equals(Rule.ALLOW);
@@ -82,6 +89,15 @@ final class LineParser {
             return new Party.Tagged(label(word.substring(Party.Tagged.PREFIX.length()), "tag"));
         } else if (word.startsWith(Party.Offering.PREFIX)) {
             return new Party.Offering(label(word.substring(Party.Offering.PREFIX.length()), "service"));
+        } else if (word.equals(Party.Exit.WORD)) {
+            return new Party.Exit();
+        } else if (ADDRESS.matcher(word).matches()) {
+            IpPrefix range = Ranges.parse(word);
+            if (range.prefixLength() == 0) {
+                throw new IllegalArgumentException(
+                        "write " + Party.Exit.WORD + " for the internet, or 'all' for everything");
+            }
+            return new Party.Range(range);
         }
         return new Party.One(finder.find(word));
     }

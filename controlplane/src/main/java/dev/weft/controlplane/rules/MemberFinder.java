@@ -3,6 +3,7 @@ package dev.weft.controlplane.rules;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Guest;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -24,10 +25,10 @@ public interface MemberFinder {
      */
     NodeId find(String word);
 
-    /** Accepts the current members by name, host name, id or short id, as a user would write them. */
+    /** Accepts the current members and guests by name, host name, id or short id, as a user would write them. */
     static MemberFinder in(View view) {
         List<Member> members =
-                view.members().stream().filter(MemberNames::isCurrent).toList();
+                Guest.withMembers(view).stream().filter(MemberNames::isCurrent).toList();
         return typed -> {
             String word = withoutDomain(typed);
             for (Predicate<Member> way : List.<Predicate<Member>>of(

@@ -4,7 +4,9 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Guest;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +16,16 @@ public final class MemberNames {
     private final Map<NodeId, Member> members = new HashMap<>();
 
     public MemberNames(View view) {
+        List<Member> all = Guest.withMembers(view);
         Map<String, Integer> uses = new HashMap<>(Map.of(Party.Everybody.WORD, 1));
-        for (Member member : view.members()) {
+        for (Member member : all) {
             members.put(member.id(), member);
             uses.merge(member.id().toString(), 1, Integer::sum);
             if (isCurrent(member)) {
                 uses.merge(member.name(), 1, Integer::sum);
             }
         }
-        for (Member member : view.members()) {
+        for (Member member : all) {
             if (isCurrent(member) && uses.getOrDefault(member.name(), 0) == 1) {
                 names.put(member.id(), member.name());
             }

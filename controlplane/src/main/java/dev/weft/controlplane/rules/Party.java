@@ -1,6 +1,8 @@
 package dev.weft.controlplane.rules;
 
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Ranges;
 import java.util.function.Function;
 
 /** The sender or receiver in a rule. */
@@ -8,7 +10,7 @@ public sealed interface Party {
     /** The party as written in a rule. */
     String text(Function<NodeId, String> names);
 
-    /** All current and future members. */
+    /** All current and future members and guests and, as receivers, the hosts behind routers and exits. */
     record Everybody() implements Party {
         static final String WORD = "all";
 
@@ -33,6 +35,27 @@ public sealed interface Party {
         @Override
         public String text(Function<NodeId, String> names) {
             return PREFIX + tag;
+        }
+    }
+
+    /** Receivers that are no members, whose router enforces the rule. */
+    sealed interface Routed extends Party {}
+
+    /** Hosts behind a router, or on the internet behind an exit. */
+    record Range(IpPrefix range) implements Routed {
+        @Override
+        public String text(Function<NodeId, String> names) {
+            return Ranges.text(range);
+        }
+    }
+
+    /** Everything that is reached through an exit. */
+    record Exit() implements Routed {
+        public static final String WORD = "route:exit";
+
+        @Override
+        public String text(Function<NodeId, String> names) {
+            return WORD;
         }
     }
 

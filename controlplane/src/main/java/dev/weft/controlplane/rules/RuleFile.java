@@ -161,7 +161,7 @@ public record RuleFile(List<Line> lines) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private <T extends Party> Stream<T> parties(Class<T> kind) {
+    <T extends Party> Stream<T> parties(Class<T> kind) {
         return rules().stream()
                 .flatMap(rule -> Stream.of(rule.from(), rule.to()))
                 .filter(kind::isInstance)

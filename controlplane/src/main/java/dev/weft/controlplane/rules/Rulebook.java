@@ -5,7 +5,10 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Offer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,6 +43,7 @@ public final class Rulebook {
     /** The network's rules stand under the founder's id, whoever signed them. */
     private final @Nullable NodeId founder;
 
+    private final Map<String, Set<NodeId>> givenTags;
     private final IdentityHashMap<AuthorRules, Scope> scopes = new IdentityHashMap<>();
 
     /**
@@ -47,8 +51,8 @@ public final class Rulebook {
      * rules stay.
      */
     public Rulebook(View view, Collection<AuthorRules> ruleSets) {
-        this(new HashMap<>(), new TreeMap<>(), null, view.owners().founder());
-        view.members().forEach(member -> members.put(member.id(), member));
+        this(new HashMap<>(), new TreeMap<>(), null, view.owners().founder(), GivenTags.in(view));
+        Guest.withMembers(view).forEach(member -> members.put(member.id(), member));
         for (AuthorRules ruleSet : ruleSets) {
             if (isMember(ruleSet.author()) || (isOfNetwork(ruleSet) && !endedBeforeTheUpgrade(ruleSet))) {
                 byAuthor.computeIfAbsent(ruleSet.author(), author -> new ArrayList<>())
@@ -61,7 +65,9 @@ public final class Rulebook {
             Map<NodeId, Member> members,
             Map<NodeId, List<AuthorRules>> byAuthor,
             @Nullable AuthorRules settings,
-            @Nullable NodeId founder) {
+            @Nullable NodeId founder,
+            Map<String, Set<NodeId>> givenTags) {
+        this.givenTags = givenTags;
         this.founder = founder;
         this.members = members;
         this.byAuthor = byAuthor;
@@ -88,11 +94,12 @@ public final class Rulebook {
     /** A copy in which these rules replace their author's signed rules, or its settings if that is what they are. */
     public Rulebook with(AuthorRules ruleSet) {
         if (ruleSet.isSettings()) {
-            return new Rulebook(members, byAuthor, ruleSet.file().lines().isEmpty() ? null : ruleSet, founder);
+            return new Rulebook(
+                    members, byAuthor, ruleSet.file().lines().isEmpty() ? null : ruleSet, founder, givenTags);
         }
         Map<NodeId, List<AuthorRules>> changed = new TreeMap<>(byAuthor);
         changed.put(ruleSet.author(), List.of(ruleSet));
-        return new Rulebook(members, changed, settings, founder);
+        return new Rulebook(members, changed, settings, founder, givenTags);
     }
 
     /** All rule sets: those of the settings first, then the others by author. */
@@ -130,7 +137,7 @@ public final class Rulebook {
      */
     public RuleFile parse(String text, NodeId author, View view) {
         Set<NodeId> known = new HashSet<>(members.keySet());
-        Set<String> tags = new HashSet<>();
+        Set<String> tags = new HashSet<>(givenTags.keySet());
         for (AuthorRules present : of(author)) {
             known.addAll(present.file().members());
             tags.addAll(present.file().usedTags());
@@ -198,7 +205,7 @@ public final class Rulebook {
                     .skip(ruleSet.isSettings() ? 0 : 1)
                     .map(this::of)
                     .forEach(authors::add);
-            return new Scope(authors, members);
+            return new Scope(authors, members, givenTags);
         });
     }
 
@@ -218,14 +225,76 @@ public final class Rulebook {
             PortSet ports;
             if (rule.to() instanceof Party.Offering offering) {
                 ports = servicePorts(receiver, offering.service()).intersect(rule.ports());
+            } else if (rule.to() instanceof Party.Routed) {
+                continue;
             } else {
                 Scope.Meaning to = scope.of(rule.to());
                 closes |= rule.allows() && to.isPossibly(role);
                 ports = (rule.allows() ? to.isCertainly(role) : to.isPossibly(role)) ? rule.ports() : PortSet.NONE;
             }
             if (!ports.isEmpty()) {
-                clauses.add(new Binding.Clause(
-                        rule, ports, rule.allows() ? scope.of(rule.from()).certain() : scope.denied(rule.from())));
+                clauses.add(clause(rule, ports, scope));
+            }
+        }
+        return new Binding(ruleSet, closes, clauses);
+    }
+
+    private static Binding.Clause clause(Rule rule, PortSet ports, Scope scope) {
+        return new Binding.Clause(
+                rule, ports, rule.allows() ? scope.of(rule.from()).certain() : scope.denied(rule.from()));
+    }
+
+    /** The ranges that any rule names. */
+    public Stream<IpPrefix> namedRanges() {
+        return ruleSets().stream()
+                .flatMap(ruleSet -> ruleSet.file().parties(Party.Range.class))
+                .map(Party.Range::range);
+    }
+
+    /**
+     * The traffic that a router forwards to some hosts. They have the router's restrictions and none of its rights, and
+     * a line that allows anything into a routed network closes the rest of it. The router's settings apply as they
+     * stand.
+     *
+     * @param hosts a part of the route that none of the {@link #namedRanges} divides, or divides only by narrower ones
+     */
+    public Incoming behind(NodeId router, Offer route, IpPrefix hosts) {
+        List<Binding> bindings = new ArrayList<>();
+        if (settings != null && settings.author().equals(router)) {
+            bindings.add(binding(settings, router, router));
+        }
+        above(router).stream()
+                .flatMap(author -> of(author).stream())
+                .map(ruleSet -> behind(ruleSet, router, route, hosts))
+                .filter(Binding::saysAnything)
+                .forEach(bindings::add);
+        return new Incoming(router, bindings);
+    }
+
+    private Binding behind(AuthorRules ruleSet, NodeId router, Offer route, IpPrefix hosts) {
+        Scope scope = scope(ruleSet);
+        List<Binding.Clause> clauses = new ArrayList<>();
+        boolean closes = false;
+        for (Rule rule : ruleSet.file().rules()) {
+            boolean grants;
+            boolean restricts;
+            if (rule.to() instanceof Party.Range to) {
+
+                grants = to.range().contains(hosts);
+                restricts = grants
+                        || (rule.allows() && !route.isExit() && to.range().overlaps(route.range()));
+            } else if (rule.to() instanceof Party.Exit) {
+                grants = route.isExit();
+                restricts = grants;
+            } else {
+                grants = rule.to() instanceof Party.Everybody;
+                restricts = !(rule.to() instanceof Party.Offering)
+                        && Stream.concat(Stream.of(router), scope.namesakeOf(router).stream())
+                                .anyMatch(scope.of(rule.to())::isPossibly);
+            }
+            closes |= rule.allows() && restricts;
+            if (rule.allows() ? grants : restricts) {
+                clauses.add(clause(rule, rule.ports(), scope));
             }
         }
         return new Binding(ruleSet, closes, clauses);

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Scope {
     private final List<List<Map<String, SortedSet<NodeId>>>> tagsByAuthor = new ArrayList<>();
     private final Map<NodeId, SortedSet<NodeId>> namesakes = new TreeMap<>();
+    private final Map<String, Set<NodeId>> given;
     private final Map<String, Meaning> tags = new HashMap<>();
 
     /** The members that a party stands for; null means all. */
@@ -36,7 +37,8 @@ final class Scope {
     }
 
     /** @param authors the rule sets that assign tags, in a list for each author */
-    Scope(List<List<AuthorRules>> authors, Map<NodeId, Member> members) {
+    Scope(List<List<AuthorRules>> authors, Map<NodeId, Member> members, Map<String, Set<NodeId>> given) {
+        this.given = given;
         for (List<AuthorRules> ruleSets : authors) {
             List<Map<String, SortedSet<NodeId>>> branches = new ArrayList<>();
             for (AuthorRules ruleSet : ruleSets) {
@@ -54,7 +56,7 @@ final class Scope {
         }
     }
 
-    /** @param party not a service */
+    /** @param party neither a service nor a range */
     Meaning of(Party party) {
         if (party instanceof Party.One one) {
             return new Meaning(Set.of(one.member()), Set.of(one.member()));
@@ -65,8 +67,8 @@ final class Scope {
     }
 
     private Meaning ofTag(String tag) {
-        Set<NodeId> certain = new TreeSet<>();
-        Set<NodeId> possible = new TreeSet<>();
+        Set<NodeId> certain = new TreeSet<>(given.getOrDefault(tag, Set.of()));
+        Set<NodeId> possible = new TreeSet<>(certain);
         for (List<Map<String, SortedSet<NodeId>>> branches : tagsByAuthor) {
             List<SortedSet<NodeId>> tagged = branches.stream()
                     .map(branch -> branch.getOrDefault(tag, new TreeSet<>()))

@@ -2,6 +2,7 @@ package dev.weft.controlplane.rules;
 
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.RuleFile.Line;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -32,7 +33,7 @@ public final class SignedText {
     public static String write(RuleFile file, View view) {
         Set<NodeId> mentioned = file.members();
         Set<Line> names = new LinkedHashSet<>();
-        view.members().stream()
+        Guest.withMembers(view).stream()
                 .filter(member -> mentioned.contains(member.id()))
                 .forEach(member -> names.add(Line.of(new RuleFile.Name(member.id(), member.name()), "")));
         file.lines().forEach(names::remove);
@@ -45,7 +46,7 @@ public final class SignedText {
         // A user's comment must never pass for an annotation.
         String text = line.text(NodeId::toString).replace(ANNOTATION, "# weft: ");
         Rule rule = line.rule();
-        if (line.name() != null || (rule != null && rule.to() instanceof Party.Offering && rule.isPinned())) {
+        if (line.name() != null || (rule != null && (rule.isPinned() || rule.to() instanceof Party.Routed))) {
             return ANNOTATION + text;
         }
         return rule != null && needsNewAgent(rule)
@@ -55,7 +56,9 @@ public final class SignedText {
 
     /** Whether version 0.2 enforces a stricter rule in place of this one. */
     public static boolean needsNewAgent(Rule rule) {
-        return rule.isPinned() || !rule.ports().tcp().equals(rule.ports().udp());
+        return rule.isPinned()
+                || (!(rule.to() instanceof Party.Routed)
+                        && !rule.ports().tcp().equals(rule.ports().udp()));
     }
 
     private static Rule stricter(Rule rule) {

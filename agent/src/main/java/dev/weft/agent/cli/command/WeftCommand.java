@@ -13,6 +13,7 @@ import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.HostName;
 import dev.weft.agent.os.machine.UserSpaceWireGuard;
+import dev.weft.agent.reconcile.ExitChoice;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.command.HelpOption;
@@ -92,10 +93,16 @@ public abstract class WeftCommand implements Callable<Integer> {
             Optional<Departure> left = Departure.read(paths().stateFolder());
             throw new AgentNotRunningException(
                     left.isEmpty()
-                            ? e.getMessage() + "; start it: " + NextStep.start(paths(), command())
+                            ? e.getMessage() + "; start it: " + NextStep.start(paths(), command()) + exitInUse()
                             : left.get().text(command()),
                     e);
         }
+    }
+
+    private String exitInUse() {
+        return Files.exists(paths().stateFolder().resolve(ExitChoice.FILE))
+                ? ". This machine reaches the internet only through its exit; '" + command() + " exit off' ends that"
+                : "";
     }
 
     /** Fails with advice on what to do first if this machine is not in a network. */

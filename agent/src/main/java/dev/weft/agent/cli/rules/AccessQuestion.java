@@ -10,9 +10,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** An access query for a target such as {@code server:22}, {@code server:22/tcp} or {@code server}. */
+/**
+ * An access query for a target such as {@code server:22}, {@code server:22/tcp} {@code 192.168.1.20:445} or
+ * {@code server}.
+ */
 public final class AccessQuestion {
-    private static final Pattern PLACE = Pattern.compile("([^:]+)(?::(?:([a-zA-Z]+)/)?([0-9]{1,5})(?:/([a-zA-Z]+))?)?");
+    private static final Pattern PLACE = Pattern.compile(
+            "([^:]+|\\[[0-9a-fA-F:.]+]|[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*)(?::(?:([a-zA-Z]+)/)?([0-9]{1,5})(?:/([a-zA-Z]+))?)?");
 
     private final String from;
     private final String to;
@@ -26,7 +30,7 @@ public final class AccessQuestion {
                     "'" + place + "' is not a member with a port: write server:22, server:22/tcp, or server alone");
         }
         this.from = from;
-        this.to = matcher.group(1);
+        this.to = matcher.group(1).replaceAll("[\\[\\]]", "");
         this.port = matcher.group(3) == null ? "" : matcher.group(3);
         this.protocol = matcher.group(2) == null ? matcher.group(4) : matcher.group(2);
     }
@@ -47,6 +51,7 @@ public final class AccessQuestion {
                 + (access.allowed() ? " may reach " : " may not reach ")
                 + what
                 + (access.caveats().isEmpty() ? "." : ", by the rules known here."));
+        access.path().forEach(out::println);
         Notes.print(access.caveats(), "", out);
         if (access.reasons().isEmpty()) {
             out.println(

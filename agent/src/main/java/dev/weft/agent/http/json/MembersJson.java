@@ -1,5 +1,6 @@
 package dev.weft.agent.http.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -9,9 +10,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param viewVersion increases with every change on the responding node
  * @param members ordered by id
+ * @param guests omitted if there are none
  * @param hostNames by member id, the name in the hosts file, such as {@code node2.weft}; null from older agents
  */
 public record MembersJson(
         long viewVersion,
         List<MemberJson> members,
-        @Nullable Map<String, String> hostNames) {}
+        @Nullable Map<String, String> hostNames,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<GuestJson> guests) {
+
+    public MembersJson withGuests(List<GuestJson> all) {
+        return all.isEmpty() ? this : new MembersJson(viewVersion, members, hostNames, all);
+    }
+}

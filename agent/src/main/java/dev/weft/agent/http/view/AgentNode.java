@@ -8,6 +8,8 @@ import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.plane.PlaneControl;
+import dev.weft.agent.routing.GuestControl;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
@@ -51,8 +53,11 @@ public interface AgentNode {
 
     /** What guests and exits mean for the names on this machine. */
     default NameDuties nameDuties() {
-        return NameDuties.NONE;
+        return GuestControl.nameDuties(routing().state());
     }
+
+    /** This machine's part in routes, exits and guests. */
+    RoutingMachine routing();
 
     /** The changes that the agent would apply now. */
     PlanJson plan();

@@ -10,6 +10,7 @@ import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.routing.GuestControl;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -38,7 +39,14 @@ public final class Views {
                 snapshot.view().members().stream()
                         .map(member -> member(member, snapshot, tunnels))
                         .toList(),
-                HostNames.byId(snapshot.view()));
+                HostNames.byId(snapshot.view()),
+                null);
+    }
+
+    /** The present members and guests. */
+    public static MembersJson members(AgentNode agent) {
+        return members(agent.controlPlane().snapshot(), agent.tunnels())
+                .withGuests(new GuestControl(agent.controlPlane(), agent.routing()).guests());
     }
 
     public static MemberJson member(Member member, Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels) {

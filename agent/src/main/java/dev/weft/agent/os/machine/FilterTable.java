@@ -2,6 +2,7 @@ package dev.weft.agent.os.machine;
 
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
+import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.network.NetworkState;
 import java.util.List;
 import java.util.OptionalInt;
@@ -36,11 +37,6 @@ public final class FilterTable {
 
     private OptionalInt generation = OptionalInt.empty();
 
-    /** Whether other programs have tables, and the generation at which that was checked. */
-    private boolean othersFilter = true;
-
-    private OptionalInt othersLookedAt = OptionalInt.empty();
-
     FilterTable(CommandRunner runner, NetworkState network, String name) {
         this.runner = runner;
         this.network = network;
@@ -50,29 +46,6 @@ public final class FilterTable {
     /** Whether {@code nft} is installed. */
     public boolean isPossible() {
         return runner.has("nft");
-    }
-
-    /** Whether no other software filters packets on this machine; false if uncertain. */
-    public boolean isAlone() {
-        OptionalInt now = network.filterGeneration();
-        if (now.isEmpty() || !isPossible() || network.mayHaveIptables()) {
-            return false;
-        }
-        if (!now.equals(othersLookedAt)) {
-            othersFilter = hasOtherTables();
-            othersLookedAt = now;
-        }
-        return !othersFilter;
-    }
-
-    private boolean hasOtherTables() {
-        try {
-            return runner.run(List.of("nft", "list", "tables"))
-                    .lines()
-                    .anyMatch(line -> !line.startsWith("table inet " + OWN_PREFIX));
-        } catch (CommandException e) {
-            return true;
-        }
     }
 
     /**
@@ -143,6 +116,21 @@ public final class FilterTable {
             }
         }
         text = UNKNOWN;
+    }
+
+    /**
+     * Writes a table that needs no further elements, unless it is there.
+     *
+     * @throws MachineException also if {@code nft} is missing
+     */
+    public void keep(String table) {
+        if (!isPossible()) {
+            throw new MachineException("nft is not installed: apt-get install nftables");
+        } else if (!table.equals(read())) {
+            write(table, "");
+            // Takes the listing that later reads compare with, before another table can change the generation.
+            read();
+        }
     }
 
     /**

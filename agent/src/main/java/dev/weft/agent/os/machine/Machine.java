@@ -17,6 +17,7 @@ import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.SourceAddresses;
+import dev.weft.agent.os.network.TableRoute;
 import dev.weft.agent.wireguard.UserSpaceAnswer;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -109,6 +110,11 @@ public final class Machine {
         return network.mtuTo(address);
     }
 
+    /** The routes through an interface, in all tables. */
+    public List<TableRoute> routesThrough(String name) {
+        return network.routesThrough(name);
+    }
+
     /** Whether a route leads to that address. Nothing is sent. */
     public boolean hasRouteTo(InetAddress address) {
         return network.sourceTo(address).isPresent();
@@ -180,10 +186,9 @@ public final class Machine {
      * Explains a failed interface command to the user: if the port is taken, names the port, its holder and the
      * setting.
      */
-    public MachineException explain(CommandException failure, String name, int listenPort) {
+    public MachineException explain(CommandException failure, String name, int listenPort, String setting) {
         return failure.isAddressInUse()
-                ? new MachineException(
-                        PortHolder.text(listenPort, ports().ofUdp(listenPort, name), "listenPort"), failure)
+                ? new MachineException(PortHolder.text(listenPort, ports().ofUdp(listenPort, name), setting), failure)
                 : failure;
     }
 
@@ -192,6 +197,11 @@ public final class Machine {
         if (!commands.isEmpty()) {
             runner.run(List.of("ip", "-force", "-batch", "-"), String.join("\n", commands) + "\n");
         }
+    }
+
+    /** All routing rules. */
+    public List<Rule> rules() {
+        return network.rules();
     }
 
     /** Adds or removes routing rules; {@code ip} handles one address family at a time. */

@@ -8,6 +8,7 @@ import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.net.InetAddress;
@@ -120,12 +121,30 @@ public final class Netlink implements NetworkState {
         }
     }
 
+    /** Leaves out an administrator's rules that the agent would never write. */
     private List<Rule> rules(String name) {
+        return rules().stream()
+                .filter(rule -> rule.input().equals(name))
+                .filter(rule -> rule.lasts()
+                        || rule.effect().equals(Rule.LOOKUP_MAIN)
+                        || rule.effect().equals(Rule.PROHIBIT))
+                .toList();
+    }
+
+    @Override
+    public synchronized List<TableRoute> routesThrough(String name) {
+        return link(name).stream()
+                .flatMap(state -> routes(state.link().index()))
+                .map(route -> new TableRoute(route.destination(), name, route.table(), route.mtu()))
+                .toList();
+    }
+
+    @Override
+    public synchronized List<Rule> rules() {
         return Stream.of(LibC.AF_INET, LibC.AF_INET6)
                 .flatMap(family -> listOfFamily(() -> NetlinkRequest.rules(family)).stream())
                 .filter(RouteMessage.OfRule.class::isInstance)
                 .map(message -> ((RouteMessage.OfRule) message).rule())
-                .filter(rule -> rule.input().equals(name))
                 .distinct()
                 .toList();
     }
@@ -167,11 +186,6 @@ public final class Netlink implements NetworkState {
     @Override
     public OptionalInt filterGeneration() {
         return FilterGeneration.ask();
-    }
-
-    @Override
-    public boolean mayHaveIptables() {
-        return LegacyIptables.mayBeInUse();
     }
 
     @Override

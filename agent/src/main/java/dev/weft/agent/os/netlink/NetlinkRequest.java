@@ -1,6 +1,7 @@
 package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.LibC;
+import dev.weft.agent.os.network.Rule;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -33,6 +34,7 @@ final class NetlinkRequest {
 
     private static final int ADDRESS_BYTES = 8;
     private static final int ROUTE_BYTES = 12;
+    private static final int ROUTE_MARK = 16;
     private static final int RULE_BYTES = 12;
     private static final int NESTED = 0x8000;
 
@@ -87,6 +89,8 @@ final class NetlinkRequest {
         request.skip(ROUTE_BYTES - 2);
         request.buffer.putShort((short) (2 * Short.BYTES + bytes.length)).putShort((short) RouteMessage.ROUTE_TO);
         request.buffer.put(bytes);
+        request.buffer.putShort((short) (2 * Short.BYTES + Integer.BYTES)).putShort((short) ROUTE_MARK);
+        request.buffer.putInt(Rule.UNDERLAY_MARK);
         return request;
     }
 

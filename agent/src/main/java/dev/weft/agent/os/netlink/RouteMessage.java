@@ -3,6 +3,7 @@ package dev.weft.agent.os.netlink;
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.network.LinkProperties;
 import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /**
  * A kernel report that a link, address or route exists or was removed. Irrelevant or unrecognized messages are ignored,
@@ -49,7 +51,7 @@ sealed interface RouteMessage {
     /** An interface address; see {@link LinkProperties} for {@code passing}. */
     record OfAddress(boolean removed, int index, IpPrefix address, boolean passing) implements RouteMessage {}
 
-    /** A routing rule for packets that arrive on an interface. */
+    /** A routing rule. */
     record OfRule(boolean removed, Rule rule) implements RouteMessage {
         @Override
         public int index() {
@@ -58,7 +60,7 @@ sealed interface RouteMessage {
     }
 
     /** A unicast route of any table. */
-    record OfRoute(boolean removed, int index, IpPrefix destination) implements RouteMessage {}
+    record OfRoute(boolean removed, int index, IpPrefix destination, int table, int mtu) implements RouteMessage {}
 
     /** Reads one message. */
     static Optional<RouteMessage> read(NetlinkMessage message) {
@@ -145,27 +147,64 @@ sealed interface RouteMessage {
                 new NetlinkMessage(0, 0, 0, attributes).attributes(0).get(type));
     }
 
-    /** struct fib_rule_hdr: family, destination length, source length, tos, table, 2 reserved, action, flags. */
+    /**
+     * struct fib_rule_hdr: family, destination length, source length, tos, table, 2 reserved, action, flags. The
+     * attributes are FRA_SRC, _FWMARK and _FWMASK, _UID_RANGE, _IP_PROTO, _SPORT_RANGE, _GOTO and _SUPPRESS_PREFIXLEN.
+     */
     private static Optional<RouteMessage> rule(NetlinkMessage message) {
         Map<Integer, ByteBuffer> attributes = message.attributes(12);
         int length = Byte.toUnsignedInt(message.payload().get(1));
-        int action = message.payload().get(7);
-        int table = NetlinkMessage.number(attributes, 15)
-                .orElse(Byte.toUnsignedInt(message.payload().get(4)));
-        boolean prohibits = action == 8;
-        Optional<String> input = NetlinkMessage.text(attributes, LINK_NAME);
+        int sourceLength = Byte.toUnsignedInt(message.payload().get(2));
         Optional<IpPrefix> destination = prefix(message, attributes.get(1), length);
-        boolean isKnown = prohibits || (action == 1 && table == 254);
-        return input.filter(name -> isKnown && (length == 0 || destination.isPresent()))
-                .map(name -> new OfRule(
-                        isRemoval(message),
-                        new Rule(
-                                NetlinkMessage.number(attributes, 6).orElse(0),
-                                message.payload().get(0) == LibC.AF_INET,
-                                name,
-                                length == 0 ? null : destination.get(),
-                                prohibits,
-                                isKernels(attributes.get(RULE_PROTOCOL)))));
+        if (length > 0 && destination.isEmpty()) {
+            return Optional.empty();
+        }
+        StringJoiner effect = new StringJoiner(" ");
+        prefix(message, attributes.get(2), sourceLength).ifPresent(source -> effect.add("from " + source));
+        NetlinkMessage.number(attributes, 10)
+                .ifPresent(mark -> effect.add("fwmark 0x%x/0x%x"
+                        .formatted(mark, NetlinkMessage.number(attributes, 16).orElse(-1))));
+        Optional.ofNullable(attributes.get(20))
+                .ifPresent(users -> effect.add("uidrange " + Integer.toUnsignedString(users.getInt(0)) + "-"
+                        + Integer.toUnsignedString(users.getInt(4))));
+        Optional.ofNullable(attributes.get(22)).ifPresent(protocol -> effect.add("ipproto " + protocol.get(0)));
+        Optional.ofNullable(attributes.get(23))
+                .ifPresent(ports -> effect.add("sport " + Short.toUnsignedInt(ports.getShort(0))));
+        int table = table(message, attributes);
+        switch (message.payload().get(7)) {
+            case 1 -> effect.add(table == TableRoute.MAIN ? Rule.LOOKUP_MAIN : "lookup " + table);
+            case 2 -> effect.add("goto " + NetlinkMessage.number(attributes, 4).orElse(0));
+            case 8 -> effect.add(Rule.PROHIBIT);
+            default -> {
+                return Optional.empty();
+            }
+        }
+        NetlinkMessage.number(attributes, 14)
+                .filter(limit -> limit >= 0)
+                .ifPresent(limit -> effect.add("suppress_prefixlength " + limit));
+        return Optional.of(new OfRule(
+                isRemoval(message),
+                new Rule(
+                        NetlinkMessage.number(attributes, 6).orElse(0),
+                        message.payload().get(0) == LibC.AF_INET,
+                        NetlinkMessage.text(attributes, LINK_NAME).orElse(""),
+                        length == 0 ? null : destination.get(),
+                        effect.toString(),
+                        isKernels(attributes.get(RULE_PROTOCOL)))));
+    }
+
+    /** The header has only one byte for the table. */
+    private static int table(NetlinkMessage message, Map<Integer, ByteBuffer> attributes) {
+        return NetlinkMessage.number(attributes, 15)
+                .orElse(Byte.toUnsignedInt(message.payload().get(4)));
+    }
+
+    /** RTA_METRICS with RTAX_MTU; 0 if the route has none. */
+    private static int mtu(Map<Integer, ByteBuffer> attributes) {
+        return Optional.ofNullable(attributes.get(8))
+                .map(metrics -> new NetlinkMessage(0, 0, 0, metrics).attributes(0))
+                .flatMap(metrics -> NetlinkMessage.number(metrics, 2))
+                .orElse(0);
     }
 
     /**
@@ -228,16 +267,11 @@ sealed interface RouteMessage {
      */
     record Way(int index, int mtu) {}
 
-    /** RTA_METRICS with RTAX_MTU. */
     static Optional<Way> way(NetlinkMessage message) {
         try {
             Map<Integer, ByteBuffer> attributes = message.attributes(12);
-            int mtu = Optional.ofNullable(attributes.get(8))
-                    .map(metrics -> new NetlinkMessage(0, 0, 0, metrics).attributes(0))
-                    .flatMap(metrics -> NetlinkMessage.number(metrics, 2))
-                    .orElse(0);
             return message.type() == 24
-                    ? NetlinkMessage.number(attributes, ROUTE_OUT).map(index -> new Way(index, mtu))
+                    ? NetlinkMessage.number(attributes, ROUTE_OUT).map(index -> new Way(index, mtu(attributes)))
                     : Optional.empty();
         } catch (IndexOutOfBoundsException e) {
             return Optional.empty();
@@ -255,7 +289,9 @@ sealed interface RouteMessage {
         int length = Byte.toUnsignedInt(message.payload().get(1));
         ByteBuffer destination = length == 0 ? ByteBuffer.allocate(addressBytes(message)) : attributes.get(1);
         int index = NetlinkMessage.number(attributes, ROUTE_OUT).orElse(0);
-        return prefix(message, destination, length).map(range -> new OfRoute(isRemoval(message), index, range));
+        return prefix(message, destination, length)
+                .map(range ->
+                        new OfRoute(isRemoval(message), index, range, table(message, attributes), mtu(attributes)));
     }
 
     private static Optional<IpPrefix> prefix(

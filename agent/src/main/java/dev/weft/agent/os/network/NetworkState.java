@@ -60,10 +60,11 @@ public interface NetworkState {
         return OptionalInt.empty();
     }
 
-    /** Whether legacy iptables, which nftables does not show, may be filtering packets. */
-    default boolean mayHaveIptables() {
-        return true;
-    }
+    /** All routing rules whose action is known. */
+    List<Rule> rules();
+
+    /** The routes through an interface, in all tables; none if it does not exist. */
+    List<TableRoute> routesThrough(String name);
 
     /** Reports every later change on a dedicated thread, until the result is closed. */
     AutoCloseable watch(Consumer<NetworkChange> listener);

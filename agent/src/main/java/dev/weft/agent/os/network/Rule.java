@@ -5,28 +5,34 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A routing rule for packets that arrive on an interface.
+ * A routing rule.
  *
  * @param priority lower values are evaluated first
  * @param ipv4 true for IPv4, false for IPv6
- * @param input the interface
+ * @param input the interface on which the packets arrive; empty matches all
  * @param destination the range to match; null matches everything
- * @param prohibits whether matching packets are rejected instead of routed by the main table
+ * @param effect further selectors and the action, in the words and the order of {@code ip rule}
  * @param lasts whether the rule is marked as the kernel's own; systemd-networkd removes all others on every reload
  */
 public record Rule(
-        int priority, boolean ipv4, String input, @Nullable IpPrefix destination, boolean prohibits, boolean lasts)
+        int priority, boolean ipv4, String input, @Nullable IpPrefix destination, String effect, boolean lasts)
         implements Comparable<Rule> {
     /** Extra arguments to {@code ip rule add} that mark a rule as the kernel's own. */
     public static final String OWNER = " protocol kernel";
+
+    public static final String LOOKUP_MAIN = "lookup main";
+    public static final String PROHIBIT = "prohibit";
+
+    /** The mark on the agent's questions about routes outside the mesh, which an exit must not answer. */
+    public static final int UNDERLAY_MARK = 0x0400_0000;
 
     private static final Comparator<Rule> ORDER = Comparator.comparing((Rule rule) -> !rule.ipv4)
             .thenComparingInt(Rule::priority)
             .thenComparing(Rule::toString);
 
     /** Creates a rule that is marked as the kernel's own. */
-    public Rule(int priority, boolean ipv4, String input, @Nullable IpPrefix destination, boolean prohibits) {
-        this(priority, ipv4, input, destination, prohibits, true);
+    public Rule(int priority, boolean ipv4, String input, @Nullable IpPrefix destination, String effect) {
+        this(priority, ipv4, input, destination, effect, true);
     }
 
     @Override
@@ -34,10 +40,15 @@ public record Rule(
         return ORDER.compare(this, other);
     }
 
+    /** The selector for packets that have this bit of their mark set. */
+    public static String marked(int bit) {
+        return "fwmark 0x%1$x/0x%1$x".formatted(bit);
+    }
+
     /** The arguments of {@code ip rule del}, and of {@code add} without {@link #OWNER}. */
     public String words() {
-        return "pref " + priority + " iif " + input + (destination == null ? "" : " to " + destination)
-                + (prohibits ? " prohibit" : " lookup main");
+        return "pref " + priority + (input.isEmpty() ? "" : " iif " + input)
+                + (destination == null ? "" : " to " + destination) + " " + effect;
     }
 
     @Override

@@ -4,19 +4,25 @@ import dev.weft.agent.os.machine.FilterTable;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.PortSet;
+import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * This machine's access rules as an nftables table. It filters packets that arrive on the mesh interface for the
- * machine itself or for hosts behind it, such as containers. Relayed mesh traffic is filtered by its receiver.
+ * machine itself or for hosts behind it: containers, routed networks, guests, and the internet. Relayed mesh traffic is
+ * filtered by its receiver.
  *
  * @param text input for {@code nft}; empty if no rules bind this machine, in which case there is no table
  * @param sources the entries that contain the rules, as shown to users
@@ -35,10 +41,8 @@ public record AccessTable(
      *
      * @param control where other agents probe this one inside the tunnel, whatever the rules say
      * @param wireguard where nested tunnels arrive from a relay; the rules judge what comes out of them
-     * @param untracked the port whose encrypted packets are exempt from connection tracking, which the kernel applies
-     *     to all packets once any table uses it; 0 if other firewalls may need them tracked
      */
-    public record OwnPorts(int control, int wireguard, int untracked) {}
+    public record OwnPorts(int control, int wireguard) {}
 
     public AccessTable {
         sources = List.copyOf(sources);
@@ -56,47 +60,58 @@ public record AccessTable(
     }
 
     /**
-     * Builds the table for this node's incoming traffic.
+     * Builds the table for this node's incoming traffic, and for what it forwards.
      *
      * @param trialEnds earliest first. From the first that makes a difference, the table accepts only what is allowed
      *     after that one and after each later one
      */
     public static AccessTable of(
-            Incoming now, List<RulesInForce.TrialEnd> trialEnds, View view, String interfaceName, OwnPorts ports) {
-        SignedRules trial = null;
-        Incoming afterwards = now;
-        for (RulesInForce.TrialEnd end : trialEnds) {
-            Incoming then = end.afterwards().into(now.receiver());
-            if (trial != null) {
-                afterwards = afterwards.and(then);
-            } else if (!then.acceptsSameAs(now)) {
-                trial = end.trial();
-                afterwards = then;
-            }
+            Rulebook rulebook,
+            List<RulesInForce.TrialEnd> trialEnds,
+            View view,
+            Topology topology,
+            String interfaceName,
+            OwnPorts ports) {
+        List<IpPrefix> ranges = Stream.concat(
+                        Stream.of(rulebook), trialEnds.stream().map(RulesInForce.TrialEnd::afterwards))
+                .flatMap(Rulebook::namedRanges)
+                .distinct()
+                .toList();
+        List<Receiver> receivers = Receiver.all(topology, ranges);
+        List<RulesInForce.TrialEnd> ends = trialEnds.stream()
+                .dropWhile(end -> receivers.stream()
+                        .map(Receiver::rules)
+                        .allMatch(rules -> rules.apply(end.afterwards()).acceptsSameAs(rules.apply(rulebook))))
+                .toList();
+        SignedRules trial = ends.isEmpty() ? null : ends.get(0).trial();
+        TableText text = new TableText(interfaceName, view, topology, trial);
+        List<Incoming> always = new ArrayList<>();
+        for (Receiver receiver : receivers) {
+            Incoming now = receiver.rules().apply(rulebook);
+            Optional<Incoming> afterwards = ends.stream()
+                    .map(end -> receiver.rules().apply(end.afterwards()))
+                    .reduce(Incoming::and);
+            text.filter(receiver, now, afterwards.orElse(now));
+            always.add(afterwards.map(now::and).orElse(now));
         }
-        Incoming always = trial == null ? now : now.and(afterwards);
-        if (always.isFree()) {
+        if (always.stream().allMatch(Incoming::isFree)) {
             return NONE;
         }
-        TableText text = new TableText(interfaceName);
-        if (trial == null) {
-            text.filter(now, view);
-        } else {
-            text.filter(now, RulesInForce.deadlineEpochSeconds(trial), afterwards, view);
-        }
-        Set<NodeId> named = always.named();
-        PortSet others = always.fromOthers();
+        Incoming own = always.get(0);
+        Set<NodeId> named = own.named();
+        PortSet others = own.fromOthers();
         return new AccessTable(
                 text.write(ports),
-                always.ruleSets().stream()
+                always.stream()
+                        .flatMap(incoming -> incoming.ruleSets().stream())
                         .map(AccessTable::source)
                         .distinct()
                         .sorted()
                         .toList(),
                 view.members().stream()
                         .map(Member::id)
-                        .filter(id -> !id.equals(now.receiver()))
-                        .filter(id -> !(named.contains(id) ? always.from(id) : others).isAll())
+                        .filter(id -> !id.equals(topology.self()))
+                        .filter(id -> !(named.contains(id) ? own.from(id) : others).isAll())
                         .collect(Collectors.toSet()),
                 trial);
     }

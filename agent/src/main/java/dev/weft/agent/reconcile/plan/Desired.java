@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile.plan;
 
+import dev.weft.agent.os.network.Rule;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -7,6 +8,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,6 +23,7 @@ import java.util.TreeSet;
  * @param peers by key
  * @param relays maps each peer that is relayed readably to its relay, which takes over that peer's addresses
  * @param access the table that enforces the access rules
+ * @param admitting routing rules by which it forwards beyond the members
  * @param skipped human-readable reasons why members with invalid records were left out
  */
 public record Desired(
@@ -29,6 +32,7 @@ public record Desired(
         SortedMap<PublicKey32, DesiredPeer> peers,
         SortedMap<PublicKey32, PublicKey32> relays,
         AccessTable access,
+        SortedSet<Rule> admitting,
         List<String> skipped) {
     public Desired {
         addresses = Collections.unmodifiableSortedSet(new TreeSet<>(addresses));
@@ -44,23 +48,35 @@ public record Desired(
             SortedMap<PublicKey32, DesiredPeer> peers,
             SortedMap<PublicKey32, PublicKey32> relays,
             List<String> skipped) {
-        this(config, addresses, peers, relays, AccessTable.NONE, skipped);
+        this(config, addresses, peers, relays, AccessTable.NONE, new TreeSet<>(), skipped);
     }
 
     public Desired withAccess(AccessTable table) {
-        return table.equals(access) ? this : new Desired(config, addresses, peers, relays, table, skipped);
+        return table.equals(access) ? this : new Desired(config, addresses, peers, relays, table, admitting, skipped);
+    }
+
+    /** With the ranges that lie behind some peers, and with rules for forwarding. */
+    public Desired with(Map<PublicKey32, Set<IpPrefix>> ranges, SortedSet<Rule> rules) {
+        if (ranges.isEmpty() && rules.isEmpty()) {
+            return this;
+        }
+        SortedMap<PublicKey32, DesiredPeer> carrying = new TreeMap<>(peers);
+        ranges.forEach((key, routed) -> carrying.computeIfPresent(key, (same, peer) -> peer.carrying(routed)));
+        return new Desired(config, addresses, carrying, relays, access, rules, skipped);
     }
 
     /** The same state without IPv6 addresses, for a machine that lacks IPv6. */
     public Desired withoutIpv6() {
         SortedSet<IpPrefix> ipv4 = new TreeSet<>(addresses);
         ipv4.removeIf(address -> !address.isIpv4());
-        return new Desired(config, ipv4, peers, relays, access, skipped);
+        SortedSet<Rule> rules = new TreeSet<>(admitting);
+        rules.removeIf(rule -> !rule.ipv4());
+        return new Desired(config, ipv4, peers, relays, access, rules, skipped);
     }
 
     /** How incoming packets for other hosts should be handled. */
     Forwarding forwarding() {
-        return config.relay() ? Forwarding.ofRelay(config.name(), addresses) : Forwarding.NONE;
+        return (config.relay() ? Forwarding.ofRelay(config.name(), addresses) : Forwarding.NONE).and(admitting);
     }
 
     /**

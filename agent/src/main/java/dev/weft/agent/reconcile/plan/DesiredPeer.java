@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -22,12 +23,38 @@ import org.jspecify.annotations.Nullable;
  *     that way itself
  * @param endpoints hints on where to reach it, best first; the first is a relay's port if its tunnel should be nested
  * @param keepaliveSeconds 0 = off
+ * @param routed those of the allowed IPs that lie behind it: networks, guests, the internet
  */
 public record DesiredPeer(
-        PublicKey32 key, String label, SortedSet<IpPrefix> allowedIps, List<Endpoint> endpoints, int keepaliveSeconds) {
+        PublicKey32 key,
+        String label,
+        SortedSet<IpPrefix> allowedIps,
+        List<Endpoint> endpoints,
+        int keepaliveSeconds,
+        Set<IpPrefix> routed) {
     public DesiredPeer {
         endpoints = List.copyOf(endpoints);
         allowedIps = Collections.unmodifiableSortedSet(new TreeSet<>(allowedIps));
+    }
+
+    /** A peer with nothing behind it. */
+    public DesiredPeer(
+            PublicKey32 key,
+            String label,
+            SortedSet<IpPrefix> allowedIps,
+            List<Endpoint> endpoints,
+            int keepaliveSeconds) {
+        this(key, label, allowedIps, endpoints, keepaliveSeconds, Set.of());
+    }
+
+    /** A peer that has lost its own addresses carries nothing else either. */
+    DesiredPeer carrying(Set<IpPrefix> ranges) {
+        if (allowedIps.isEmpty()) {
+            return this;
+        }
+        SortedSet<IpPrefix> all = new TreeSet<>(allowedIps);
+        all.addAll(ranges);
+        return new DesiredPeer(key, label, all, endpoints, keepaliveSeconds, ranges);
     }
 
     DesiredPeer withAllowedIps(SortedSet<IpPrefix> others) {
@@ -52,6 +79,9 @@ public record DesiredPeer(
     }
 
     public List<InetAddress> meshAddresses() {
-        return allowedIps.stream().map(IpPrefix::address).toList();
+        return allowedIps.stream()
+                .filter(range -> !routed.contains(range))
+                .map(IpPrefix::address)
+                .toList();
     }
 }

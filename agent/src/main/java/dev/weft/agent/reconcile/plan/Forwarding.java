@@ -31,10 +31,17 @@ public record Forwarding(boolean on, SortedSet<Rule> rules) {
     public static Forwarding ofRelay(String interfaceName, Collection<IpPrefix> meshAddresses) {
         SortedSet<Rule> rules = new TreeSet<>();
         for (IpPrefix address : meshAddresses) {
-            rules.add(new Rule(FIRST_PRIORITY, address.isIpv4(), interfaceName, address.network(), false));
-            rules.add(new Rule(FIRST_PRIORITY + 1, address.isIpv4(), interfaceName, null, true));
+            rules.add(new Rule(FIRST_PRIORITY, address.isIpv4(), interfaceName, address.network(), Rule.LOOKUP_MAIN));
+            rules.add(new Rule(FIRST_PRIORITY + 1, address.isIpv4(), interfaceName, null, Rule.PROHIBIT));
         }
         return new Forwarding(!rules.isEmpty(), rules);
+    }
+
+    /** This, and forwarding by further rules. */
+    Forwarding and(SortedSet<Rule> more) {
+        SortedSet<Rule> all = new TreeSet<>(rules);
+        all.addAll(more);
+        return new Forwarding(on || !more.isEmpty(), all);
     }
 
     /**

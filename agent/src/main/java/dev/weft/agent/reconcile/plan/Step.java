@@ -1,6 +1,7 @@
 package dev.weft.agent.reconcile.plan;
 
 import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -153,7 +154,59 @@ public sealed interface Step {
         }
     }
 
-    /** Adds a routing rule for packets that arrive on the interface. */
+    /** Removes the guests' interface. */
+    record RemoveInterface(String name) implements Step {
+        @Override
+        public StepKind kind() {
+            return StepKind.REMOVE_INTERFACE;
+        }
+
+        @Override
+        public String describe() {
+            return "remove interface " + name;
+        }
+    }
+
+    /** Writes an nftables table other than that of the access rules, or removes it if the text is empty. */
+    record SetTable(String name, String text) implements Step {
+        @Override
+        public StepKind kind() {
+            return StepKind.SET_TABLE;
+        }
+
+        @Override
+        public String describe() {
+            return (text.isEmpty() ? "remove" : "set") + " the table inet " + name + " of nftables";
+        }
+    }
+
+    /** Adds a route to a network, a guest or the internet. */
+    record AddTableRoute(TableRoute route) implements Step {
+        @Override
+        public StepKind kind() {
+            return StepKind.ADD_TABLE_ROUTE;
+        }
+
+        @Override
+        public String describe() {
+            return "add route " + route;
+        }
+    }
+
+    /** Removes such a route. */
+    record RemoveTableRoute(TableRoute route) implements Step {
+        @Override
+        public StepKind kind() {
+            return StepKind.REMOVE_TABLE_ROUTE;
+        }
+
+        @Override
+        public String describe() {
+            return "remove route " + route;
+        }
+    }
+
+    /** Adds a routing rule. */
     record AddRule(Rule rule) implements Step {
         @Override
         public StepKind kind() {
@@ -166,7 +219,7 @@ public sealed interface Step {
         }
     }
 
-    /** Removes a routing rule for packets that arrive on the interface. */
+    /** Removes a routing rule. */
     record RemoveRule(Rule rule) implements Step {
         @Override
         public StepKind kind() {
@@ -179,7 +232,7 @@ public sealed interface Step {
         }
     }
 
-    /** Enables or disables forwarding of packets that arrive on the interface for other members. */
+    /** Enables or disables forwarding of packets that arrive on an interface for other hosts. */
     record SetForwarding(String name, boolean on) implements Step {
         @Override
         public StepKind kind() {

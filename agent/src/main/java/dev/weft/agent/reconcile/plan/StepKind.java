@@ -3,13 +3,17 @@ package dev.weft.agent.reconcile.plan;
 /** The kinds of {@link Step}, for exhaustive switches. */
 public enum StepKind {
     CREATE_INTERFACE("create-interface"),
+    REMOVE_INTERFACE("remove-interface"),
     SET_ACCESS("set-access"),
+    SET_TABLE("set-table"),
     SET_KEY_AND_PORT("set-key-and-port"),
     SET_MTU("set-mtu"),
     ADD_ADDRESS("add-address"),
     REMOVE_ADDRESS("remove-address"),
     LINK_UP("link-up"),
     ADD_ROUTE("add-route"),
+    ADD_TABLE_ROUTE("add-table-route"),
+    REMOVE_TABLE_ROUTE("remove-table-route"),
     ADD_RULE("add-rule"),
     REMOVE_RULE("remove-rule"),
     SET_FORWARDING("set-forwarding"),

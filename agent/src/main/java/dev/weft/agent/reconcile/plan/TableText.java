@@ -1,19 +1,26 @@
 package dev.weft.agent.reconcile.plan;
 
+import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.os.machine.FilterTable;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
 import dev.weft.controlplane.rules.PortSet;
 import dev.weft.controlplane.rules.Protocol;
+import dev.weft.controlplane.rules.RulesInForce;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,15 +40,28 @@ final class TableText {
     private static final String REPLIES = "ct direction reply jump replies";
 
     /** The port for packets that wake a tunnel; nothing listens on it. */
-    private static final int DISCARD_PORT = 9;
+    static final int DISCARD_PORT = 9;
 
     private final String interfaceName;
+    private final List<Member> senders;
+    private final Topology topology;
+    private final @Nullable SignedRules trial;
+    /** The chain of each receiver, in the order in which they are recognised. */
+    private final Map<Receiver, String> receivers = new LinkedHashMap<>();
+
     private final StringBuilder objects = new StringBuilder();
     /** The names of the chains and sets that senders share, by their content. */
     private final Map<String, String> shared = new HashMap<>();
 
-    TableText(String interfaceName) {
+    /** @param trial the one whose end changes the table; null for none */
+    TableText(String interfaceName, View view, Topology topology, @Nullable SignedRules trial) {
         this.interfaceName = interfaceName;
+        this.senders = Guest.withMembers(view);
+        this.topology = topology;
+        this.trial = trial;
+        if (trial != null) {
+            set(TRIAL, "type ifname\n    flags timeout", List.of());
+        }
         UntrackedSockets.SETS.forEach(name -> set(name, "type inet_service", List.of()));
         chain(
                 "spared",
@@ -64,45 +84,49 @@ final class TableText {
                 "reject with icmpx type admin-prohibited");
     }
 
-    /** Filters by these rules. */
-    void filter(Incoming incoming, View view) {
-        chain(INCOMING, REPLIES, senders("senders", incoming, view));
-    }
-
     /**
-     * Filters by the rules of a trial, and by the others once it is over. The kernel decides when, so no agent need be
-     * running: by the wall clock, which also counts for a saved copy of the table and while the machine sleeps, and by
-     * the timeout from {@link #startTrial}, which setting the clock does not prolong.
+     * Filters by the present rules, and by the others once a trial is over. The kernel decides when, so no agent need
+     * be running: by the wall clock, which also counts for a saved copy of the table and while the machine sleeps, and
+     * by the timeout from {@link #startTrial}, which setting the clock does not prolong.
      */
-    void filter(Incoming during, long untilEpochSeconds, Incoming afterwards, View view) {
-        set(TRIAL, "type ifname\n    flags timeout", List.of());
-        chain("during_trial", senders("during", during, view));
+    void filter(Receiver receiver, Incoming now, Incoming afterwards) {
+        String prefix = receiver.kind() == Receiver.Kind.SELF ? "" : "to" + receivers.size() + "_";
+        receivers.put(receiver, prefix + INCOMING);
+        if (trial == null) {
+            chain(prefix + INCOMING, REPLIES, senders(prefix + "senders", now));
+            return;
+        }
+        chain(prefix + "during_trial", senders(prefix + "during", now));
         chain(
-                INCOMING,
+                prefix + INCOMING,
                 REPLIES,
-                "iifname @" + TRIAL + " meta time < " + untilEpochSeconds + " goto during_trial",
-                senders("after", afterwards, view));
+                // A guest's packets arrive on another interface, which the set holds as well.
+                "iifname @" + TRIAL + " meta time < " + RulesInForce.deadlineEpochSeconds(trial) + " goto " + prefix
+                        + "during_trial",
+                senders(prefix + "after", afterwards));
     }
 
     static String startTrial(String interfaceName, long millisLeft) {
         // nft limits the size of each number.
-        return "add element inet %s %s { \"%s\" timeout %ss%sms }\n"
+        String timeout = "timeout " + millisLeft / 1_000 + "s" + millisLeft % 1_000 + "ms";
+        return "add element inet %s %s { \"%s\" %s, \"%s\" %s }\n"
                 .formatted(
                         AccessTable.nameOf(interfaceName),
                         TRIAL,
                         interfaceName,
-                        millisLeft / 1_000,
-                        millisLeft % 1_000);
+                        timeout,
+                        Topology.guestInterface(interfaceName),
+                        timeout);
     }
 
     /** Declares the maps of senders, and returns the rules that look a packet up in them. */
-    private String senders(String name, Incoming incoming, View view) {
+    private String senders(String name, Incoming incoming) {
         PortSet others = incoming.fromOthers();
         String othersChain = ports(others, incoming.refuses(null));
         List<String> ipv4 = new ArrayList<>();
         List<String> ipv6 = new ArrayList<>();
         Set<NodeId> named = incoming.named();
-        for (Member member : view.members()) {
+        for (Member member : senders) {
             PortSet ports = named.contains(member.id()) ? incoming.from(member.id()) : others;
             if (!ports.equals(others)) {
                 String verdict = " : goto " + ports(ports, incoming.refuses(member.id()));
@@ -114,7 +138,46 @@ final class TableText {
         }
         object("map", name + "4", "type ipv4_addr : verdict", ipv4);
         object("map", name + "6", "type ipv6_addr : verdict", ipv6);
-        return "ip saddr vmap @" + name + "4\n    ip6 saddr vmap @" + name + "6\n    goto " + othersChain;
+        return "ip saddr vmap @" + name + "4\n    ip6 saddr vmap @" + name + "6\n    " + routedSenders(incoming)
+                + "goto " + othersChain;
+    }
+
+    /**
+     * A router or an exit can send from any address that it carries, and must not escape its restrictions that way. So
+     * the hosts of a site have the rights of its routers, and the rest may only reply.
+     */
+    private String routedSenders(Incoming incoming) {
+        if (topology.routes().isEmpty() || incoming.isFree()) {
+            return "";
+        }
+        AuthorRules closing = incoming.ruleSets().get(0);
+        List<String> rules = new ArrayList<>();
+        topology.remoteRoutes().entrySet().stream()
+                .sorted(Comparator.comparingInt(range -> -range.getKey().prefixLength()))
+                .forEach(range -> {
+                    PortSet ports = range.getValue().stream()
+                            .map(route -> route.offer().masquerade() ? PortSet.NONE : incoming.from(route.router()))
+                            .reduce(PortSet.ALL, PortSet::intersect);
+                    rules.add(NftText.family(range.getKey()) + " saddr " + range.getKey() + " goto "
+                            + ports(ports, ports.isAll() ? null : closing));
+                });
+        rules.addAll(NftText.byFamily(
+                "%s saddr != %s goto " + ports(PortSet.NONE, closing),
+                Stream.concat(topology.mesh().stream(), topology.guestRanges().stream())
+                        .toList()));
+        return String.join("\n    ", rules) + "\n    ";
+    }
+
+    /** The rules that hand a packet to the chain of its receiver, among those of one kind. */
+    private String dispatch(Receiver.Kind kind, String pattern) {
+        return receivers.entrySet().stream()
+                .filter(receiver -> receiver.getKey().kind() == kind)
+                .flatMap(receiver ->
+                        NftText.byFamily(
+                                pattern + " goto " + receiver.getValue(),
+                                receiver.getKey().addresses())
+                                .stream())
+                .collect(Collectors.joining("\n    "));
     }
 
     /** @param closing the rules that close the remaining ports */
@@ -175,23 +238,33 @@ final class TableText {
     /** Adds the hooks and returns the table. */
     String write(AccessTable.OwnPorts own) {
         String mesh = "\"" + interfaceName + "\"";
+        String guests = "\"" + Topology.guestInterface(interfaceName) + "\"";
+        String resolver = NftText.TCP_OR_UDP + "dport " + NameDuties.DNS_PORT + " accept";
+        boolean hasGuests = !topology.ownGuests().isEmpty();
         chain(
                 "input",
                 hook("input", "filter - 10"),
+                hasGuests ? "iifname " + guests + " " + resolver : "",
+                hasGuests ? "iifname " + guests + " goto " + INCOMING : "",
                 "iifname != " + mesh + " accept",
                 own.control() == 0 ? "" : "udp dport " + own.control() + " accept",
                 own.wireguard() == 0 ? "" : "udp dport " + own.wireguard() + " accept",
+                topology.isExit() ? resolver : "",
                 "goto " + INCOMING);
         chain(
                 "forward",
                 hook("forward", "filter - 10"),
-                "iifname != " + mesh + " accept",
-                "oifname != " + mesh + " goto " + INCOMING,
-                // Addressed to this machine, so not relayed, even though it goes back into the mesh.
-                "ct status dnat goto " + INCOMING);
-        if (own.untracked() != 0) {
-            chain("untracked_in", hook("prerouting", "raw"), "udp dport " + own.untracked() + " notrack");
-            chain("untracked_out", hook("output", "raw"), "udp sport " + own.untracked() + " notrack");
+                "iifname != " + (hasGuests ? "{ " + mesh + ", " + guests + " }" : mesh) + " accept",
+                // By the address that the sender asked for, which a router may have translated.
+                dispatch(Receiver.Kind.ROUTED, "ct direction original ct original %s daddr %s"),
+                dispatch(Receiver.Kind.GUEST, "%s daddr %s"),
+                // Addressed to this machine, so not relayed, even if it goes back into the mesh.
+                "ct status dnat goto " + INCOMING,
+                "oifname " + mesh + " accept",
+                dispatch(Receiver.Kind.INTERNET, "%s daddr %s"),
+                "goto " + INCOMING);
+        if (hasGuests) {
+            chain("output", hook("output", "filter - 10"), dispatch(Receiver.Kind.GUEST, "%s daddr %s"));
         }
         return "table inet " + AccessTable.nameOf(interfaceName) + " {\n" + objects + "}\n";
     }

@@ -93,7 +93,7 @@ public final class QuietWatch {
     }
 
     /** How long traffic to the peer has gone unanswered; 0 if none is outstanding. */
-    long unansweredMillis(PublicKey32 key, long nowMillis) {
+    public long unansweredMillis(PublicKey32 key, long nowMillis) {
         Seen peer = seen.get(key);
         return peer == null || peer.askedMillis == NEVER ? 0 : nowMillis - peer.askedMillis;
     }

@@ -8,6 +8,7 @@ import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.NetworkChange;
 import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
+import dev.weft.agent.os.network.TableRoute;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -22,6 +23,16 @@ class FilterTableTest {
 
     /** nftables as far as the table sees it: a text, and a number that every change raises. */
     private static final class Kernel implements CommandRunner, NetworkState {
+        @Override
+        public List<dev.weft.agent.os.network.Rule> rules() {
+            return List.of();
+        }
+
+        @Override
+        public List<TableRoute> routesThrough(String name) {
+            return List.of();
+        }
+
         private String text = "";
         private int generation = 7;
         /** Changes of others that come right after one of ours. */

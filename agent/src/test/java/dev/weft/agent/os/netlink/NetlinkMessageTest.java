@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.os.LibC;
+import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -21,7 +22,9 @@ class NetlinkMessageTest {
     @Test
     void aRouteIsRead() {
         byte[] bytes = route(NEW_ROUTE, UNICAST, 16, new byte[] {10, 86, 0, 0}, 7);
-        assertThat(read(bytes)).containsExactly(new RouteMessage.OfRoute(false, 7, IpPrefix.parse("10.86.0.0/16")));
+        assertThat(read(bytes))
+                .containsExactly(
+                        new RouteMessage.OfRoute(false, 7, IpPrefix.parse("10.86.0.0/16"), TableRoute.MAIN, 0));
         assertThat(read(route(NEW_ROUTE + 1, UNICAST, 16, new byte[] {10, 86, 0, 0}, 7)))
                 .extracting(RouteMessage::removed)
                 .containsExactly(true);

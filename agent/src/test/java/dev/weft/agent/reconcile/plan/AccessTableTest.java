@@ -30,11 +30,12 @@ class AccessTableTest {
                 .toArray(Member[]::new));
         AuthorRules rules = new AuthorRules(Worlds.node(1), RuleFile.parseSigned(text), null);
         return AccessTable.of(
-                new Rulebook(view, List.of(rules)).into(Worlds.node(1)),
+                new Rulebook(view, List.of(rules)),
                 List.of(),
                 view,
+                Topology.of(view, Worlds.node(1), 0),
                 "wg0",
-                new AccessTable.OwnPorts(0, 0, 0));
+                new AccessTable.OwnPorts(0, 0));
     }
 
     @Test

@@ -2,6 +2,7 @@
 
 import { Detail } from './detail.js';
 import { byId, say } from './dom.js';
+import { showGuests } from './guests.js';
 import { follow } from './live.js';
 import { MemberTable } from './members.js';
 import { Overview } from './overview.js';
@@ -58,7 +59,7 @@ async function restore() {
 }
 
 follow({
-  fresh(toldMembers, toldStatus, rules) {
+  fresh(toldMembers, toldStatus, rules, guests) {
     members = toldMembers.map((member) => ({
       ...member,
       version: member.self ? toldStatus.version : words.version(member),
@@ -66,6 +67,7 @@ follow({
       warnings: toldStatus.warnings.filter((warning) => warning.id === member.id).map((warning) => warning.text),
     }));
     showRules(rules);
+    showGuests(guests);
     status = toldStatus;
     const isFirst = lastNews === null;
     lastNews = new Date();

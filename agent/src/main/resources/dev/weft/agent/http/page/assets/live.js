@@ -22,7 +22,7 @@ export async function read(path, signal = AbortSignal.timeout(ANSWER_WITHIN_MILL
   throw new Error(problem.detail ?? `the agent answered with status ${answer.status}`);
 }
 
-/** Calls `fresh(members, status, rules)` whenever there is news and every few seconds, or `stale(error)`. */
+/** Calls `fresh(members, status, rules, guests)` whenever there is news and every few seconds, or `stale(error)`. */
 export function follow({ fresh, stale }) {
   let stream = null;
   let timer = 0;
@@ -46,9 +46,9 @@ export function follow({ fresh, stale }) {
     }
     asking = true;
     try {
-      const [{ members, hostNames }, status, rules] = await Promise.all([read('/v1/members'), read('/v1/status'),
+      const [{ members, hostNames, guests = [] }, status, rules] = await Promise.all([read('/v1/members'), read('/v1/status'),
         read('/v1/rules').catch(() => null)]);
-      fresh(members.map((member) => ({ ...member, hostName: hostNames[member.id] })), status, rules);
+      fresh(members.map((member) => ({ ...member, hostName: hostNames[member.id] })), status, rules, guests);
       listen();
       schedule(PAUSE_MILLIS);
     } catch (error) {

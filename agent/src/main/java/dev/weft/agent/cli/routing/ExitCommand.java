@@ -1,0 +1,140 @@
+package dev.weft.agent.cli.routing;
+
+import dev.weft.agent.AgentLauncher;
+import dev.weft.agent.cli.command.NextStep;
+import dev.weft.agent.http.client.AgentNotRunningException;
+import dev.weft.agent.reconcile.ExitChoice;
+import dev.weft.agent.routing.RoutesJson;
+import dev.weft.controlplane.routing.Offer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Lists, offers and uses exits. */
+@Command(
+        name = "exit",
+        description = "List the exits, or send this machine's internet traffic through one.",
+        subcommands = {
+            ExitCommand.Use.class,
+            ExitCommand.Off.class,
+            ExitCommand.Offering.class,
+            ExitCommand.Approve.class,
+            ExitCommand.Remove.class
+        },
+        footer = {"", "Examples:", "  weft exit", "  weft exit use node2", "  weft exit off"})
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
+public final class ExitCommand extends RoutesCommand {
+    private static final String CHOICE = "/v1/exit";
+
+    @Override
+    protected void run() {
+        show(list(), true);
+    }
+
+    private static RoutesJson.Request of(@Nullable String node) {
+        return new RoutesJson.Request(Offer.EXIT_KEY, node, null, null);
+    }
+
+    @Command(
+            name = "use",
+            description = "Send all traffic for the internet through a member, DNS included.",
+            footer = {
+                "",
+                "The local network and incoming connections go on working. If the exit fails, nothing gets out until",
+                "'weft exit off'. The exit can read whatever is not encrypted.",
+                "",
+                "Example:",
+                "  weft exit use node2",
+            })
+    static final class Use extends RoutesCommand {
+        @Parameters(paramLabel = "NODE", description = NODE)
+        private String node;
+
+        @Override
+        protected void run() {
+            show(post(CHOICE, of(node)), true);
+        }
+    }
+
+    @Command(
+            name = "off",
+            description = "Return to this machine's own connection.",
+            footer = {
+                "",
+                "If the agent is not running, this takes the interface away too.",
+                "",
+                "Example:",
+                "  weft exit off"
+            })
+    static final class Off extends RoutesCommand {
+        @Override
+        protected void run() {
+            try {
+                show(post(CHOICE, of(null)), true);
+            } catch (AgentNotRunningException e) {
+                // Whoever is cut off from the internet needs a way out that does not depend on the agent.
+                ExitChoice choice = new ExitChoice(paths().stateFolder());
+                if (choice.get() == null) {
+                    throw e;
+                }
+                choice.set(null);
+                AgentLauncher.takeDown(paths(), config());
+                out().println("No exit is in use any more. The agent is not running, so " + config().interfaceName()
+                        + " is gone too. This brings it back: " + NextStep.start(paths(), command()));
+            }
+        }
+    }
+
+    @Command(
+            name = "offer",
+            description = "Offer the members this machine's connection to the internet.",
+            footer = {
+                "",
+                "It counts once an owner has approved it. It opens neither this machine's own networks nor link-local",
+                "addresses.",
+                "",
+                "Example:",
+                "  weft exit offer",
+            })
+    static final class Offering extends RoutesCommand {
+        @Override
+        protected void run() {
+            show(post(PATH, of(null)), true);
+        }
+    }
+
+    @Command(
+            name = "approve",
+            description = "Let a member be the exit that it offers to be.",
+            footer = {"", "Only an owner can do that.", "", "Example:", "  weft exit approve node2"})
+    static final class Approve extends RoutesCommand {
+        @Parameters(paramLabel = "NODE", description = NODE)
+        private String node;
+
+        @Override
+        protected void run() {
+            show(post(PATH + "/approve", of(node)), true);
+        }
+    }
+
+    @Command(
+            name = "remove",
+            description = "Withdraw this machine's offer or, as an owner, the approval of another's.",
+            footer = {
+                "",
+                "Machines that use the exit stay cut off until they run 'weft exit off'.",
+                "",
+                "Examples:",
+                "  weft exit remove",
+                "  weft exit remove node2"
+            })
+    static final class Remove extends RoutesCommand {
+        @Parameters(arity = "0..1", paramLabel = "NODE", description = "The exit, unless it is this machine.")
+        private @Nullable String node;
+
+        @Override
+        protected void run() {
+            show(post(PATH + "/remove", of(node)), true);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package dev.weft.agent.cli.routing;
+
+import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.DurationConverter;
+import dev.weft.agent.cli.text.PathConverter;
+import dev.weft.agent.routing.GuestConfiguration;
+import dev.weft.agent.routing.GuestsJson;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.Entropy;
+import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.program.command.CliException;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Adds a guest. Its private key is made here and shown once; no agent ever sees it. */
+@Command(
+        name = "add",
+        description = "Add a guest, and show its configuration as a QR code.",
+        footer = {
+            "",
+            "Only an owner can do that. The guest must be able to reach its gateway, which can read all of its traffic.",
+            "The configuration holds the guest's private key and is shown only this once.",
+            "",
+            "Examples:",
+            "  weft guest add phone --via node1",
+            "  weft guest add anna --via node1 --expires 30d --tag visitors --output anna.conf",
+        })
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
+final class GuestAddCommand extends WeftCommand {
+    @Parameters(paramLabel = "NAME", description = "Letters, digits and '-'; it becomes NAME.weft.")
+    private String name;
+
+    @Option(
+            names = "--via",
+            paramLabel = "GATEWAY",
+            description = "The member that it connects to (default: this one).")
+    private @Nullable String gateway;
+
+    @Option(
+            names = "--output",
+            paramLabel = "FILE",
+            converter = PathConverter.class,
+            description = "Write the configuration to this new file instead; '-' prints it.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--expires",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            description = "After how long it stops working, such as 12h or 30d (default: never).")
+    private @Nullable Duration expires;
+
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            split = ",",
+            description = "A tag for the access rules; may be repeated.")
+    private List<String> tags = new ArrayList<>();
+
+    @Option(names = "--exit", description = "Send all of its traffic through the gateway, which must be an exit.")
+    private boolean exit;
+
+    @Option(
+            names = "--public-key",
+            paramLabel = "KEY",
+            description = "Use the key that the device has made, and print the rest of its configuration.")
+    private @Nullable String publicKey;
+
+    @Option(
+            names = "--endpoint",
+            paramLabel = "HOST[:PORT]",
+            description = "Where it reaches the gateway, if that is behind a port forward.")
+    private @Nullable String endpoint;
+
+    @Option(names = "--json", description = "Print JSON, with the configuration in it.")
+    private boolean json;
+
+    @Override
+    protected void run() {
+        Path target = file == null || file.toString().equals("-") ? null : file;
+        if (target != null) {
+            // Before anything is signed: a guest whose key is lost is of no use.
+            create(target);
+        }
+        PrivateKey32 key = PrivateKey32.random(Entropy.secure());
+        GuestsJson.Request request = new GuestsJson.Request(
+                name,
+                publicKey != null
+                        ? publicKey
+                        : new BouncyCastleCrypto().agreementPublicKey(key).toString(),
+                gateway,
+                expires == null ? null : expires.toSeconds(),
+                tags,
+                exit,
+                endpoint);
+        GuestsJson.Added added;
+        try {
+            added = ask(agent -> agent.post(GuestCommand.PATH, request, GuestsJson.Added.class));
+        } catch (RuntimeException e) {
+            if (target != null && !target.toFile().delete()) {
+                err().println("The empty file " + target + " is left.");
+            }
+            throw e;
+        }
+        String configuration =
+                publicKey == null ? GuestConfiguration.withKey(added.configuration(), key) : added.configuration();
+        if (target != null) {
+            write(target, configuration);
+        }
+        if (json) {
+            printJson(new GuestsJson.Added(
+                    added.guest(), target == null ? configuration : added.configuration(), added.notes()));
+            return;
+        }
+        boolean isCode = file == null && publicKey == null;
+        if (target == null) {
+            out().print(isCode ? QrCode.forTerminal(configuration) : configuration);
+            out().flush();
+        }
+        err().println("Added " + added.guest().name() + ".weft ("
+                + added.guest().addresses().get(0) + "). "
+                + (isCode
+                        ? "Scan the code with the WireGuard app."
+                        : "Import the configuration into the WireGuard app."));
+        added.notes().forEach(note -> err().println("Note: " + note));
+    }
+
+    private static void create(Path file) {
+        try {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        } catch (FileAlreadyExistsException e) {
+            throw new CliException(file + " exists already: name a new file");
+        } catch (IOException e) {
+            throw new CliException(
+                    "cannot create " + file + ": its folder is missing, or this user may not write there");
+        }
+    }
+
+    private void write(Path target, String configuration) {
+        try {
+            Files.writeString(target, configuration);
+        } catch (IOException e) {
+            throw new CliException("cannot write " + target + " (" + e.getMessage()
+                    + "); remove the guest, and add it again: " + command() + " guest remove " + name);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.weft.agent.cli.routing;
+
+import dev.weft.agent.routing.RoutesJson;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists, offers, approves and removes routes. */
+@Command(
+        name = "route",
+        description = "List the networks behind members, or offer, approve or remove one.",
+        subcommands = {RouteCommand.Add.class, RouteCommand.Approve.class, RouteCommand.Remove.class},
+        footer = {
+            "",
+            "If several members offer a range, one carries it and the others stand by. A machine's own networks always",
+            "win over a route.",
+            "",
+            "Examples:",
+            "  weft route",
+            "  weft route add 192.168.1.0/24",
+        })
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
+public final class RouteCommand extends RoutesCommand {
+    private static final String RANGE = "Such as 192.168.1.0/24 or fd00:1::/64, or a single address.";
+
+    @Override
+    protected void run() {
+        show(list(), false);
+    }
+
+    @Command(
+            name = "add",
+            description = "Offer the members a network behind this machine.",
+            footer = {
+                "",
+                "It counts once an owner has approved it; an owner's own offer counts at once.",
+                "",
+                "Examples:",
+                "  weft route add 192.168.1.0/24",
+                "  weft route add 192.168.1.0/24 --as 10.201.1.0/24",
+            })
+    static final class Add extends RoutesCommand {
+        @Parameters(paramLabel = "RANGE", description = RANGE)
+        private String range;
+
+        @Option(
+                names = "--as",
+                paramLabel = "RANGE",
+                description =
+                        "Let the members reach it under this range of the same size, if another site has the same one.")
+        private @Nullable String as;
+
+        @Option(
+                names = "--site-to-site",
+                description =
+                        "Keep the senders' addresses, and let the network's hosts begin connections. They need a route back.")
+        private boolean siteToSite;
+
+        @Override
+        protected void run() {
+            show(post(PATH, new RoutesJson.Request(range, null, as, !siteToSite)), false);
+        }
+    }
+
+    @Command(
+            name = "approve",
+            description = "Let a member route the network that it offers.",
+            footer = {
+                "",
+                "Only an owner can do that. The router can read the traffic.",
+                "",
+                "Example:",
+                "  weft route approve node2 192.168.1.0/24"
+            })
+    static final class Approve extends RoutesCommand {
+        @Parameters(index = "0", paramLabel = "NODE", description = NODE)
+        private String node;
+
+        @Parameters(index = "1", paramLabel = "RANGE", description = RANGE)
+        private String range;
+
+        @Override
+        protected void run() {
+            show(post(PATH + "/approve", new RoutesJson.Request(range, node, null, null)), false);
+        }
+    }
+
+    @Command(
+            name = "remove",
+            description = "Withdraw an offer of this machine or, as an owner, the approval of another's.",
+            footer = {"", "Examples:", "  weft route remove 192.168.1.0/24", "  weft route remove node2 192.168.1.0/24"
+            })
+    static final class Remove extends RoutesCommand {
+        @Parameters(
+                arity = "1..2",
+                paramLabel = "[NODE] RANGE",
+                hideParamSyntax = true,
+                description = "The router, unless it is this machine, and the range.")
+        private List<String> words;
+
+        @Override
+        protected void run() {
+            String node = words.size() > 1 ? words.get(0) : null;
+            show(post(PATH + "/remove", new RoutesJson.Request(words.get(words.size() - 1), node, null, null)), false);
+        }
+    }
+}

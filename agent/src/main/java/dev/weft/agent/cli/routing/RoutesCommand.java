@@ -1,0 +1,75 @@
+package dev.weft.agent.cli.routing;
+
+import dev.weft.agent.cli.command.OutputOptions;
+import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.Style;
+import dev.weft.agent.cli.text.Table;
+import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.routing.RoutesJson;
+import dev.weft.controlplane.routing.Offer;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+
+/** A command that ends by showing the routes or the exits. */
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
+abstract class RoutesCommand extends WeftCommand {
+    static final String PATH = "/v1/routes";
+    static final String NODE = "Its name, its id or the first 8 characters of it.";
+
+    @Mixin
+    private OutputOptions output;
+
+    final RoutesJson post(String path, RoutesJson.Request request) {
+        return ask(agent -> agent.post(path, request, RoutesJson.class));
+    }
+
+    final RoutesJson list() {
+        return ask(agent -> agent.get(PATH, RoutesJson.class));
+    }
+
+    /** @param onlyExits whether to leave out the routes to networks */
+    final void show(RoutesJson answer, boolean onlyExits) {
+        if (output.isJson()) {
+            printJson(answer);
+            return;
+        }
+        List<RoutesJson.RouteJson> routes = answer.routes().stream()
+                .filter(route -> !onlyExits || route.range().equals(Offer.EXIT_KEY))
+                .toList();
+        if (routes.isEmpty()) {
+            out().println(
+                            onlyExits
+                                    ? "No member offers an exit. On the one that should: " + command() + " exit offer"
+                                    : "No member offers a route. On a machine in that network: " + command()
+                                            + " route add 192.168.1.0/24");
+        } else {
+            Table table = new Table("RANGE", "ROUTER", "STATE", "APPROVED BY", "TERMS").leavingOut("APPROVED BY");
+            routes.forEach(route -> add(table, route));
+            table.print(output.screen(this));
+        }
+        routes.stream()
+                .filter(route -> route.approvedBy() == null)
+                .forEach(route -> out().println("An owner approves it with: " + command()
+                        + (route.range().equals(Offer.EXIT_KEY)
+                                ? " exit approve " + route.router().name()
+                                : " route approve " + route.router().name() + " " + route.range())));
+        answer.notes().forEach(note -> out().println("Note: " + note));
+    }
+
+    private static void add(Table table, RoutesJson.RouteJson route) {
+        NamedNodeJson approver = route.approvedBy();
+        table.add(
+                Table.Cell.of(route.range()),
+                Table.Cell.of(route.router().name()),
+                switch (route.state()) {
+                    case RoutesJson.UNAPPROVED -> new Table.Cell("not approved", Style.YELLOW);
+                    case RoutesJson.CARRYING -> new Table.Cell("carrying", Style.GREEN);
+                    case RoutesJson.OWN -> Table.Cell.of("this machine");
+                    case RoutesJson.LOCAL -> Table.Cell.of("unused: local network");
+                    default -> Table.Cell.of(route.state());
+                },
+                Table.Cell.of(approver == null ? "-" : approver.name()),
+                Table.Cell.of(
+                        route.lan() != null ? "stands for " + route.lan() : route.masquerade() ? "-" : "site to site"));
+    }
+}

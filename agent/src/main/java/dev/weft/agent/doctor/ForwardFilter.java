@@ -1,0 +1,66 @@
+package dev.weft.agent.doctor;
+
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.os.machine.FilterTable;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Checks whether another packet filter drops what this machine forwards as a router, an exit, a gateway or a relay. */
+final class ForwardFilter {
+    private static final String TOPIC = "forwarding";
+    private static final Pattern DROPS = Pattern.compile("(?m)hook forward [^;]*; policy drop|^-P FORWARD DROP$");
+
+    private ForwardFilter() {}
+
+    /**
+     * Assumes that an interface may pass if another program's rules mention it.
+     *
+     * @param interfaces those of Weft on which packets for other hosts arrive
+     * @param ask returns a command's output; empty if it fails
+     */
+    static Check look(List<String> interfaces, Function<List<String>, String> ask) {
+        if (ask.apply(List.of("firewall-cmd", "--state")).strip().equals("running")) {
+            String trusted = ask.apply(List.of("firewall-cmd", "--zone=trusted", "--list-interfaces"));
+            return judge(
+                    interfaces,
+                    trusted,
+                    "firewalld",
+                    "firewall-cmd --permanent --zone=trusted --add-interface=%1$s; firewall-cmd --reload");
+        }
+        String rules = ask.apply(List.of("nft", "list", "ruleset"))
+                        .replaceAll("(?ms)^table inet " + FilterTable.OWN_PREFIX + ".*?^}", "")
+                + ask.apply(List.of("iptables", "-S"));
+        if (!DROPS.matcher(rules).find()) {
+            return Check.fine(TOPIC, "no other packet filter drops it by default");
+        }
+        String ufw = ask.apply(List.of("ufw", "status"));
+        if (ufw.startsWith("Status: active")) {
+            String forwarded = ufw.lines().filter(line -> line.contains("FWD")).collect(Collectors.joining("\n"));
+            return judge(interfaces, forwarded, "ufw", "ufw route allow in on %1$s; ufw route allow out on %1$s");
+        }
+        return rules.contains("DOCKER-USER")
+                ? judge(
+                        interfaces,
+                        rules,
+                        "Docker",
+                        "iptables -I DOCKER-USER -i %1$s -j ACCEPT; iptables -I DOCKER-USER -o %1$s -j ACCEPT")
+                : judge(interfaces, rules, "the packet filter", "accept packets from and to %1$s in its forward chain");
+    }
+
+    private static Check judge(List<String> interfaces, String rules, String filter, String remedy) {
+        List<String> blocked = interfaces.stream()
+                .filter(name -> !Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])")
+                        .matcher(rules)
+                        .find())
+                .toList();
+        return blocked.isEmpty()
+                ? Check.fine(TOPIC, filter + " has rules for " + String.join(" and ", interfaces))
+                : Check.found(
+                        TOPIC,
+                        Code.FORWARDING_BLOCKED,
+                        filter + " drops what this machine forwards; as root: "
+                                + blocked.stream().map(remedy::formatted).collect(Collectors.joining("; ")));
+    }
+}

@@ -1,0 +1,19 @@
+package dev.weft.agent.os.network;
+
+import dev.weft.controlplane.identity.IpPrefix;
+
+/**
+ * A route in a certain table.
+ *
+ * @param mtu 0 for that of the interface
+ */
+public record TableRoute(IpPrefix destination, String device, int table, int mtu) {
+    public static final int MAIN = 254;
+
+    /** The arguments of {@code ip route}. */
+    @Override
+    public String toString() {
+        return destination + " dev " + device + (table == MAIN ? "" : " table " + table)
+                + (mtu == 0 ? "" : " mtu " + mtu);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.weft.agent.reconcile.plan;
+
+import dev.weft.controlplane.identity.IpPrefix;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Phrases that the nftables tables share. */
+final class NftText {
+    static final String TCP_OR_UDP = "meta l4proto { tcp, udp } th ";
+
+    private NftText() {}
+
+    static String family(IpPrefix range) {
+        return range.isIpv4() ? "ip" : "ip6";
+    }
+
+    static String quoted(Collection<String> names) {
+        return names.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", ", "{ ", " }"));
+    }
+
+    /**
+     * One rule for each address family that is among the ranges.
+     *
+     * @param pattern has a {@code %s} for the family, such as {@code ip6}, and then one for the set
+     */
+    static List<String> byFamily(String pattern, Collection<IpPrefix> ranges) {
+        // nft refuses a set in which one range contains another.
+        return ranges.stream()
+                .distinct()
+                .filter(range -> ranges.stream().noneMatch(other -> !other.equals(range) && other.contains(range)))
+                .collect(Collectors.groupingBy(
+                        NftText::family,
+                        TreeMap::new,
+                        Collectors.mapping(IpPrefix::toString, Collectors.joining(", "))))
+                .entrySet()
+                .stream()
+                .map(set -> String.format(Locale.ROOT, pattern, set.getKey(), "{ " + set.getValue() + " }"))
+                .toList();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.weft.agent.routing;
+
+import dev.weft.agent.config.PublicEndpoint;
+import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.invite.NamedEndpoint;
+import dev.weft.controlplane.routing.Ranges;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a guest finds its gateway.
+ *
+ * @param host a DNS name or an address; an IPv6 address in brackets
+ * @param port 0 for the gateway's own
+ */
+record GuestEndpoint(String host, int port, boolean isPrivate) {
+    /** @param given what the user has named; null to choose the gateway's DNS name, or its best address */
+    static GuestEndpoint of(@Nullable String given, Member gateway) {
+        if (given != null) {
+            PublicEndpoint named = PublicEndpoint.parse(given.strip());
+            return new GuestEndpoint(
+                    named.host().contains(":") ? "[" + named.host() + "]" : named.host(), named.port(), false);
+        }
+        return NamedEndpoint.wireguardIn(gateway.services())
+                .map(named -> new GuestEndpoint(named.host(), 0, false))
+                .or(() -> gateway.endpoints().stream()
+                        .map(endpoint -> IpPrefix.host(endpoint.address()))
+                        // A phone has IPv4 in more places than IPv6.
+                        .min(Comparator.comparing(Ranges::isPrivate).thenComparing(address -> !address.isIpv4()))
+                        .map(address -> new GuestEndpoint(
+                                address.isIpv4() ? Ranges.text(address) : "[" + Ranges.text(address) + "]",
+                                0,
+                                Ranges.isPrivate(address))))
+                .orElseThrow(() ->
+                        new ControlPlaneException(gateway.name() + " announces no address: name one with --endpoint"));
+    }
+
+    String text(int gatewayPort) {
+        return host + ":" + (port == 0 ? gatewayPort : port);
+    }
+
+    List<String> notes(String gateway, int gatewayPort) {
+        return List.of(
+                isPrivate
+                        ? host
+                                + " is a private address, so the guest connects only from that network; for anywhere else, forward UDP port "
+                                + gatewayPort + " to " + gateway + " and add the guest with --endpoint HOST[:PORT]"
+                        : "UDP port " + gatewayPort + " of " + gateway + " must be reachable at " + text(gatewayPort),
+                gateway + " can read all of this guest's traffic");
+    }
+}

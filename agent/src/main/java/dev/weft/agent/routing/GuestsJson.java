@@ -1,0 +1,22 @@
+package dev.weft.agent.routing;
+
+import dev.weft.agent.http.json.GuestJson;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** @param notes what keeps guests from working */
+public record GuestsJson(List<GuestJson> guests, List<String> notes) {
+
+    /** @param endpoint HOST or HOST:PORT at which the guest reaches the gateway; null for what that announces */
+    public record Request(
+            @Nullable String name,
+            @Nullable String publicKey,
+            @Nullable String gateway,
+            @Nullable Long expiresSeconds,
+            @Nullable List<String> tags,
+            @Nullable Boolean exit,
+            @Nullable String endpoint) {}
+
+    /** @param configuration for WireGuard's apps, complete but for the private key, which the agent never sees */
+    public record Added(GuestJson guest, String configuration, List<String> notes) {}
+}

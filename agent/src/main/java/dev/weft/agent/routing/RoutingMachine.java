@@ -1,0 +1,27 @@
+package dev.weft.agent.routing;
+
+import dev.weft.agent.reconcile.RoutingReconciler;
+import dev.weft.agent.wireguard.PeerState;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** This machine's part in routes, exits and guests. */
+public interface RoutingMachine {
+    RoutingReconciler.State state();
+
+    /** The peers of the guests that this machine receives, by key. */
+    Map<PublicKey32, PeerState> guestPeers();
+
+    /** The exit that this machine has chosen; null for none. */
+    @Nullable
+    NodeId exit();
+
+    /** Chooses an exit, or none, and returns once the interface follows. */
+    void useExit(@Nullable NodeId exit);
+
+    boolean passesIpv6();
+
+    long epochSeconds();
+}

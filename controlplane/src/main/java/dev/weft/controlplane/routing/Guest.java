@@ -1,0 +1,150 @@
+package dev.weft.controlplane.routing;
+
+import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.AddressBytes;
+import dev.weft.controlplane.identity.Hashes;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A device with the stock WireGuard app, which reaches the network through one member.
+ *
+ * @param number the last byte of its IPv4 address, from 1 to {@link #MAX_GUESTS}
+ * @param expires null if it never does
+ * @param exit whether it sends all its traffic through the gateway
+ */
+public record Guest(
+        String name,
+        PublicKey32 key,
+        int number,
+        NodeId gateway,
+        @Nullable Instant expires,
+        List<String> tags,
+        boolean exit) {
+    public static final int MAX_GUESTS = 254;
+
+    /** Fits into any path, also through a relay. */
+    public static final int MTU = 1_280;
+
+    /** The key is the guest's name. */
+    public static final Topic<Guest> TOPIC = new Topic<>("guest", true, Guest::fields, Guest::read);
+
+    private static final byte[] ID_DOMAIN = "weft-guest".getBytes(StandardCharsets.US_ASCII);
+
+    public Guest {
+        name = NodeName.check(name);
+        tags = List.copyOf(tags);
+        if (number < 1 || number > MAX_GUESTS) {
+            throw new IllegalArgumentException("a network has at most " + MAX_GUESTS + " guests");
+        }
+    }
+
+    /**
+     * The guests by name, expired ones included. If two owners gave out the same address or key at the same time, the
+     * first guest has it.
+     */
+    public static List<Fact<Guest>> in(View view) {
+        Set<Integer> numbers = new HashSet<>();
+        Set<PublicKey32> keys = new HashSet<>();
+        List<Fact<Guest>> guests = new ArrayList<>();
+        for (Fact<Guest> guest : view.facts().of(TOPIC)) {
+            if (numbers.add(guest.value().number()) && keys.add(guest.value().key())) {
+                guests.add(guest);
+            }
+        }
+        return guests;
+    }
+
+    /** The members, and each guest as if the founder had invited it: that is how access rules see them. */
+    public static List<Member> withMembers(View view) {
+        List<Fact<Guest>> guests = in(view);
+        return guests.isEmpty()
+                ? view.members()
+                : Stream.concat(view.members().stream(), guests.stream().map(guest -> asMember(guest, view)))
+                        .toList();
+    }
+
+    private static Member asMember(Fact<Guest> fact, View view) {
+        Guest guest = fact.value();
+        List<IpPrefix> addresses = guest.addresses(view);
+        return new Member(
+                guest.id(),
+                guest.name(),
+                MemberStatus.ALIVE,
+                1,
+                Instant.EPOCH,
+                fact.entry(),
+                false,
+                (Inet4Address) addresses.get(0).address(),
+                (Inet6Address) addresses.get(1).address(),
+                guest.key(),
+                List.of(),
+                List.of(),
+                List.of(),
+                false,
+                view.owners().founder());
+    }
+
+    /** Stands for the guest in access rules. */
+    public NodeId id() {
+        return NodeId.fromBytes(Hashes.sha256(ID_DOMAIN, key.toBytes()));
+    }
+
+    /** IPv4, then IPv6. */
+    public List<IpPrefix> addresses(View view) {
+        return Ranges.guests(view).stream()
+                .map(range -> {
+                    byte[] bytes = range.address().getAddress();
+                    bytes[bytes.length - 1] = (byte) number;
+                    return IpPrefix.host(AddressBytes.toAddress(bytes));
+                })
+                .toList();
+    }
+
+    public boolean hasExpired(long epochSeconds) {
+        return expires != null && epochSeconds >= expires.getEpochSecond();
+    }
+
+    private Map<String, String> fields() {
+        return Map.of(
+                "key", key.toString(),
+                "number", Integer.toString(number),
+                "gateway", gateway.toString(),
+                "expires", expires == null ? "never" : Long.toString(expires.getEpochSecond()),
+                "tags", String.join(",", tags),
+                "exit", Boolean.toString(exit));
+    }
+
+    private static Guest read(String name, Map<String, String> fields) {
+        String expires = Topic.required(fields, "expires");
+        return new Guest(
+                name,
+                PublicKey32.parse(Topic.required(fields, "key")),
+                Integer.parseInt(Topic.required(fields, "number")),
+                NodeId.parse(Topic.required(fields, "gateway")),
+                expires.equals("never")
+                        ? null
+                        : Instant.ofEpochSecond(Integer.toUnsignedLong(Integer.parseUnsignedInt(expires))),
+                Stream.of(Topic.required(fields, "tags").split(","))
+                        .filter(tag -> !tag.isEmpty())
+                        .toList(),
+                Topic.required(fields, "exit").equals("true"));
+    }
+}

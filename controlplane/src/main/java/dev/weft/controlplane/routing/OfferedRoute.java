@@ -1,0 +1,44 @@
+package dev.weft.controlplane.routing;
+
+import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.identity.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's offer, and the entries that it rests on.
+ *
+ * @param approval an owner's approval of exactly this offer; null until there is one, and the offer has no effect
+ */
+public record OfferedRoute(
+        Offer offer, EntryRef offered, @Nullable EntryRef approval) {
+    /** All valid offers, ordered by range and then by router. Every member prefers the routers in this order. */
+    public static List<OfferedRoute> in(View view) {
+        Map<String, Fact<Offer>> approvals = new HashMap<>();
+        view.facts().of(Offer.APPROVED).forEach(approval -> approvals.put(approval.key(), approval));
+        List<OfferedRoute> routes = new ArrayList<>();
+        for (Fact<Offer> offered : view.facts().of(Offer.OFFERED)) {
+            Offer offer = offered.value();
+            Fact<Offer> approval = approvals.get(offer.approvalKey(offered.author()));
+            if (offer.objection(view).isEmpty()) {
+                boolean isApproved = approval != null && approval.value().equals(offer);
+                routes.add(new OfferedRoute(
+                        offer, offered.entry(), approval != null && isApproved ? approval.entry() : null));
+            }
+        }
+        return routes;
+    }
+
+    public NodeId router() {
+        return offered.author();
+    }
+
+    public boolean isApproved() {
+        return approval != null;
+    }
+}
