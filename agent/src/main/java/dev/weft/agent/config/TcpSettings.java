@@ -37,8 +37,8 @@ public record TcpSettings(TcpUrl url, @Nullable Endpoint listen) {
         try {
             TcpSettings settings = new TcpSettings(TcpUrl.parse(url), address);
             if (!relay) {
-                toml.wrong(
-                        "tcpUrl needs relay = true: members that connect over TCP reach the others through this one");
+                var unused = toml.wrong(
+                        ConfigKey.TCP_URL, "it needs relay = true, by which its clients reach the others", url);
             }
             return settings;
         } catch (IllegalArgumentException e) {
