@@ -3,10 +3,11 @@
 
 long_forms=(-Dplanted.all=true -Dsimulator.seeds=300 -Dlab.absenceSeconds=300 -Dlab.chatRepeats=5 -Dlab.walkSteps=120
     -Dlab.nginx=../target/nginx/usr/sbin/nginx)
-check_parts=(test soak demo planes observe package container ansible release vm vagrant bench)
+check_parts=(test soak fuzz demo planes observe package container ansible release vm vagrant bench)
 declare -A arguments_of=(
     [test]="test ${long_forms[*]}"
     [soak]="soak"
+    [fuzz]="fuzz"
     [demo]="demo"
     [planes]="demo --planes"
     [observe]="observe --check"
