@@ -34,12 +34,12 @@ class LoopWatchTest {
         long first = watch.asked();
         clock.nowMillis += LoopWatch.STUCK_AFTER_MILLIS;
         assertThat(watch.failures()).isEmpty();
-        long unused = watch.asked();
+        long later = watch.asked();
         clock.nowMillis += 1_000;
 
         assertThat(watch.failures()).containsExactly("the event loop of the control plane has not answered for 31 s");
         watch.answered(first);
         assertThat(watch.failures()).isEmpty();
-        assertThat(unused).isGreaterThan(first);
+        assertThat(later).isGreaterThan(first);
     }
 }
