@@ -9,8 +9,8 @@ import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.os.network.RouteOverlap;
-import dev.weft.agent.reconcile.plan.Topology;
 import dev.weft.controlplane.feed.DiskReserve;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NetworkId;
@@ -103,7 +103,7 @@ public final class Doctor {
     private void beside(List<KnownMember> others) {
         Firewall firewall = new Firewall(runner, List.of(config.listenPort(), config.controlPort()));
         checks.add(firewall.look());
-        List<String> forwarding = Stream.of(config.interfaceName(), Topology.guestInterface(config.interfaceName()))
+        List<String> forwarding = Stream.of(config.interfaceName(), InterfaceNames.forGuests(config.interfaceName()))
                 .filter(name -> machine.link(name)
                         .filter(link -> link.forwards() && !link.rules().isEmpty())
                         .isPresent())

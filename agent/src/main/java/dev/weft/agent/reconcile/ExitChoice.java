@@ -1,10 +1,10 @@
 package dev.weft.agent.reconcile;
 
 import dev.weft.agent.os.MachineException;
-import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.SecretFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +28,9 @@ public final class ExitChoice {
     }
 
     private static NodeId read(Path file) {
-        try {
-            return NodeId.parse(new String(SecretFiles.read(file, MAX_BYTES), StandardCharsets.UTF_8).strip());
-        } catch (KeyFileException | IllegalArgumentException e) {
+        try (InputStream line = Files.newInputStream(file)) {
+            return NodeId.parse(new String(line.readNBytes(MAX_BYTES), StandardCharsets.UTF_8).strip());
+        } catch (IOException | IllegalArgumentException e) {
             return UNREADABLE;
         }
     }

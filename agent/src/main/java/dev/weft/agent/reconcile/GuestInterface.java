@@ -1,6 +1,7 @@
 package dev.weft.agent.reconcile;
 
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.reconcile.plan.Actual;
 import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.reconcile.plan.DesiredPeer;
@@ -13,9 +14,12 @@ import dev.weft.agent.reconcile.plan.Topology;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Guest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +45,7 @@ final class GuestInterface {
         this.machine = machine;
         this.mesh = mesh;
         this.access = access;
-        this.name = Topology.guestInterface(mesh.name());
+        this.name = InterfaceNames.forGuests(mesh.name());
         this.reader = new ActualReader(machine, name, clock);
     }
 
@@ -50,7 +54,10 @@ final class GuestInterface {
         InterfaceConfig known = config;
         if (known == null) {
             Path file = mesh.privateKeyFile().resolveSibling(IdentityKeys.GUESTS_FILE);
-            PublicKey32 key = new BouncyCastleCrypto().agreementPublicKey(IdentityKeys.readOrCreate(file));
+            if (Files.notExists(file)) {
+                IdentityKeys.write(file, PrivateKey32.random(Entropy.secure()));
+            }
+            PublicKey32 key = new BouncyCastleCrypto().agreementPublicKey(IdentityKeys.read(file));
             known = new InterfaceConfig(name, port, file, Guest.MTU, key, 0, false);
             config = known;
         }

@@ -1,10 +1,10 @@
 package dev.weft.agent.reconcile;
 
-import java.util.Objects;
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.FilterTable;
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -220,7 +221,7 @@ public final class RoutingReconciler {
                 // Listing a table starts a program, and there is none without rules.
                 wantsTable || !rules.isEmpty() ? table.read() : "",
                 rules,
-                Stream.of(config.name(), Topology.guestInterface(config.name()))
+                Stream.of(config.name(), InterfaceNames.forGuests(config.name()))
                         .flatMap(device -> machine.routesThrough(device).stream())
                         .filter(route -> numbers.owns(route)
                                 || guestRanges.stream().anyMatch(range -> range.contains(route.destination())))

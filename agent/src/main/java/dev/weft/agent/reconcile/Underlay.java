@@ -3,10 +3,10 @@ package dev.weft.agent.reconcile;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.UnderlayRoutes;
-import dev.weft.agent.reconcile.plan.Topology;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -102,7 +102,7 @@ final class Underlay {
         List<Route> others = routes.stream()
                 .filter(route -> !route.device().isEmpty()
                         && !route.device().equals(interfaceName)
-                        && !route.device().equals(Topology.guestInterface(interfaceName)))
+                        && !route.device().equals(InterfaceNames.forGuests(interfaceName)))
                 .toList();
         int closest = others.stream()
                 .map(Route::destination)

@@ -1,7 +1,6 @@
 package dev.weft.agent.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.zxing.ChecksumException;
 import com.google.zxing.FormatException;
@@ -68,11 +67,12 @@ class GuestsLabTest {
             sites.plug(2, NAS, "192.168.1.2/24");
             sites.sh(2, "ip route replace default via 192.168.1.20");
             sites.serve(NAS, "nas", 80);
-            List.of(1, 2, 3, PHONE)
-                    .forEach(node -> assertThatCode(() -> sites.serve(node, "node" + node, 80, 81))
-                            .doesNotThrowAnyException());
+
             String untouched = sites.settings(2);
             network.install(2, 1, false);
+            for (int node : List.of(1, 2, PHONE)) {
+                sites.serve(node, "node" + node, 80, 81);
+            }
             network.settle(List.of(1, 2));
             assertThat(sites.refused(2, "weft guest add phone")).contains("only an owner");
 
@@ -115,6 +115,7 @@ class GuestsLabTest {
 
             // The same configuration, after changes that it knows nothing of.
             network.install(3, 1, false);
+            sites.serve(3, "node3", 80, 81);
             network.weft(1, "route", "add", "192.168.1.0/24");
             network.weft(1, "name", "add", "nas", "192.168.1.20");
             network.weft(2, "rotate-key");

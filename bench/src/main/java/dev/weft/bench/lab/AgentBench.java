@@ -37,9 +37,9 @@ final class AgentBench extends MeshBench {
     private static final Pattern READY = Pattern.compile("event=ready .*tookMillis=\"?(\\d+)");
 
     /** This limit and the next are multiples of a {@link JavaHello} run measured alongside. */
-    private static final double MAX_READY_HELLOS = 13;
+    private static final double MAX_READY_HELLOS = 10;
 
-    private static final double MAX_CPU_HELLOS_A_MINUTE = 6;
+    private static final double MAX_CPU_HELLOS_A_MINUTE = 5;
     private static final int HELLOS = 5;
     private static final int SECONDS_A_MINUTE = 60;
     private static final double MAX_PRIVATE_MEGABYTES = 50;

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.identity;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.random.RandomGenerator;
@@ -64,7 +63,8 @@ public record IdentityKeys(PrivateKey32 signing, PrivateKey32 control, PrivateKe
         write(stateFolder.resolve(FOLDER).resolve(WIREGUARD_FILE), key);
     }
 
-    private static void write(Path file, PrivateKey32 key) {
+    /** Writes one key, for the owner only. */
+    public static void write(Path file, PrivateKey32 key) {
         String line = Base64.getEncoder().encodeToString(key.toBytes()) + "\n";
         SecretFiles.write(file, line.getBytes(StandardCharsets.US_ASCII));
     }
@@ -84,13 +84,5 @@ public record IdentityKeys(PrivateKey32 signing, PrivateKey32 control, PrivateKe
                             + " state folder away and join again with a new invite.",
                     e);
         }
-    }
-
-    /** Reads a key that is made when it is first needed. */
-    public static PrivateKey32 readOrCreate(Path file) {
-        if (Files.notExists(file)) {
-            write(file, PrivateKey32.random(Entropy.secure()));
-        }
-        return read(file);
     }
 }

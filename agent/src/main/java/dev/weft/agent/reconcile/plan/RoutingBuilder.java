@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile.plan;
 
+import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -56,7 +57,7 @@ public record RoutingBuilder(
             List<IpPrefix> onLink,
             SortedSet<String> forwarding) {
         String guestInterface() {
-            return Topology.guestInterface(meshInterface);
+            return InterfaceNames.forGuests(meshInterface);
         }
     }
 

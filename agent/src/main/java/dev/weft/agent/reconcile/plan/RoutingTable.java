@@ -103,7 +103,7 @@ final class RoutingTable {
         }
         if (!site.forwardsIpv6()) {
             // The kernel would drop it in silence, and programs would wait long before they try IPv4.
-            rules.add("meta nfproto ipv6 meta l4proto tcp fib daddr type != local reject with tcp reset");
+            rules.add("ip6 daddr != ff00::/8 meta l4proto tcp fib daddr type != local reject with tcp reset");
         }
         String pass = ADMIT + " accept";
         rules.addAll(List.of(

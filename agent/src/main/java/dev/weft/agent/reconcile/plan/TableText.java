@@ -2,6 +2,7 @@ package dev.weft.agent.reconcile.plan;
 
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.os.machine.FilterTable;
+import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
@@ -115,7 +116,7 @@ final class TableText {
                         TRIAL,
                         interfaceName,
                         timeout,
-                        Topology.guestInterface(interfaceName),
+                        InterfaceNames.forGuests(interfaceName),
                         timeout);
     }
 
@@ -238,7 +239,7 @@ final class TableText {
     /** Adds the hooks and returns the table. */
     String write(AccessTable.OwnPorts own) {
         String mesh = "\"" + interfaceName + "\"";
-        String guests = "\"" + Topology.guestInterface(interfaceName) + "\"";
+        String guests = "\"" + InterfaceNames.forGuests(interfaceName) + "\"";
         String resolver = NftText.TCP_OR_UDP + "dport " + NameDuties.DNS_PORT + " accept";
         boolean hasGuests = !topology.ownGuests().isEmpty();
         chain(

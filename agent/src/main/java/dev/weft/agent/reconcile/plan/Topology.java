@@ -33,7 +33,6 @@ public record Topology(
         List<IpPrefix> guestRanges,
         List<OfferedRoute> routes,
         Map<Guest, List<IpPrefix>> guests) {
-    private static final int MAX_INTERFACE_NAME = 15;
 
     public static Topology of(View view, NodeId self, long epochSeconds) {
         Map<Guest, List<IpPrefix>> guests = new TreeMap<>(Comparator.comparing(Guest::name));
@@ -57,12 +56,6 @@ public record Topology(
     /** For a machine that must not take part, since it is no member or cannot enforce the rules. */
     public Topology empty() {
         return new Topology(self, mesh, guestRanges, List.of(), Map.of());
-    }
-
-    /** The interface on which the guests of a mesh interface arrive. */
-    public static String guestInterface(String meshInterface) {
-        String name = meshInterface + "-guests";
-        return name.length() <= MAX_INTERFACE_NAME ? name : "guests-" + Integer.toHexString(meshInterface.hashCode());
     }
 
     /** The networks that this machine routes; not its exit. */
