@@ -34,7 +34,7 @@ fuzz() {
             env --chdir=agent "$JAVA_HOME/bin/java" -Xmx256m -cp "$classes" com.code_intelligence.jazzer.Jazzer \
             --target_class=dev.weft.agent.fuzz.Fuzzing "--target_args=$parser" '--instrumentation_includes=dev.weft.**' \
             '--custom_hook_includes=dev.weft.**' "--reproducer_path=$folder" "-artifact_prefix=$folder/$parser-" \
-            "-max_total_time=$seconds" -timeout=20 -max_len=16384 "$folder/$parser"); then
+            "-max_total_time=$seconds" -timeout=60 -max_len=16384 "$folder/$parser"); then
             say "$parser: $(grep '^Done ' "$logs/fuzz-$parser.log")"
         else
             failed+=("$parser")

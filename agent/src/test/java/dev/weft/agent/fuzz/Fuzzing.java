@@ -24,8 +24,11 @@ public final class Fuzzing {
         }
     }
 
+    /** Reading the seeds has the classes instrumented now, which would otherwise count as the first input's time. */
     public static void fuzzerInitialize(String[] arguments) {
-        parser = Parser.named(arguments[0]);
+        Parser named = Parser.named(arguments[0]);
+        named.seeds().forEach(named::read);
+        parser = named;
     }
 
     public static void fuzzerTestOneInput(byte[] input) {
