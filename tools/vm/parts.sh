@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The parts of ./run vm, in the order in which they run. Each finds the mesh whole, and all but the last leave it whole.
 
-parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput revoke)
+parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput relay tcp revoke)
 declare -A about=(
     [mesh]="three machines with the package join: every pair pings"
     [rule]="an access rule closes a port to one member, and is withdrawn"
@@ -17,6 +17,8 @@ declare -A about=(
     [pause]="the agent of one stands still for 60 s (SIGSTOP)"
     [clock]="a clock is set 10 minutes ahead, and back"
     [throughput]="beside a WireGuard interface that is set up by hand"
+    [relay]="two that cannot reach each other nest their tunnel in a relay's, which can neither read nor forge"
+    [tcp]="one loses UDP, goes on over a WebSocket to port 443, and returns"
     [revoke]="one is revoked, and the others drop its tunnel"
 )
 
