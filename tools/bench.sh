@@ -16,12 +16,14 @@ bench() {
         agent) class=dev.weft.bench.lab.AgentBench ;;
         chat) class=dev.weft.bench.lab.ChatBench ;;
         rules) class=dev.weft.bench.lab.RulesBench ;;
+        matrix) class=dev.weft.bench.reach.MatrixBench ;;
+        paths) class=dev.weft.bench.reach.PathsBench ;;
         page) class=dev.weft.bench.lab.PageBench ;;
         endurance) class=dev.weft.bench.lab.EnduranceBench ;;
         scale) class=dev.weft.bench.scale.ScaleBench ;;
         coordinator) class=dev.weft.bench.coordinator.CoordinatorBench ;;
         *)
-            fail "bench measures: commands, membership, reconcile, agent, chat, rules, page, endurance, scale, coordinator" \
+            fail "bench measures: commands, membership, reconcile, agent, chat, rules, matrix, paths, page, endurance, scale, coordinator" \
                 "./run bench scale --help"
             ;;
     esac
@@ -41,6 +43,9 @@ bench() {
     fi
     require_lab_tools
     [[ $class != *.PageBench ]] || require_browser
+    [[ $class != *.reach.* ]] || command -v iperf3 >/dev/null || install_programs iperf3
+    [[ $class != *.MatrixBench ]] || hash nebula fping 2>/dev/null || install_programs nebula fping
+    [[ $class != *.PathsBench ]] || tool versions
     compile_tool bench
     folder=$(mktemp -d)
     if [[ $class == *.ChatBench ]]; then # its stores are to wait for a disk; /tmp and /run may be memory

@@ -50,6 +50,11 @@ public final class Lab {
         return lab;
     }
 
+    /** The same lab, whose agents are started with another program, such as an older version. */
+    public Lab runBy(Launcher other) {
+        return new Lab(folder, other);
+    }
+
     public LabFolder folder() {
         return folder;
     }

@@ -1,0 +1,135 @@
+package dev.weft.bench.reach;
+
+import dev.weft.agent.lab.Lab;
+import dev.weft.agent.lab.network.Uplink;
+import dev.weft.agent.lab.process.Deadline;
+import dev.weft.agent.lab.process.LabException;
+import dev.weft.agent.lab.process.Launcher;
+import dev.weft.bench.BenchCommand;
+import dev.weft.bench.Figures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ./run bench paths}: four machines fetch from one server behind a symmetric NAT, each by another path. */
+@Command(
+        name = "./run bench paths",
+        description =
+                "Measures TCP throughput on a direct path, through both kinds of relay, and where UDP is blocked.",
+        sortOptions = false)
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs the command
+final class PathsBench extends BenchCommand {
+    private static final Path VERSION_02 =
+            Path.of("target/version-0.2/agent/src/main/dist/weft").toAbsolutePath();
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final int MAX_RUNS = 100;
+    private static final int SECONDS = 5;
+
+    /** A client's place, and how the server's {@code weft members} must describe the tunnel. */
+    private enum Way {
+        DIRECT("direct", Uplink.PUBLIC, " up "),
+        NESTED("nested relay", Uplink.SYMMETRIC, "relayed (node1)"),
+        READABLE("readable relay, to version 0.2", Uplink.SYMMETRIC, "relayed (node1, readable)"),
+        TCP("nested relay, over TCP", Uplink.NO_UDP, "relayed (node1)");
+
+        private final String words;
+        private final Uplink uplink;
+        private final String shown;
+
+        Way(String words, Uplink uplink, String shown) {
+            this.words = words;
+            this.uplink = uplink;
+            this.shown = shown;
+        }
+    }
+
+    @Parameters(hidden = true, description = "An empty folder.")
+    Path folder;
+
+    @Option(
+            names = "--runs",
+            defaultValue = "5",
+            description = "Transfers of " + SECONDS + " s on each path (default: ${DEFAULT-VALUE}).")
+    private int runs;
+
+    public static void main(String[] arguments) {
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
+        System.exit(new CommandLine(new PathsBench()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        require(runs >= 1 && runs <= MAX_RUNS, "--runs takes 1 to " + MAX_RUNS);
+        require(Files.isExecutable(VERSION_02), "the readable relay needs version 0.2, which a shallow clone lacks");
+        List<Way> ways = List.of(Way.values());
+        int server = Hosts.node(ways.size());
+        Figures figures = new Figures();
+        List<String> loads = new ArrayList<>();
+        try (Hosts hosts = new Hosts(Stream.concat(ways.stream().map(way -> way.uplink), Stream.of(Uplink.SYMMETRIC))
+                .toList())) {
+            String address = connect(hosts, ways, server);
+            for (int run = 0; run < runs; run++) {
+                for (Way way : ways) {
+                    Hosts.Transfer transfer =
+                            hosts.fetch(Hosts.node(ways.indexOf(way)), address, "--time", Integer.toString(SECONDS));
+                    if (transfer.bytes() == 0 || transfer.isRelayed() == (way == Way.DIRECT)) {
+                        throw new LabException("the transfer did not take the path '" + way.words + "': " + transfer);
+                    }
+                    figures.add(
+                            way.name().toLowerCase(Locale.ROOT),
+                            way.words + ", ms for 10 MB",
+                            0,
+                            1e10 * transfer.seconds() / transfer.bytes());
+                }
+                loads.add(Hosts.load());
+            }
+        }
+        figures.table().forEach(System.out::println);
+        System.out.println("load after each run: " + String.join(" ", loads));
+        return end(figures, Map.of("runs", runs, "loads", loads));
+    }
+
+    /** Starts everything, and returns the server's address once each client reaches it in its own way. */
+    private static String connect(Hosts hosts, List<Way> ways, int server) {
+        Lab lab = hosts.lab();
+        WeftOverlay weft = new WeftOverlay(hosts);
+        int old = Hosts.node(ways.indexOf(Way.READABLE));
+        // Version 0.2 cannot store a token that offers TCP.
+        weft.foundWithoutTcp();
+        weft.enrol(old);
+        weft.offerTcp();
+        lab.runBy(new Launcher(VERSION_02)).start(List.of(old));
+        for (int node = Hosts.node(0); node <= server; node++) {
+            if (node != old) {
+                weft.enrol(node);
+                weft.start(node);
+            }
+        }
+        hosts.serve(server);
+        String address = weft.address(server);
+        for (Way way : ways) {
+            int client = Hosts.node(ways.indexOf(way));
+            if (!Deadline.of(LIMIT)
+                    .until(() -> lab.attempt(client, List.of("ping", "-n", "-c1", "-W1", address))
+                                            .exitCode()
+                                    == 0
+                            && lab.attempt(server, List.of("weft", "members"))
+                                    .output()
+                                    .lines()
+                                    .anyMatch(line -> line.startsWith("node" + client) && line.contains(way.shown)))) {
+                throw new LabException("the path '" + way.words + "' does not come up");
+            }
+        }
+        return address;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.weft.bench.reach;
+
+import dev.weft.agent.lab.Lab;
+import dev.weft.agent.lab.Mesh;
+import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.nodeplane.Enrolment;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Weft with its default settings, and a hub that relays and offers TCP. */
+record WeftOverlay(Hosts hosts) implements Overlay {
+    @Override
+    public void found() {
+        foundWithoutTcp();
+        offerTcp();
+    }
+
+    /** Without a recovery phrase, so that no other public member relays by default. */
+    void foundWithoutTcp() {
+        hosts.write(Hosts.HUB, "weft.toml", "relay = true\n");
+        Enrolment.found(state(Hosts.HUB), "bench", Ipv4Range.DEFAULT);
+        start(Hosts.HUB);
+    }
+
+    void offerTcp() {
+        hosts.lab().end(List.of(Hosts.HUB), false);
+        hosts.write(
+                Hosts.HUB,
+                "weft.toml",
+                "relay = true\ntcpUrl = \"wss://%s\"\n"
+                        .formatted(hosts.lab().node(Hosts.HUB).address()));
+        start(Hosts.HUB);
+    }
+
+    @Override
+    public void enrol(int node) {
+        Lab lab = hosts.lab();
+        Enrolment.join(state(node), lab.agents().invite(lab.node(Hosts.HUB), 1));
+    }
+
+    @Override
+    public void start(int node) {
+        hosts.lab().start(List.of(node));
+    }
+
+    @Override
+    public String address(int node) {
+        return new Mesh(hosts.lab()).addresses(node).get(0);
+    }
+
+    @Override
+    public void remove(int node) {
+        hosts.lab().leave(node);
+    }
+
+    private Path state(int node) {
+        return hosts.lab().folder().node(hosts.lab().node(node).name()).state();
+    }
+}
