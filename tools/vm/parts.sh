@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The parts of ./run vm, in the order in which they run. Each finds the mesh whole, and all but the last leave it whole.
 
-parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput relay tcp revoke)
+parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput beyond relay tcp revoke)
 declare -A about=(
     [mesh]="three machines with the package join: every pair pings"
     [rule]="an access rule closes a port to one member, and is withdrawn"
@@ -19,6 +19,7 @@ declare -A about=(
     [throughput]="beside a WireGuard interface that is set up by hand"
     [relay]="two that cannot reach each other nest their tunnel in a relay's, which can neither read nor forge"
     [tcp]="one loses UDP, goes on over a WebSocket to port 443, and returns"
+    [beyond]="a route, a guest and an exit; throughput through a router beside one that is set up by hand"
     [revoke]="one is revoked, and the others drop its tunnel"
 )
 
@@ -243,26 +244,41 @@ megabits() { # address: of node2, from node1
     on node1 "iperf3 -J -t 5 -c $1" | jq -r '.end.sum_received.bits_per_second / 1e4 | round / 100'
 }
 median() { sort -n | sed -n "$((($1 + 1) / 2))p"; }
-part_throughput() {
-    local node key1 key2 run mesh
+hand_made_tunnel() { # what node1 sends into it
+    local node key1 key2
     for node in node1 node2; do
         on "$node" "wg genkey >/run/hand.key; ip link add hand0 type wireguard; wg set hand0 listen-port 51999 private-key /run/hand.key
             ip addr add 10.99.0.${node#node}/24 dev hand0; ip link set hand0 mtu \$(cat /sys/class/net/wg0/mtu) up"
     done
     key1=$(on node1 "wg show hand0 public-key") key2=$(on node2 "wg show hand0 public-key")
-    on node1 "wg set hand0 peer $key2 endpoint $(address node2):51999 allowed-ips 10.99.0.2/32"
-    on node2 "wg set hand0 peer $key1 endpoint $(address node1):51999 allowed-ips 10.99.0.1/32; iperf3 -s -D"
+    on node1 "wg set hand0 peer $key2 endpoint $(address node2):51999 allowed-ips $1"
+    on node2 "wg set hand0 peer $key1 endpoint $(address node1):51999 allowed-ips 10.99.0.1/32"
+}
+remove_hand_made_tunnel() {
+    local node
+    for node in node1 node2; do on "$node" "ip link del hand0; rm /run/hand.key"; done
+}
+compare_with_hand() { # how many runs, of what, the least share
+    local weft hand
+    weft=$(median "$1" <"$work/weft") hand=$(median "$1" <"$work/hand")
+    figure "Weft $2, median of $1" "$weft" Mbit/s ""
+    figure "by hand, median of $1" "$hand" Mbit/s ""
+    figure "Weft's share of it" "$(awk "BEGIN { printf \"%.2f\", $weft / $hand }")" "" ">= $3"
+}
+
+part_throughput() {
+    local run mesh
+    hand_made_tunnel 10.99.0.2/32
+    on node2 "iperf3 -s -D"
     mesh=$(member node1 node2 .meshIp4)
     rm -f "$work/weft" "$work/hand"
     for run in 1 2 3 4 5; do # in turn, so that what else the machine does meets both
         megabits "$mesh" >>"$work/weft"
         megabits 10.99.0.2 >>"$work/hand"
     done
-    figure "Weft, median of $run" "$(median "$run" <"$work/weft")" Mbit/s ""
-    figure "by hand, median of $run" "$(median "$run" <"$work/hand")" Mbit/s ""
-    figure "Weft's share of it" "$(awk "BEGIN { printf \"%.2f\", $(median "$run" <"$work/weft") / $(median "$run" <"$work/hand") }")" "" ">= 0.8"
+    compare_with_hand "$run" "between members" 0.8
     on node2 "pkill -x iperf3"
-    for node in node1 node2; do on "$node" "ip link del hand0; rm /run/hand.key"; done
+    remove_hand_made_tunnel
 }
 
 part_revoke() {

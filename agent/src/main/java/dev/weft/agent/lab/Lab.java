@@ -2,6 +2,7 @@ package dev.weft.agent.lab;
 
 import dev.weft.agent.lab.network.Faults;
 import dev.weft.agent.lab.network.LabState;
+import dev.weft.agent.lab.network.Lan;
 import dev.weft.agent.lab.network.Namespaces;
 import dev.weft.agent.lab.network.UnderlayNetwork;
 import dev.weft.agent.lab.network.Uplink;
@@ -233,6 +234,25 @@ public final class Lab {
             Faults faults = state().faults();
             underlay.apply(faults.withDelay(List.of(number), 0), faults);
         });
+    }
+
+    /** Connects the nodes to a new LAN with one plain host, and returns a sentence that says so. */
+    public String addLan(List<Integer> numbers) {
+        String sentence = "A LAN with the plain host 192.168.1.20 is behind " + names(numbers);
+        for (int number : numbers) {
+            if (attempt(number, List.of("ip", "-o", "address")).output().contains(" 192.168.1.")) {
+                throw new LabException(
+                        LabState.nameOf(number) + " is in a network with that range already, by 'lan' or 'nat'");
+            }
+        }
+        change(sentence, () -> {
+            Lan lan = new Lan(Namespaces.startNetworkHost(folder));
+            lan.make(List.of("192.168.1.20/24"));
+            for (int number : numbers) {
+                lan.plugIn(number, host(node(number)), List.of("192.168.1." + (100 + number) + "/24"));
+            }
+        });
+        return sentence;
     }
 
     private UnderlayNetwork underlay() {

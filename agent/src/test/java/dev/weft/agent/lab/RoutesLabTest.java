@@ -1,6 +1,7 @@
 package dev.weft.agent.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,6 +77,15 @@ class RoutesLabTest {
             routesIpv6(network, sites);
             enforcesRules(network, sites, page);
             failsOver(network, sites);
+
+            assertThat(network.lab.addLan(List.of(1))).contains("192.168.1.20");
+            assertThatThrownBy(() -> network.lab.addLan(List.of(1))).hasMessageContaining("already");
+            sites.awaitClosed(1, "192.168.1.20:445");
+            sites.sh(1, "ping -c 1 -w 20 192.168.1.20");
+            network.await(
+                    1,
+                    "node1 has moved into a network with the same range",
+                    () -> network.weft(1, "route").contains("unused: local network"));
 
             page.run(1, "weft route remove node2 192.168.1.0/24");
             List.of(1, 4).forEach(sites::awaitCalm);

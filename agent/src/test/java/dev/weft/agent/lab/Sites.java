@@ -2,7 +2,9 @@ package dev.weft.agent.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.lab.network.Lan;
 import dev.weft.agent.lab.process.LabTool;
+import dev.weft.agent.lab.process.ProcessMark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,19 +48,17 @@ final class Sites implements AutoCloseable {
 
     /** Takes a host off the lab's bridge, and makes it the switch and the only host of a network. */
     void lan(int host, String... addresses) {
-        sh(host, "ip link delete eth0; ip link add lan0 type bridge; ip link set lan0 up");
-        address(host, "lan0", addresses);
+        sh(host, "ip link delete eth0");
+        new Lan(hostOf(host)).make(List.of(addresses));
     }
 
     /** Plugs a machine into the network of that host. */
     void plug(int node, int host, String... addresses) {
-        long pid = Lab.usable(network.lab.node(node).host(), "node" + node).pid();
-        sh(
-                host,
-                "ip link add port%1$d type veth peer name lan0 netns %2$d; ip link set port%1$d master lan0 up"
-                        .formatted(node, pid));
-        sh(node, "ip link set lan0 up");
-        address(node, "lan0", addresses);
+        new Lan(hostOf(host)).plugIn(node, hostOf(node), List.of(addresses));
+    }
+
+    private ProcessMark hostOf(int node) {
+        return Lab.usable(network.lab.node(node).host(), "node" + node);
     }
 
     void address(int node, String device, String... addresses) {

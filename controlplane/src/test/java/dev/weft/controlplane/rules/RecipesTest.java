@@ -52,16 +52,16 @@ class RecipesTest {
         Matcher line = Pattern.compile("^\\| `((?:allow|deny|tag) [^`]+)` \\|", Pattern.MULTILINE)
                 .matcher(Files.readString(PAGE));
         List<String> lines = line.results().map(found -> found.group(1)).toList();
-        assertThat(lines).hasSize(4);
-        assertThat(RuleFile.parse(String.join("\n", lines), MemberFinder.in(tree().view()), List.of())
+        assertThat(lines).hasSizeGreaterThanOrEqualTo(7);
+        assertThat(RuleFile.parse(String.join("\n", lines), MemberFinder.in(tree().view()), List.of("people"))
                         .lines())
-                .hasSize(4);
+                .hasSameSizeAs(lines);
     }
 
     private static Tree tree() {
         Tree tree = new Tree().add("hub", null).add("server", "hub", Tree.service("wiki", 8_081));
-        for (String name :
-                List.of("laptop", "anna", "ben", "teacher", "runner1", "runner2", "cache", "broken", "printer")) {
+        for (String name : List.of(
+                "laptop", "anna", "ben", "teacher", "runner1", "runner2", "cache", "broken", "printer", "phone")) {
             tree.add(name, "hub");
         }
         return tree;

@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
             DelayVerb.class,
             HealVerb.class,
             NatVerb.class,
+            LanVerb.class,
             PageVerb.class,
             DownVerb.class,
             DemoVerb.class,
