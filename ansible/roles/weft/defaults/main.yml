@@ -7,6 +7,7 @@ weft_range: 10.86.0.0/16
 weft_admin: false
 weft_invite_valid: 10m
 weft_replace: false
+weft_recovery_file: "{{ inventory_dir | default(playbook_dir, true) }}/{{ weft_network }}.recovery-phrase"
 weft_tarball: ""
 weft_package: ""
 weft_package_state: present

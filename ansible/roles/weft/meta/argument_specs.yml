@@ -41,7 +41,14 @@ argument_specs:
       weft_replace:
         type: bool
         default: false
-        description: Whether to throw out dead members that have this host's name, because it was installed anew.
+        description: >-
+          Whether a host that was reinstalled or revoked takes the place of the member with its name: its addresses and its place in
+          the rules. Where weft_founder is no owner, that member is only revoked.
+      weft_recovery_file:
+        type: str
+        description: >-
+          The file on the controller into which the recovery phrase is moved; NETWORK.recovery-phrase beside the inventory unless it
+          is set. If it is empty, the phrase stays on the founder.
       weft_tarball:
         type: str
         default: ""

@@ -1,9 +1,13 @@
 ---
+- name: Find what this host was before
+  ansible.builtin.include_tasks: predecessor.yml
+  when: weft_replace | bool and not ansible_check_mode
+
 # The token is in no argument, log, fact or file: it goes from one command's output to the next one's input, and the second
 # task's result takes its place in the variable.
 - name: Get an invite
   ansible.builtin.command:
-    argv: "{{ ['weft', '--instance', weft_instance, 'invite', '--valid', weft_invite_valid] + (['--admin'] if weft_admin | bool else []) }}"
+    argv: "{{ weft_invite + (['--replace', weft_predecessor] if weft_predecessor | default('') else []) }}"
   delegate_to: "{{ weft_founder }}"
   register: weft_joined
   changed_when: false
@@ -12,6 +16,17 @@
   no_log: true
   throttle: 10 # each is a Java process on one host
   when: not ansible_check_mode
+
+# An admin cannot replace, nor can an owner while old agents are members.
+- name: Join as a new member where the place cannot be handed over
+  when: weft_predecessor | default('') | length > 0 and weft_joined.rc | default(0) != 0
+  block:
+    - name: Say why the host gets new addresses
+      ansible.builtin.debug:
+        msg: "{{ inventory_hostname }} joins as a new member, with other addresses: {{ weft_joined.stderr }}"
+
+    - name: Get a plain invite
+      ansible.builtin.include_tasks: plain_invite.yml
 
 - name: Stop without an invite
   ansible.builtin.assert:

@@ -44,6 +44,12 @@
   ansible.builtin.include_tasks: run.yml
   when: weft_me.inNetwork or (inventory_hostname == weft_founder and not ansible_check_mode)
 
+- name: Fetch the recovery phrase
+  ansible.builtin.include_tasks: phrase.yml
+  when:
+    - inventory_hostname == weft_founder
+    - weft_recovery_file | length > 0
+
 - name: Forget an invite that no member accepts any more
   ansible.builtin.include_tasks: forget.yml
   when: weft_me.standing | default(none) == 'joining'

@@ -5,6 +5,18 @@
     state: directory
     mode: "0755"
 
+- name: Look for settings
+  ansible.builtin.stat:
+    path: "{{ weft_settings_file }}"
+    get_checksum: false
+  register: weft_has_settings
+
+- name: Read them
+  ansible.builtin.slurp:
+    src: "{{ weft_settings_file }}"
+  register: weft_present
+  when: weft_has_settings.stat.exists
+
 - name: Write the settings
   ansible.builtin.template:
     src: settings.toml.j2

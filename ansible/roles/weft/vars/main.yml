@@ -12,4 +12,18 @@ weft_is_new: "{{ not weft_command.stat.exists }}"
 weft_tarball_file: "{{ query('ansible.builtin.fileglob', weft_tarball) | first }}"
 weft_all_settings: "{{ weft_settings | combine(weft_host_settings) }}"
 weft_settings_file: /etc/weft/{{ weft_instance }}.toml
+# What weft init and weft join may save in the settings. They put it first, and so does the template.
+weft_saved_keys: [publicEndpoint, interface, listenPort, controlPort, httpListen]
+weft_saved_lines: >-
+  {{ (weft_present.content | default('') | b64decode).split('# Written by Ansible')[0].splitlines()
+  | select('match', '(' ~ weft_saved_keys | difference(weft_all_settings | list) | join('|') ~ ') *=') | list }}
+weft_phrase_on_host: /var/lib/weft/{{ weft_instance }}/recovery-phrase
+# As the agent derives it from the host name.
+weft_name: >-
+  {{ weft_all_settings.name | default(weft_me.nodeName | default(none), true)
+  | default((weft_uname.stdout.split('.')[0] | lower | regex_replace('[^a-z0-9-]', '-')).strip('-'), true) }}
+weft_former: >-
+  {{ (weft_known.stdout | default('{"members": []}', true) | from_json).members | selectattr('name', 'eq', weft_name) | list }}
+weft_invite: >-
+  {{ ['weft', '--instance', weft_instance, 'invite', '--valid', weft_invite_valid] + (['--admin'] if weft_admin | bool else []) }}
 weft_unit: weft@{{ weft_instance }}.service
