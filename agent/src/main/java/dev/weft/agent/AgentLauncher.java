@@ -7,6 +7,7 @@ import dev.weft.agent.hook.EventHook;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.hosts.MachineNames;
+import dev.weft.agent.http.EphemeralLeave;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.instance.FolderOwner;
@@ -271,6 +272,9 @@ public final class AgentLauncher {
                     if (ended.compareAndSet(false, true)) {
                         LOG.info("stopping on a signal");
                         manager.stopping();
+                        if (EphemeralLeave.run(daemon)) {
+                            daemon.down();
+                        }
                         daemon.close();
                         afterwards.run();
                         LOG.info("stopped");

@@ -239,24 +239,9 @@ final class EndpointHints implements AutoCloseable {
                 Stream.concat(overTcp, Stream.concat(named.stream(), beside)).toList();
         return implied.isEmpty()
                 ? member
-                : new Member(
-                        member.id(),
-                        member.name(),
-                        member.status(),
-                        member.incarnation(),
-                        member.since(),
-                        member.cause(),
-                        member.admin(),
-                        member.meshIp4(),
-                        member.meshIp6(),
-                        member.wireguardKey(),
-                        Stream.concat(implied.stream(), member.endpoints().stream())
-                                .distinct()
-                                .toList(),
-                        member.controlEndpoints(),
-                        member.services(),
-                        member.forked(),
-                        member.inviter());
+                : member.withEndpoints(Stream.concat(implied.stream(), member.endpoints().stream())
+                        .distinct()
+                        .toList());
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.weft.controlplane;
 
 import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.net.Inet4Address;
@@ -26,6 +27,7 @@ import java.util.List;
  * @param services the services it offers, by name
  * @param forked whether it signed conflicting entries: its state was cloned or rolled back, or it is lying
  * @param inviter the issuer of the invite it joined with; null for the founder, or if not reported
+ * @param terms the tags and the lifetime that its invite gave it
  */
 public record Member(
         NodeId id,
@@ -42,11 +44,48 @@ public record Member(
         List<Endpoint> controlEndpoints,
         List<Service> services,
         boolean forked,
-        @org.jspecify.annotations.Nullable NodeId inviter) {
+        @org.jspecify.annotations.Nullable NodeId inviter,
+        JoinTerms terms) {
     public Member {
         endpoints = List.copyOf(endpoints);
         controlEndpoints = List.copyOf(controlEndpoints);
         services = List.copyOf(services);
+    }
+
+    /** The constructor of version 0.2, for a member without terms. */
+    public Member(
+            NodeId id,
+            String name,
+            MemberStatus status,
+            long incarnation,
+            Instant since,
+            EntryRef cause,
+            boolean admin,
+            @org.jspecify.annotations.Nullable Inet4Address meshIp4,
+            Inet6Address meshIp6,
+            PublicKey32 wireguardKey,
+            List<Endpoint> endpoints,
+            List<Endpoint> controlEndpoints,
+            List<Service> services,
+            boolean forked,
+            @org.jspecify.annotations.Nullable NodeId inviter) {
+        this(
+                id,
+                name,
+                status,
+                incarnation,
+                since,
+                cause,
+                admin,
+                meshIp4,
+                meshIp6,
+                wireguardKey,
+                endpoints,
+                controlEndpoints,
+                services,
+                forked,
+                inviter,
+                JoinTerms.NONE);
     }
 
     /** The constructor of version 0.1, for programs compiled against that version. */
@@ -102,6 +141,28 @@ public record Member(
                         controlEndpoints,
                         services,
                         forked,
-                        inviter);
+                        inviter,
+                        terms);
+    }
+
+    /** Returns a copy with the given WireGuard endpoints. */
+    public Member withEndpoints(List<Endpoint> others) {
+        return new Member(
+                id,
+                name,
+                status,
+                incarnation,
+                since,
+                cause,
+                admin,
+                meshIp4,
+                meshIp6,
+                wireguardKey,
+                others,
+                controlEndpoints,
+                services,
+                forked,
+                inviter,
+                terms);
     }
 }

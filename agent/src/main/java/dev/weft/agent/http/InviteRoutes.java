@@ -13,11 +13,14 @@ import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.inquiry.Invites;
+import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
@@ -27,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +80,17 @@ final class InviteRoutes {
     private CompletableFuture<String> invite(InviteRequest request, InviteRequestJson body) {
         boolean owner = orElse(body.owner(), false);
         String replace = body.replace();
+        if (!request.terms().isNone()) {
+            if (owner || replace != null) {
+                throw new Problem(
+                        400,
+                        "an owner or a replacement cannot be invited with tags or as ephemeral;"
+                                + " a replacement gets the tags of its predecessor");
+            }
+            View view = agent.controlPlane().snapshot().view();
+            requireKnown(request.terms().tags(), view);
+            OwnerRoutes.requireUpgraded(view, member -> true, body.force());
+        }
         if (!owner && replace == null) {
             return agent.controlPlane().invite(request);
         }
@@ -88,6 +103,20 @@ final class InviteRoutes {
         return agent.controlPlane()
                 .governance()
                 .invite(request.validity(), owner ? Role.OWNER : request.admin() ? Role.ADMIN : Role.MEMBER, replaced);
+    }
+
+    /** A mistyped tag would leave the newcomer without the restrictions that were meant for it. */
+    private static void requireKnown(List<String> tags, View view) {
+        for (String tag : tags) {
+            if (view.rules().stream()
+                    .noneMatch(
+                            rules -> RuleFile.parseSigned(rules.text()).tags().containsKey(tag))) {
+                throw Problem.ofField(
+                        "tags",
+                        "the rules have no tag '" + tag + "': add the line 'tag " + tag + " =' and the rules about tag:"
+                                + tag + ", and apply them first");
+            }
+        }
     }
 
     private static InviteToken read(String token) {
@@ -105,7 +134,18 @@ final class InviteRoutes {
         boolean admin = orElse(body.admin(), false);
         // Validate the fields one at a time, so that the error names the invalid one.
         var unused = Routes.checked("validitySeconds", () -> new InviteRequest(validity, 1, admin));
-        return Routes.checked("uses", () -> new InviteRequest(validity, uses, admin));
+        unused = Routes.checked("uses", () -> new InviteRequest(validity, uses, admin));
+        List<String> tags = orElse(body.tags(), List.of());
+        if (tags.stream().anyMatch(Objects::isNull)) {
+            throw Problem.ofField("tags", "a tag cannot be null");
+        }
+        JoinTerms tagged = Routes.checked("tags", () -> new JoinTerms(tags, 0));
+        Long seconds = body.ephemeralSeconds();
+        // To the terms, 0 means permanent, which nobody who gives this field means.
+        return Routes.checked(
+                "ephemeralSeconds",
+                () -> new InviteRequest(
+                        validity, uses, admin, seconds == null ? tagged : new JoinTerms(tags, Math.max(1, seconds))));
     }
 
     private static <T> T orElse(@Nullable T value, T otherwise) {

@@ -117,6 +117,7 @@ final class Routes {
 
     private void down(Context context) throws IOException {
         var unused = RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
+        boolean unusedLeft = EphemeralLeave.run(agent);
         end(context, Views.status(agent, snapshot()));
     }
 

@@ -16,6 +16,7 @@ import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.SampleLedger;
+import dev.weft.agent.testing.SampleTerms;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Fork;
@@ -104,6 +105,7 @@ class OpenApiTest {
         showEverything();
         agent.controlPlane.snapshot = SampleFacts.withName(agent.controlPlane.snapshot, "nas", "192.168.1.20");
         agent.controlPlane.snapshot = SampleFacts.withExitAndGuest(agent.controlPlane.snapshot, "node2");
+        agent.controlPlane.snapshot = SampleTerms.onTheOthers(agent.controlPlane.snapshot);
         Set<String> called = new TreeSet<>();
         for (String[] call : calls()) {
             String method = call[0];

@@ -363,7 +363,7 @@ final class Feed {
             kept.removeAll(links);
         }
         if (kept.size() > MAX_KEPT_AT_ONCE) {
-            Collections.rotate(kept, (int) Long.remainderUnsigned(mix(turn), kept.size()));
+            Collections.rotate(kept, (int) ((spread(turn) * kept.size()) >>> Integer.SIZE));
         }
         all.addAll(kept);
         all.addAll(counting(base + 1, limit));
@@ -407,6 +407,14 @@ final class Feed {
             return mix(first.author().high() ^ mix(first.author().low()));
         }
         return cut == 0 ? 0 : digest;
+    }
+
+    /**
+     * A fraction of 2^32. Multiples of the golden ratio fall into the largest gap that the earlier ones have left, so
+     * successive responses repeat little.
+     */
+    private static long spread(long turn) {
+        return (turn * 0x9e3779b97f4a7c15L) >>> Integer.SIZE;
     }
 
     /** Spreads a number over all bits (the finalizer of SplitMix64, Steele et al. 2014). */

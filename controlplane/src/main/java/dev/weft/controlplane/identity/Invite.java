@@ -16,6 +16,7 @@ import java.util.HexFormat;
  * @param admin whether nodes that join with it may invite others
  * @param expiresAtMillis the wall-clock time at which it expires
  * @param uses how many nodes may join with it
+ * @param terms what else holds for those nodes. Agents before version 0.3 cannot read an invite that has any
  * @param signature by the inviter over all of the above
  */
 public record Invite(
@@ -25,6 +26,7 @@ public record Invite(
         boolean admin,
         long expiresAtMillis,
         int uses,
+        JoinTerms terms,
         byte[] signature) {
     public static final int MAX_USES = 10_000;
 
@@ -32,7 +34,19 @@ public record Invite(
     private static final byte[] ADMISSION_DOMAIN = "weft-admission-1\0".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] UNSIGNED = {};
 
-    /** Creates and signs an invite. */
+    /** An invite without terms. */
+    public Invite(
+            NetworkId network,
+            PublicKey32 inviter,
+            PublicKey32 inviteKey,
+            boolean admin,
+            long expiresAtMillis,
+            int uses,
+            byte[] signature) {
+        this(network, inviter, inviteKey, admin, expiresAtMillis, uses, JoinTerms.NONE, signature);
+    }
+
+    /** Creates and signs an invite without terms. */
     public static Invite sign(
             Crypto crypto,
             PrivateKey32 inviterKey,
@@ -42,9 +56,15 @@ public record Invite(
             long expiresAtMillis,
             int uses) {
         PublicKey32 inviter = crypto.signingPublicKey(inviterKey);
-        Invite invite = new Invite(network, inviter, inviteKey, admin, expiresAtMillis, uses, UNSIGNED);
-        byte[] signature = crypto.sign(inviterKey, invite.signedBytes());
-        return new Invite(network, inviter, inviteKey, admin, expiresAtMillis, uses, signature);
+        return new Invite(network, inviter, inviteKey, admin, expiresAtMillis, uses, UNSIGNED)
+                .signedWith(JoinTerms.NONE, crypto, inviterKey);
+    }
+
+    /** The same invite with these terms, signed again. */
+    public Invite signedWith(JoinTerms others, Crypto crypto, PrivateKey32 inviterKey) {
+        Invite unsigned = new Invite(network, inviter, inviteKey, admin, expiresAtMillis, uses, others, UNSIGNED);
+        byte[] signed = crypto.sign(inviterKey, unsigned.signedBytes());
+        return new Invite(network, inviter, inviteKey, admin, expiresAtMillis, uses, others, signed);
     }
 
     public boolean hasValidSignature(Crypto crypto) {
@@ -81,12 +101,12 @@ public record Invite(
 
     /** Writes the fields as one array. */
     public void encode(CborWriter writer) {
-        encodeSigned(writer.array(7)).bytes(signature).end();
+        encodeSigned(writer.array(signedFields() + 1)).bytes(signature).end();
     }
 
     /** Reads what {@link #encode} wrote. */
     public static Invite decode(CborReader reader) throws MalformedException {
-        reader.array(7);
+        boolean hasTerms = reader.array(7, 8) == 8;
         Invite invite = new Invite(
                 NetworkId.fromBytes(reader.bytes(NetworkId.BYTES)),
                 PublicKey32.fromBytes(reader.bytes(PublicKey32.BYTES)),
@@ -94,23 +114,34 @@ public record Invite(
                 reader.bool(),
                 reader.number(0, Long.MAX_VALUE >> 16),
                 (int) reader.number(1, MAX_USES),
+                hasTerms ? JoinTerms.decode(reader) : JoinTerms.NONE,
                 reader.bytes(Crypto.SIGNATURE_BYTES));
         reader.end();
         return invite;
     }
 
+    private int signedFields() {
+        return terms.isNone() ? 6 : 7;
+    }
+
     private CborWriter encodeSigned(CborWriter writer) {
-        return writer.bytes(network.toBytes())
+        writer.bytes(network.toBytes())
                 .bytes(inviter.toBytes())
                 .bytes(inviteKey.toBytes())
                 .bool(admin)
                 .number(expiresAtMillis)
                 .number(uses);
+        if (!terms.isNone()) {
+            terms.encode(writer);
+        }
+        return writer;
     }
 
     private byte[] signedBytes() {
         return concatenate(
-                DOMAIN, CborWriter.write(writer -> encodeSigned(writer.array(6)).end()));
+                DOMAIN,
+                CborWriter.write(
+                        writer -> encodeSigned(writer.array(signedFields())).end()));
     }
 
     private static byte[] concatenate(byte[]... parts) {

@@ -2,12 +2,14 @@ package dev.weft.controlplane.identity;
 
 import java.net.Inet4Address;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ObjIntConsumer;
 
 /**
  * Assigns IPv4 mesh addresses.
@@ -29,8 +31,13 @@ public final class MeshAddresses {
      *
      * @param node the claimant
      * @param admittedAt the hybrid time from which it counts as admitted
+     * @param firstAttempt the number of the candidate at which its search begins
      */
-    public record Claim(NodeId node, long admittedAt) {
+    public record Claim(NodeId node, long admittedAt, int firstAttempt) {
+        public Claim(NodeId node, long admittedAt) {
+            this(node, admittedAt, 0);
+        }
+
         /** The earlier admission first, then the lower node id. */
         public static final Comparator<Claim> ORDER =
                 Comparator.comparingLong(Claim::admittedAt).thenComparing(Claim::node);
@@ -43,18 +50,37 @@ public final class MeshAddresses {
 
     /** Like {@link #assign}, but caches hashes for later calls. */
     public Map<NodeId, Inet4Address> give(Ipv4Range range, List<Claim> claims) {
+        return give(range, claims, (claim, attempt) -> {});
+    }
+
+    /**
+     * The claims that earlier ones have displaced, each beginning at the candidate that it holds now. With these, no
+     * address changes when earlier claims are removed.
+     */
+    public static List<Claim> displaced(Ipv4Range range, List<Claim> claims) {
+        List<Claim> displaced = new ArrayList<>();
+        var unused = new MeshAddresses().give(range, claims, (claim, attempt) -> {
+            if (attempt > claim.firstAttempt()) {
+                displaced.add(new Claim(claim.node(), claim.admittedAt(), attempt));
+            }
+        });
+        return displaced;
+    }
+
+    private Map<NodeId, Inet4Address> give(Ipv4Range range, List<Claim> claims, ObjIntConsumer<Claim> granted) {
         Map<NodeId, Inet4Address> held = new HashMap<>();
         Set<Integer> taken = new HashSet<>();
         for (Claim claim : claims.stream().sorted(Claim.ORDER).toList()) {
             if (taken.size() >= range.capacity()) {
                 break;
             }
-            int attempt = 0;
-            int index = first(range, claim.node());
+            int attempt = claim.firstAttempt();
+            int index = attempt == 0 ? first(range, claim.node()) : candidate(range, claim.node(), attempt);
             while (!taken.add(index)) {
                 index = candidate(range, claim.node(), ++attempt);
             }
             held.put(claim.node(), range.assignable(index));
+            granted.accept(claim, attempt);
         }
         if (firstNumbers.size() > claims.size()) {
             firstNumbers.keySet().retainAll(held.keySet());

@@ -12,6 +12,7 @@ import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.Left;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,7 @@ public final class Checkpoints {
                 .orElse(0L);
         Set<Long> rules = ledger.mattersOfRules(author, wallMillis);
         Set<Long> facts = ledger.facts().mattering(author, wallMillis);
+        Set<Event.Gone> loose = ledger.tombstones().loose();
         for (Entry entry : ledger.feeds().countingAfterCheckpoint(author)) {
             long number = entry.sequence();
             boolean isNamed = !kept.isEmpty() && kept.get(kept.size() - 1) == number;
@@ -80,7 +82,7 @@ public final class Checkpoints {
                     ? rules.contains(number)
                     : entry.kind() == EventCodec.STATED
                             ? facts.contains(number)
-                            : matters(ledger, entry, newestSelf, wallMillis);
+                            : matters(ledger, entry, newestSelf, loose, wallMillis);
             if (number > 1 && !isNamed && matters) {
                 kept.add(number);
             }
@@ -88,7 +90,8 @@ public final class Checkpoints {
         return List.copyOf(kept);
     }
 
-    private static boolean matters(Ledger ledger, Entry entry, long newestSelf, long wallMillis) {
+    private static boolean matters(
+            Ledger ledger, Entry entry, long newestSelf, Set<Event.Gone> loose, long wallMillis) {
         Event event = EventCodec.decode(entry);
         if (event instanceof Announced || event instanceof Left) {
             return entry.sequence() == newestSelf;
@@ -103,7 +106,17 @@ public final class Checkpoints {
         }
         if (event instanceof InviteIssued issued) {
             Invite invite = issued.invite();
-            return invite.expiresAtMillis() + GUESTS_UNKNOWN_MILLIS > wallMillis || ledger.usesOf(invite) > 0;
+            return ledger.guestsOf(invite) > 0
+                    || (invite.expiresAtMillis() + GUESTS_UNKNOWN_MILLIS > wallMillis
+                            && ledger.usesOf(invite) < invite.uses());
+        }
+        if (event instanceof Event.Forgotten list) {
+            // A full list lasts without being named, and there may be more of them than checkpoints can name.
+            return !ForgettingCodec.isFull(entry) && list.members().stream().anyMatch(loose::contains);
+        }
+        if (event instanceof Event.AddressesKept kept) {
+            return kept.attempts().keySet().stream()
+                    .anyMatch(node -> ledger.record(node).isPresent());
         }
         // Checkpoints are not kept, not even unreadable ones.
         return entry.kind() != EventCodec.CHECKPOINT;

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tracks the feeds dropped since the last query because too many nodes joined with one invite, and what a store must
- * keep of them.
+ * Tracks the feeds dropped since the last query because their authors were forgotten or too many joined with one
+ * invite, and what a store must keep of them.
  */
 final class DroppedFeeds {
     /** Authors with entries stored before this run, whether or not they are held here. */
@@ -25,6 +25,11 @@ final class DroppedFeeds {
     void add(NodeId node, long heldSequence) {
         // Nodes it invited before this run may be stored but not held, and they need its admission.
         prunings.add(stored.contains(node) ? new Pruning(node, heldSequence + 1, Set.of()) : Pruning.all(node));
+    }
+
+    /** Drops a feed on which no other depends. */
+    void addWhole(NodeId node) {
+        prunings.add(Pruning.all(node));
     }
 
     Set<NodeId> nodes() {

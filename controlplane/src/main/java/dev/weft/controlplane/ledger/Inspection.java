@@ -148,6 +148,9 @@ final class Inspection {
     }
 
     private Verdict whyVoid(Entry entry, Invite invite) {
+        if (trust.tombstoneOfStranger(entry.author()).isPresent()) {
+            return Verdict.FORGOTTEN;
+        }
         if (trust.fate(invite.inviterId()).isCut()) {
             return Verdict.INVITER_REVOKED;
         }

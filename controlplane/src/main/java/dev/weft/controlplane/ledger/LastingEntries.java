@@ -8,6 +8,7 @@ import dev.weft.controlplane.ledger.event.Event.Admission;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +45,10 @@ final class LastingEntries implements FeedRules {
                     EventCodec.ROLE_SET,
                     EventCodec.RECOVERY_KEY,
                     EventCodec.TERMS_MET -> finalIf(mayInvite(first) || wasPromoted.test(entry.author()), entry);
+            case EventCodec.FORGOTTEN ->
+                ForgettingCodec.isFull(entry) && (mayInvite(first) || wasPromoted.test(entry.author()))
+                        ? Weight.FINAL
+                        : Weight.PASSING;
             case EventCodec.ANNOUNCED -> EventCodec.decode(entry) instanceof Announced ? Weight.LATEST : Weight.PASSING;
             default -> Weight.PASSING;
         };

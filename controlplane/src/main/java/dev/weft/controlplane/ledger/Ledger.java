@@ -22,6 +22,7 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import dev.weft.controlplane.ledger.trust.Rights;
+import dev.weft.controlplane.ledger.trust.Tombstones;
 import dev.weft.controlplane.ledger.trust.Trust;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -239,7 +240,7 @@ public final class Ledger {
         return droppedFeeds;
     }
 
-    /** The feeds dropped since the last call because too many nodes joined with one invite. */
+    /** The feeds dropped since the last call; see {@link DroppedFeeds}. */
     public List<Pruning> takeForgotten() {
         return droppedFeeds.take();
     }
@@ -276,6 +277,10 @@ public final class Ledger {
         }
         if (!changed.isEmpty()) {
             rebuild();
+        }
+        for (NodeId node : trust.dropForgotten()) {
+            droppedFeeds.addWhole(node);
+            feeds.forget(node);
         }
         for (NodeId node : trust.forgetSurplus()) {
             droppedFeeds.add(node, feeds.heldSequence(node));
@@ -375,7 +380,7 @@ public final class Ledger {
      * @return empty for a member, an unknown node, or a node that merely died or left
      */
     public Optional<Entry> overruledBy(NodeId node) {
-        return Optional.ofNullable(trust.fate(node).cause());
+        return Optional.ofNullable(trust.fate(node).cause()).or(() -> trust.tombstoneOfStranger(node));
     }
 
     /** Whether a revocation identifies exactly which of the node's entries count, rather than only the last number. */
@@ -426,7 +431,24 @@ public final class Ledger {
 
     /** How many members joined with the invite, whatever their state. */
     public int usesOf(Invite invite) {
+        return guestsOf(invite) + tombstones().usesOf(invite);
+    }
+
+    /** The same without the forgotten ones. */
+    int guestsOf(Invite invite) {
         return records.usesOf(invite);
+    }
+
+    public Tombstones tombstones() {
+        return trust.tombstones();
+    }
+
+    /** Every member's right to an address. */
+    public List<Claim> claims() {
+        Map<NodeId, Integer> kept = tombstones().keptAddresses();
+        return records.all().stream()
+                .map(member -> new Claim(member.id(), claimOf(member).admittedAt(), kept.getOrDefault(member.id(), 0)))
+                .toList();
     }
 
     /** A short digest of all held entries. */

@@ -8,6 +8,7 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv6Range;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.Accusations.Charge;
@@ -142,6 +143,10 @@ public final class NodeRecord {
     /** The invite it joined with; null for the founder. */
     public @Nullable Invite invite() {
         return invite;
+    }
+
+    public JoinTerms terms() {
+        return invite == null ? JoinTerms.NONE : invite.terms();
     }
 
     /** Whether it may invite, as admins and owners may. */

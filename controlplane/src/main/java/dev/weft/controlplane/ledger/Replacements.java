@@ -4,6 +4,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import dev.weft.controlplane.ledger.event.EventCodec;
@@ -94,23 +95,19 @@ final class Replacements {
                     Member first = Objects.requireNonNull(byId.get(original(id)));
                     if (isReplaced(id)) {
                         Member next = Objects.requireNonNull(byId.get(successors.get(id)));
-                        return placed(member, first.name(), next, member.inviter());
+                        return placed(member, first, next, member.inviter());
                     }
                     return first.id().equals(id)
                             ? member
-                            : placed(
-                                    member,
-                                    first.name(),
-                                    first,
-                                    first.inviter() == null ? first.id() : first.inviter());
+                            : placed(member, first, first, first.inviter() == null ? first.id() : first.inviter());
                 })
                 .toList();
     }
 
-    private static Member placed(Member member, String name, Member addressesOf, @Nullable NodeId inviter) {
+    private static Member placed(Member member, Member original, Member addressesOf, @Nullable NodeId inviter) {
         return new Member(
                 member.id(),
-                name,
+                original.name(),
                 member.status(),
                 member.incarnation(),
                 member.since(),
@@ -123,6 +120,7 @@ final class Replacements {
                 member.controlEndpoints(),
                 member.services(),
                 member.forked(),
-                inviter);
+                inviter,
+                new JoinTerms(original.terms().tags(), member.terms().ephemeralSeconds()));
     }
 }

@@ -58,10 +58,12 @@ public record Revocation(EntryRef entry, Instant time, long cut) {
 
     /**
      * Omits accusations, because their targets are rechecked, and checkpoints, because the cut carries the same
-     * information.
+     * information. Lists of forgotten members may be too many to name, so an owner signs them again.
      */
     static boolean isWorthNaming(Entry entry) {
-        return !(EventCodec.decode(entry) instanceof Accusation) && entry.kind() != EventCodec.CHECKPOINT;
+        return !(EventCodec.decode(entry) instanceof Accusation)
+                && entry.kind() != EventCodec.CHECKPOINT
+                && entry.kind() != EventCodec.FORGOTTEN;
     }
 
     /** Empty if the node has not been revoked. */

@@ -39,6 +39,9 @@ public enum Verdict {
     INVITE_WITHDRAWN,
     /** Earlier admissions have used up the invite. */
     INVITE_USED_UP,
+    /** An owner has removed the node for good. */
+    FORGOTTEN,
+
     /** The admission was written after the invite had expired. */
     INVITE_EXPIRED,
     /** The admission is not signed with the invite's key. */
@@ -83,6 +86,7 @@ public enum Verdict {
                 || this == INVITER_REVOKED
                 || this == INVITE_WITHDRAWN
                 || this == INVITE_USED_UP
+                || this == FORGOTTEN
                 || this == TOO_MANY_FORKS;
     }
 }

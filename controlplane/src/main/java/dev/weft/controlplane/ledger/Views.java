@@ -32,8 +32,7 @@ final class Views {
             return new View(ledger.network(), "", Ipv4Range.DEFAULT, ipv6Range, List.of());
         }
         Collection<NodeRecord> members = ledger.records();
-        Map<NodeId, Inet4Address> addresses = meshAddresses.give(
-                genesis.ipv4Range(), members.stream().map(ledger::claimOf).toList());
+        Map<NodeId, Inet4Address> addresses = meshAddresses.give(genesis.ipv4Range(), ledger.claims());
         Replacements replacements = ledger.replacements();
         return new View(
                 ledger.network(),
@@ -63,7 +62,11 @@ final class Views {
                         .toList(),
                 recovery.signer(),
                 recovery.exists(),
-                ledger.rights().hasChanges() || !replacements.isEmpty(),
+                ledger.rights().hasChanges()
+                        || !replacements.isEmpty()
+                        || !ledger.tombstones().isEmpty()
+                        || ledger.records().stream()
+                                .anyMatch(record -> !record.terms().isNone()),
                 recovery.isCommitted());
     }
 
@@ -92,6 +95,7 @@ final class Views {
                 record.controlEndpoints(),
                 services,
                 forked,
-                invite == null ? null : invite.inviterId());
+                invite == null ? null : invite.inviterId(),
+                record.terms());
     }
 }

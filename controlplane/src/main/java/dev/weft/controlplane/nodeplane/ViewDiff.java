@@ -8,6 +8,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.MemberNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,7 +43,7 @@ public final class ViewDiff {
         }
         Set<NodeId> present = after.members().stream().map(Member::id).collect(Collectors.toSet());
         for (Member member : before.members()) {
-            if (!present.contains(member.id()) && member.status() != MemberStatus.REVOKED) {
+            if (!present.contains(member.id()) && MemberNames.isCurrent(member)) {
                 events.add(new MembershipEvent(Kind.REVOKED, revoked(member, overruling.apply(member.id()), times)));
             }
         }
@@ -82,7 +83,8 @@ public final class ViewDiff {
                 member.controlEndpoints(),
                 member.services(),
                 member.forked(),
-                member.inviter());
+                member.inviter(),
+                member.terms());
     }
 
     private static Optional<Kind> kind(Optional<Member> before, Member after) {

@@ -125,7 +125,8 @@ final class LineParser {
 
     private Tag tag(List<String> words) {
         int first = words.size() > 2 && words.get(2).equals("=") ? 3 : 2;
-        if (words.size() <= first) {
+        // With "=" and no member, the line declares a tag that only invites give.
+        if (words.size() <= 2) {
             throw new IllegalArgumentException("say who gets which tag, for example: tag admins = laptop, anna");
         }
         TreeSet<NodeId> members = new TreeSet<>();

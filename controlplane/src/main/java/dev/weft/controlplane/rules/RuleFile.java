@@ -83,7 +83,7 @@ public record RuleFile(List<Line> lines) {
         }
 
         String text(Function<NodeId, String> names) {
-            return "tag " + name + " = " + members.stream().map(names).collect(Collectors.joining(", "));
+            return ("tag " + name + " = " + members.stream().map(names).collect(Collectors.joining(", "))).strip();
         }
     }
 

@@ -45,6 +45,10 @@ public final class SignedText {
     private static String write(Line line) {
         // A user's comment must never pass for an annotation.
         String text = line.text(NodeId::toString).replace(ANNOTATION, "# weft: ");
+        RuleFile.Tag tag = line.tag();
+        if (tag != null && tag.members().isEmpty()) {
+            return "tag " + tag.name() + " = " + NOBODY + " " + ANNOTATION + text;
+        }
         Rule rule = line.rule();
         if (line.name() != null || (rule != null && (rule.isPinned() || rule.to() instanceof Party.Routed))) {
             return ANNOTATION + text;

@@ -14,12 +14,16 @@ import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.Forgotten;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
+import dev.weft.controlplane.ledger.event.Event.Gone;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.RecoveryBegun;
 import dev.weft.controlplane.ledger.event.Event.RecoveryKey;
@@ -27,15 +31,20 @@ import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import dev.weft.controlplane.ledger.trust.Rights;
+import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.RulesInForce;
+import dev.weft.controlplane.rules.SignedText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +52,7 @@ import org.junit.jupiter.api.Test;
 class OwnersTest {
     private static final Crypto CRYPTO = new BouncyCastleCrypto();
     private static final int ORDERS = 25;
+    private static final JoinTerms EPHEMERAL = new JoinTerms(List.of(), 600);
     private static final long LATER = Author.START_MILLIS + 3_600_000;
 
     private final Random random = new Random(32);
@@ -177,6 +187,145 @@ class OwnersTest {
                         .map(rule -> rule.text(new MemberNames(view)::of))
                         .sorted()
                         .toList();
+    }
+
+    private record Token(Invite invite, PrivateKey32 key) {}
+
+    private Token token(Author inviter, int uses, JoinTerms terms) {
+        PrivateKey32 key = PrivateKey32.random(random);
+        Invite invite =
+                inviter.invite(network, key, false, LATER, uses).signedWith(terms, CRYPTO, inviter.keys.signing());
+        write(inviter, new InviteIssued(invite));
+        return new Token(invite, key);
+    }
+
+    private Author join(Token token, String name) {
+        Author guest = new Author(CRYPTO, random);
+        guest.at(Author.START_MILLIS + all.size());
+        all.add(guest.join(token.invite(), token.key()));
+        all.add(guest.announce(name));
+        return guest;
+    }
+
+    private void forget(Author by, Token token, Author guest) {
+        write(
+                by,
+                new Forgotten(List.of(new Gone(
+                        guest.id, ForgettingCodec.inviteOf(token.invite().inviteKey())))));
+    }
+
+    @Test
+    void whoeverKnowsAMemberKnowsItsTags() {
+        found(true);
+        Author server = invite(founder, "server", false);
+        signRules(
+                ledger(),
+                founder,
+                SignedText.write(
+                        RuleFile.parse("tag ci =\ndeny tag:ci to server", MemberFinder.in(view()), List.of()), view()));
+        Function<NodeId, Boolean> getsIn = node -> new RulesInForce()
+                .at(view(), LATER, 0)
+                .into(server.id)
+                .from(node)
+                .isAll();
+        assertThat(getsIn.apply(founder.id)).as("while nobody has the tag").isTrue();
+
+        Token token = token(founder, 2, new JoinTerms(List.of("ci"), 0));
+        all.remove(founder.head());
+        Author runner = join(token, "runner");
+        all.remove(runner.head());
+
+        assertThat(getsIn.apply(runner.id)).as("by its admission alone").isFalse();
+        assertThat(getsIn.apply(founder.id)).isTrue();
+        assertThat(view().owners().needsLevel()).isTrue();
+    }
+
+    @Test
+    void aGuestCannotShedOrChangeItsTerms() {
+        found(true);
+        Token token = token(founder, 5, new JoinTerms(List.of("ci"), 600));
+        Invite real = token.invite();
+        for (JoinTerms terms :
+                List.of(JoinTerms.NONE, new JoinTerms(List.of("ci"), 0), new JoinTerms(List.of("boss"), 600))) {
+            Invite altered =
+                    new Invite(network, real.inviter(), real.inviteKey(), false, LATER, 5, terms, real.signature());
+            assertThat(ledger().offer(new Author(CRYPTO, random).join(altered, token.key())))
+                    .isEqualTo(Verdict.BAD_PROOF);
+        }
+    }
+
+    @Test
+    void onlyOwnersGiveTagsAndADemotionUpholdsTheEarlierOnes() {
+        found(true);
+        JoinTerms tagged = new JoinTerms(List.of("boss"), 0);
+        join(token(invite(founder, "admin", true), 1, tagged), "by-admin");
+        Author second = owner("second");
+        join(token(second, 1, tagged), "before");
+        setRole(founder, second, Role.ADMIN);
+        join(token(second, 1, tagged), "after");
+
+        assertThat(members(view())).containsExactly("admin", "before", "founder", "second");
+    }
+
+    @Test
+    void aForgottenMemberLeavesNoFeedAndCannotReturnEvenWithANewInvite() {
+        found(true);
+        Token token = token(founder, 10, EPHEMERAL);
+        Author runner = join(token, "runner");
+        join(token, "other");
+        forget(founder, token, runner);
+        rewind(runner, 0);
+        Token fresh = token(founder, 1, JoinTerms.NONE);
+        all.add(runner.join(fresh.invite(), fresh.key()));
+
+        assertThat(members(view())).containsExactly("founder", "other");
+        assertThat(ledger().feeds().held()).noneMatch(entry -> entry.author().equals(runner.id));
+        assertThat(ledger().offer(runner.head())).isEqualTo(Verdict.FORGOTTEN);
+    }
+
+    @Test
+    void forgottenMembersHaveSpentTheirUses() {
+        found(true);
+        Token token = token(founder, 2, EPHEMERAL);
+        Author first = join(token, "first");
+        Author second = join(token, "second");
+        join(token, "surplus");
+        forget(founder, token, first);
+        assertThat(members(view())).containsExactly("founder", "second");
+
+        forget(founder, token, second);
+        join(token, "late");
+        assertThat(members(view())).containsExactly("founder");
+        assertThat(ledger().usesOf(token.invite())).isEqualTo(2);
+    }
+
+    @Test
+    void onlyOwnersForgetAndNobodyForgetsAnOwner() {
+        found(true);
+        Author admin = invite(founder, "admin", true);
+        Author second = owner("second");
+        Token token = token(admin, 1, EPHEMERAL);
+        forget(admin, token, join(token, "runner"));
+        forget(second, token(second, 1, EPHEMERAL), founder);
+
+        assertThat(members(view())).containsExactly("admin", "founder", "runner", "second");
+    }
+
+    @Test
+    void aRecoveryRestoresThePermanentMembersThatAThiefHasForgotten() {
+        found(true);
+        Author heir = invite(founder, "heir", false);
+        Author server = invite(founder, "server", false);
+        long genuine = founder.head().sequence();
+        forget(founder, token(founder, 1, EPHEMERAL), server);
+        assertThat(members(view())).containsExactly("founder", "heir");
+        Ledger running = ledger();
+
+        recover(heir, founder, genuine);
+        all.stream().filter(entry -> !entry.author().equals(server.id)).forEach(running::offer);
+
+        assertThat(members(running.view())).containsExactly("heir", "server");
+        assertThat(view()).isEqualTo(running.view());
     }
 
     @Test

@@ -61,6 +61,7 @@ final class VirtualMesh {
     private final SimulatedTunnels tunnels = new SimulatedTunnels();
     private double now;
     private long planned;
+    private long skippedMillis;
 
     private record Planned(double at, long order, Runnable action) implements Comparable<Planned> {
         @Override
@@ -72,16 +73,15 @@ final class VirtualMesh {
 
     /** Creates a founder and nodes that hold its invite. None is running yet. */
     VirtualMesh(long seed, int size, double millisPerDatagram) {
+        this(seed, size, millisPerDatagram, Ipv4Range.parse("10.86.0.0/16"));
+    }
+
+    VirtualMesh(long seed, int size, double millisPerDatagram, Ipv4Range range) {
         this.random = new SplittableRandom(seed);
         this.millisPerDatagram = millisPerDatagram;
         IdentityKeys keys = IdentityKeys.random(random);
         Entry genesis = Enrolment.FirstEntry.genesis(
-                crypto,
-                keys,
-                "virtual",
-                Ipv4Range.parse("10.86.0.0/16"),
-                new byte[Genesis.SALT_BYTES],
-                clock().wallMillis());
+                crypto, keys, "virtual", range, new byte[Genesis.SALT_BYTES], clock().wallMillis());
         NetworkId network = NetworkId.of(genesis.wire());
         SimulatedNode founder = new SimulatedNode(0, crypto, keys, genesis, network, null);
         nodes.add(founder);
@@ -193,7 +193,11 @@ final class VirtualMesh {
     }
 
     InviteToken invite(SimulatedNode inviter, Duration validity, boolean admin) {
-        String text = inviter.core().invite(new InviteRequest(validity, 1_000, admin), clock(inviter));
+        return invite(inviter, new InviteRequest(validity, 1_000, admin));
+    }
+
+    InviteToken invite(SimulatedNode inviter, InviteRequest request) {
+        String text = inviter.core().invite(request, clock(inviter));
         carryOut(inviter);
         try {
             return InviteToken.parse(text, crypto);
@@ -303,8 +307,13 @@ final class VirtualMesh {
         return busyUntil.getOrDefault(node.index, 0.0);
     }
 
+    /** Advances the date on all machines, without the probes that the time in between would bring. */
+    void skip(long millis) {
+        skippedMillis += millis;
+    }
+
     Moment clock() {
-        return new Moment((long) now, START_WALL_MILLIS + (long) now);
+        return new Moment((long) now, START_WALL_MILLIS + skippedMillis + (long) now);
     }
 
     private Moment clock(SimulatedNode node) {

@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
             "  weft invite | ssh root@node2 weft join -",
             "  weft invite --endpoint 203.0.113.7",
             "  weft invite --replace node3",
+            "  weft invite --uses 1000 --valid 30d --tag ci --ephemeral 10m",
             "  weft invite list",
             "  weft invite withdraw 0badcafe",
         })
@@ -60,7 +61,23 @@ public final class InviteCommand extends WeftCommand {
                     "Revoke this member now; the machine that joins takes over its name, its addresses and its place in the rules, but not its role.")
     private @Nullable String replace;
 
-    @Option(names = "--force", description = "Go ahead although some members are too old for --owner or --replace.")
+    @Option(
+            names = "--tag",
+            paramLabel = "TAG",
+            split = ",",
+            description =
+                    "Those who join with it have this tag in the rules, from their first packet. Can be repeated.")
+    private @Nullable List<String> tags;
+
+    @Option(
+            names = "--ephemeral",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description =
+                    "They leave when their agent is stopped, and are removed after this long an absence: 1m to 30d.")
+    private @Nullable Duration ephemeral;
+
+    @Option(names = "--force", description = "Go ahead although some members are too old for such an invite.")
     private boolean force;
 
     @Option(
@@ -89,7 +106,13 @@ public final class InviteCommand extends WeftCommand {
                 noCoordinator ? Boolean.FALSE : null,
                 owner ? Boolean.TRUE : null,
                 replace,
-                force ? Boolean.TRUE : null);
+                force ? Boolean.TRUE : null,
+                tags == null
+                        ? null
+                        : tags.stream()
+                                .map(tag -> tag.strip().replaceFirst("^tag:", ""))
+                                .toList(),
+                ephemeral == null ? null : ephemeral.toSeconds());
         String replaced = replace;
         String endingRules = replaced == null ? "" : EndingRules.of(this, () -> List.of(replaced));
         InviteJson invite = ask(agent -> agent.post("/v1/invites", request, InviteJson.class));

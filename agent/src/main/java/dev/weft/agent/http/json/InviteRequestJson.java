@@ -1,6 +1,7 @@
 package dev.weft.agent.http.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param coordinator whether the token names the coordinator that leads this machine, if one does; true when left out
  * @param owner whether the one machine that joins with it becomes an owner
  * @param replace the name or id of a member to revoke, whose place that machine takes
- * @param force whether to go ahead although some agents are too old to follow these two
+ * @param force whether to go ahead although some agents are too old to follow these two, or the next two
+ * @param tags the tags of those who join with it
+ * @param ephemeralSeconds after how long an absence they are removed; they are permanent when left out
  */
 @JsonInclude(JsonInclude.Include.NON_NULL) // An older agent may still be running and not know every field.
 public record InviteRequestJson(
@@ -22,11 +25,13 @@ public record InviteRequestJson(
         @Nullable Boolean coordinator,
         @Nullable Boolean owner,
         @Nullable String replace,
-        @Nullable Boolean force) {
+        @Nullable Boolean force,
+        @Nullable List<String> tags,
+        @Nullable Long ephemeralSeconds) {
     public static final long DEFAULT_VALIDITY_SECONDS = 3600;
 
     /** An invite without further terms. */
     public InviteRequestJson(long validitySeconds, int uses, boolean admin) {
-        this(validitySeconds, uses, admin, null, null, null, null);
+        this(validitySeconds, uses, admin, null, null, null, null, null, null);
     }
 }

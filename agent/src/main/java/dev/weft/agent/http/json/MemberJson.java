@@ -1,5 +1,6 @@
 package dev.weft.agent.http.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param forked whether it signed contradicting entries: its state was cloned or rolled back
  * @param self whether this is the responding node
  * @param tunnel the state of the WireGuard link to it; null for the node itself
+ * @param tags the tags that its invite gave it; left out if there are none
+ * @param ephemeralSeconds after how long an absence it is removed; left out for a permanent member
  */
 public record MemberJson(
         String id,
@@ -42,11 +45,14 @@ public record MemberJson(
         String role,
         boolean forked,
         boolean self,
-        @Nullable TunnelJson tunnel) {
+        @Nullable TunnelJson tunnel,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> tags,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long ephemeralSeconds) {
 
     /** An older agent omits the role. */
     public MemberJson {
         role = Objects.requireNonNullElse(role, (admin ? Role.ADMIN : Role.MEMBER).word());
+        tags = Objects.requireNonNullElse(tags, List.of());
     }
 
     public static MemberJson of(Member member, Role role, boolean self, @Nullable TunnelJson tunnel) {
@@ -66,6 +72,8 @@ public record MemberJson(
                 role.word(),
                 member.forked(),
                 self,
-                self ? null : tunnel);
+                self ? null : tunnel,
+                member.terms().tags(),
+                member.terms().isEphemeral() ? Long.valueOf(member.terms().ephemeralSeconds()) : null);
     }
 }

@@ -26,6 +26,8 @@ public final class OwnerNotes {
         List<String> names = view.members().stream()
                 .filter(member -> MemberNames.isCurrent(member)
                         && among.test(member)
+                        // It may not have announced a level yet, but an older agent cannot read such a token.
+                        && member.terms().isNone()
                         && FeatureLevel.of(member) < FeatureLevel.OWNERS)
                 .map(Member::name)
                 .sorted()
@@ -41,7 +43,8 @@ public final class OwnerNotes {
     static Optional<String> warning(View view) {
         return tooOld(view, member -> view.owners().needsLevel() && member.incarnation() > 1)
                 .map(names -> "these members are too old to follow roles, replacements and recoveries, so they may keep"
-                        + " talking to revoked machines and enforce other rules; upgrade Weft on " + names);
+                        + " talking to revoked machines, miss tagged and ephemeral ones, and enforce other rules; upgrade Weft on "
+                        + names);
     }
 
     /**

@@ -77,6 +77,11 @@ public final class EntryText {
                 yield "accepted " + names.apply(met.guest()) + " for the invite " + Invite.nameOf(met.inviteKey())
                         + inPlaceOf(met.replaces());
             }
+            case FORGOTTEN -> ForgettingCodec.describe((Event.Forgotten) event);
+            case ADDRESSES_KEPT ->
+                "kept the IPv4 address of "
+                        + ((Event.AddressesKept) event)
+                                .attempts().keySet().stream().map(names).collect(Collectors.joining(", "));
             case STATED -> FactCodec.describe((Event.Stated) event);
             case UNKNOWN -> "wrote an entry that this version cannot read";
         };
@@ -87,7 +92,8 @@ public final class EntryText {
     }
 
     private String joined(Invite invite) {
-        return "joined, invited by " + names.apply(invite.inviterId()) + (invite.admin() ? ", as admin" : "");
+        return "joined, invited by " + names.apply(invite.inviterId()) + (invite.admin() ? ", as admin" : "")
+                + invite.terms().text();
     }
 
     private String suspected(Suspected suspected) {
@@ -113,7 +119,8 @@ public final class EntryText {
 
     private static String invite(Invite invite) {
         String uses = invite.uses() == 1 ? "one machine" : invite.uses() + " machines";
-        return "the invite " + invite.name() + " for " + uses + (invite.admin() ? ", as admin" : "") + ", valid until "
+        return "the invite " + invite.name() + " for " + uses + (invite.admin() ? ", as admin" : "")
+                + invite.terms().text() + ", valid until "
                 + HybridTime.toInstant(HybridTime.of(invite.expiresAtMillis()));
     }
 

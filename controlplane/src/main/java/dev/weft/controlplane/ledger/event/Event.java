@@ -350,6 +350,39 @@ public sealed interface Event {
     }
 
     /**
+     * Removes members for good: nothing that their keys have signed or will sign counts. Counts if its author is an
+     * owner.
+     */
+    record Forgotten(List<Gone> members) implements Event {
+        @Override
+        public EventType type() {
+            return EventType.FORGOTTEN;
+        }
+    }
+
+    /**
+     * A forgotten member.
+     *
+     * @param invite the first 8 bytes of the key of the invite that it joined with
+     */
+    record Gone(NodeId node, long invite) {}
+
+    /**
+     * Keeps the IPv4 addresses of members whom others, about to be forgotten, have displaced. Counts if its author is
+     * an owner.
+     *
+     * @param attempts for each member, the number of the candidate at which its search for an address begins
+     */
+    record AddressesKept(SortedMap<NodeId, Integer> attempts) implements Event {
+        public static final int MAX_MEMBERS = 32;
+
+        @Override
+        public EventType type() {
+            return EventType.ADDRESSES_KEPT;
+        }
+    }
+
+    /**
      * States a fact, or removes it. See {@code Topic}. All texts are printable ASCII.
      *
      * @param byOwners whether it is one of the facts that the owners share, which counts only if its author is an owner

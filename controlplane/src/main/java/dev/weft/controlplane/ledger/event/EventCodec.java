@@ -56,6 +56,8 @@ public final class EventCodec {
     public static final int RECOVERY_BEGUN = 15;
     static final int INVITE_TERMS = 16;
     public static final int TERMS_MET = 17;
+    public static final int FORGOTTEN = 18;
+    public static final int ADDRESSES_KEPT = 19;
 
     public static final int STATED = 30;
 
@@ -95,6 +97,8 @@ public final class EventCodec {
             case ACCESS_RULES -> encodeAccessRules(writer, (AccessRules) event);
             case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET ->
                 GovernanceCodec.encode(writer, event);
+            case FORGOTTEN -> ForgettingCodec.encode(writer, (Event.Forgotten) event);
+            case ADDRESSES_KEPT -> ForgettingCodec.encode(writer, (Event.AddressesKept) event);
             case STATED -> FactCodec.encode(writer, (Event.Stated) event);
             case UNKNOWN -> throw new IllegalArgumentException("an unknown event has no body of ours");
         }
@@ -145,6 +149,8 @@ public final class EventCodec {
             case ACCESS_RULES -> decodeAccessRules(reader);
             case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN, INVITE_TERMS, TERMS_MET ->
                 GovernanceCodec.decode(kind, reader);
+            case FORGOTTEN -> ForgettingCodec.decodeForgotten(reader);
+            case ADDRESSES_KEPT -> ForgettingCodec.decodeAddressesKept(reader);
             case STATED -> FactCodec.decode(reader);
             case UNKNOWN -> throw new MalformedException("kind " + kind);
         };

@@ -21,6 +21,8 @@ public enum EventType {
     RECOVERY_BEGUN(EventCodec.RECOVERY_BEGUN, "recovery-begun"),
     INVITE_TERMS(EventCodec.INVITE_TERMS, "invite-terms"),
     TERMS_MET(EventCodec.TERMS_MET, "terms-met"),
+    FORGOTTEN(EventCodec.FORGOTTEN, "forgotten"),
+    ADDRESSES_KEPT(EventCodec.ADDRESSES_KEPT, "addresses-kept"),
     STATED(EventCodec.STATED, "stated"),
     /** Any other kind, or an unreadable body. */
     UNKNOWN(-1, "unknown");

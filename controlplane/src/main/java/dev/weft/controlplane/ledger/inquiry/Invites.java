@@ -40,7 +40,7 @@ public final class Invites {
      * @param invite what was signed
      * @param issuedAt by the issuer's clock
      * @param issuerName the issuer's name
-     * @param joined the members that joined with it, whatever their state, ordered by id
+     * @param joined the members that joined with it, unless they have been forgotten, ordered by id
      * @param state as of the requested time
      */
     public record Item(Invite invite, Instant issuedAt, String issuerName, List<NodeId> joined, State state) {
@@ -73,7 +73,7 @@ public final class Invites {
                             ledger.times().at(entry),
                             copy.nameOf(entry.author()),
                             members,
-                            state(ledger, invite, members.size(), now));
+                            state(ledger, invite, now));
                 })
                 .toList();
     }
@@ -100,14 +100,14 @@ public final class Invites {
         return ((InviteIssued) EventCodec.decode(entry)).invite();
     }
 
-    private static State state(Ledger ledger, Invite invite, int joined, Instant now) {
+    private static State state(Ledger ledger, Invite invite, Instant now) {
         if (!ledger.isIssuedWithRight(invite)) {
             return State.VOID;
         }
         if (ledger.withdrawal(invite).isPresent()) {
             return State.WITHDRAWN;
         }
-        if (joined >= invite.uses()) {
+        if (ledger.usesOf(invite) >= invite.uses()) {
             return State.USED_UP;
         }
         return invite.expiresAtMillis() < now.toEpochMilli() ? State.EXPIRED : State.OPEN;

@@ -4,6 +4,7 @@ import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.MeshAddresses.Claim;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -27,9 +29,25 @@ final class InviteUses {
     static final int MAX_SURPLUS = 16;
 
     private final Map<Invite, Line> lines = new HashMap<>();
+    private final Tombstones tombstones;
+
+    InviteUses(Tombstones tombstones) {
+        this.tombstones = tombstones;
+    }
+
+    /** Forgotten guests have spent their uses for good. */
+    private int usesLeft(Invite invite) {
+        return Math.max(0, invite.uses() - tombstones.usesOf(invite));
+    }
+
+    /** Whether a guest of the invite with this mark is held. */
+    boolean hasGuests(Set<Long> invites) {
+        return lines.keySet().stream()
+                .anyMatch(invite -> invites.contains(ForgettingCodec.inviteOf(invite.inviteKey())));
+    }
 
     /** The admissions with one invite. */
-    private static final class Line {
+    private final class Line {
         final Invite invite;
         final NavigableMap<Claim, Entry> admissions = new TreeMap<>(Claim.ORDER);
         final Map<NodeId, Claim> claims = new HashMap<>();
@@ -43,15 +61,17 @@ final class InviteUses {
         }
 
         boolean isOverfull() {
-            return admissions.size() > invite.uses();
+            return admissions.size() > usesLeft(invite);
         }
 
         Optional<Claim> last(Predicate<NodeId> takesUse) {
             if (!isLastKnown) {
-                last = admissions.keySet().stream()
-                        .filter(claim -> takesUse.test(claim.node()))
-                        .skip(invite.uses() - 1L)
-                        .findFirst();
+                last = usesLeft(invite) == 0
+                        ? Optional.empty()
+                        : admissions.keySet().stream()
+                                .filter(claim -> takesUse.test(claim.node()))
+                                .skip(usesLeft(invite) - 1L)
+                                .findFirst();
                 isLastKnown = true;
             }
             return last;
@@ -94,6 +114,12 @@ final class InviteUses {
                 shown.add(line.invite);
             }
         }
+        for (Invite invite : shown) {
+            if (Objects.requireNonNull(lines.get(invite)).claims.isEmpty()) {
+                lines.remove(invite);
+                tombstones.closed(invite);
+            }
+        }
         return shown;
     }
 
@@ -115,7 +141,7 @@ final class InviteUses {
     /** Whether another admission with the invite would exceed its uses or displace an existing one. */
     boolean isFull(Invite invite) {
         Line line = lines.get(invite);
-        return line != null && line.admissions.size() >= invite.uses();
+        return (line == null ? 0 : line.admissions.size()) >= usesLeft(invite);
     }
 
     /** The admission that took the invite's last use, if the already recorded {@code guest} comes after it. */
@@ -135,8 +161,11 @@ final class InviteUses {
     }
 
     private Optional<Entry> before(Claim claim, Invite invite, Predicate<NodeId> takesUse) {
+        if (usesLeft(invite) == 0) {
+            return tombstones.spent(invite).last();
+        }
         Line line = lines.get(invite);
-        return line == null || line.admissions.size() < invite.uses()
+        return line == null || line.admissions.size() < usesLeft(invite)
                 ? Optional.empty()
                 : line.last(takesUse)
                         .filter(last -> Claim.ORDER.compare(last, claim) < 0)
@@ -159,7 +188,7 @@ final class InviteUses {
     List<NodeId> tooMany(Predicate<NodeId> isVoid) {
         List<NodeId> all = new ArrayList<>();
         for (Line line : lines.values()) {
-            if (line.isLastKnown && line.admissions.size() > line.invite.uses() + MAX_SURPLUS) {
+            if (line.isLastKnown && line.admissions.size() > usesLeft(line.invite) + MAX_SURPLUS) {
                 line.last.ifPresent(last -> line.admissions.tailMap(last, false).keySet().stream()
                         .map(Claim::node)
                         .filter(isVoid)

@@ -85,6 +85,11 @@ public final class Rights {
     /** @param isAdminByInvite whether the inviter joined as an admin */
     public boolean mayInvite(Invite invite, boolean isAdminByInvite) {
         NodeId inviter = invite.inviterId();
+        if (!invite.terms().tags().isEmpty()) {
+            // A tag has rights under the network's rules.
+            return appointments.isOwner(inviter)
+                    || (wasOwner(inviter) && appointments.upholds(inviter, hashOf(invite)));
+        }
         return role(inviter).isEmpty() ? isAdminByInvite : keepsRight(inviter, hashOf(invite));
     }
 
@@ -119,12 +124,17 @@ public final class Rights {
             Event event = EventCodec.decode(entry);
             if (event instanceof InviteIssued issued) {
                 Invite invite = issued.invite();
-                if (role == Role.MEMBER && invite.inviterId().equals(node) && mayInvite(invite, wasAdmin)) {
+                boolean needsMore =
+                        role == Role.MEMBER || !invite.terms().tags().isEmpty();
+                if (needsMore && invite.inviterId().equals(node) && mayInvite(invite, wasAdmin)) {
                     upheld.add(hashOf(invite));
                 }
             } else if (isAdminsDecision(entry, event)
                     ? role == Role.MEMBER
-                    : isByOwner(entry) && (event instanceof Decision || rules.contains(entry.sequence()))) {
+                    : isByOwner(entry)
+                            && (event instanceof Decision
+                                    || event instanceof Event.AddressesKept
+                                    || rules.contains(entry.sequence()))) {
                 upheld.add(entry.shortHash());
             }
         }

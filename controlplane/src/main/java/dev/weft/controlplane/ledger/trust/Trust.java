@@ -11,6 +11,7 @@ import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.ForgettingCodec;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   fate of a node, from the fates of its ancestors           its entries count     it is
+ *   forgotten by an owner ({@link Tombstones})                 none                  void
  *   inviter is void                                           none                  void, with its inviter
  *   inviter cut before it issued this invite                  none                  void
  *   invite withdrawn by the inviter or an ancestor of it,
@@ -61,6 +63,20 @@ public final class Trust {
     private final Revocations revocations;
     private final Withdrawals withdrawals;
     private final Ownership ownership;
+    private final Tombstones tombstones;
+
+    /** Those who have signed an entry about tombstones, with or without the right. */
+    private final Set<NodeId> forgetters = new HashSet<>();
+
+    /**
+     * Whether other entries about tombstones may be in force now. Finding them takes long, and most entries are
+     * admissions.
+     */
+    private boolean areTombstonesStale;
+
+    /** The held nodes that have a tombstone. */
+    private Map<NodeId, Entry> forgotten = Map.of();
+
     private Appointments appointments;
     /** Revocations that nobody has signed yet, see {@link #supposing}. */
     private final Map<NodeId, Cut> supposed;
@@ -113,7 +129,8 @@ public final class Trust {
     public Trust(NodeId self, FeedSet feeds) {
         this.self = self;
         this.feeds = feeds;
-        this.inviteUses = new InviteUses();
+        this.tombstones = new Tombstones();
+        this.inviteUses = new InviteUses(tombstones);
         this.tree = new HashMap<>();
         this.children = new HashMap<>();
         this.admittedTwice = new HashMap<>();
@@ -127,6 +144,7 @@ public final class Trust {
     private Trust(Trust real, Map<NodeId, Cut> supposed) {
         this.self = real.self;
         this.feeds = real.feeds;
+        this.tombstones = real.tombstones;
         this.inviteUses = real.inviteUses;
         this.tree = real.tree;
         this.children = real.children;
@@ -152,6 +170,19 @@ public final class Trust {
 
     public Rights rights() {
         return new Rights(this, appointments, feeds);
+    }
+
+    public Tombstones tombstones() {
+        return tombstones;
+    }
+
+    /** The entry that forgot a node whose admission is not held. Owners and the recovery key cannot be forgotten. */
+    public Optional<Entry> tombstoneOfStranger(NodeId node) {
+        return tombstones.isEmpty()
+                        || tree.containsKey(node)
+                        || appointments.deciders().contains(node)
+                ? Optional.empty()
+                : tombstones.of(node);
     }
 
     public RecoveryKeys recoveryKeys() {
@@ -234,6 +265,10 @@ public final class Trust {
             withdrawals.add(entry, withdrawn);
             active = true;
         }
+        if (changesTombstones(entry, event)) {
+            active = true;
+            return true;
+        }
         if (event instanceof Event.Decision && appointments.deciders().contains(entry.author())) {
             active = true;
             return true;
@@ -245,6 +280,79 @@ public final class Trust {
         }
         active |= feeds.isFullOfForks(entry.author());
         return active && (entry.sequence() == 1 || fate(entry.author()).isCut() || feeds.isFullOfForks(entry.author()));
+    }
+
+    /** A newcomer gets hundreds of lists that concern nobody whom it holds, and settles nothing for those. */
+    private boolean changesTombstones(Entry entry, Event event) {
+        NodeId author = entry.author();
+        if (Tombstones.isAbout(entry)) {
+            forgetters.add(author);
+        }
+        areTombstonesStale |= event instanceof Event.Decision
+                || event instanceof Event.RecoveryBegun
+                || fate(author).isCut();
+        if (!forgetters.contains(author) || !appointments.deciders().contains(author)) {
+            return false;
+        }
+        if (event instanceof Event.Forgotten list
+                && ForgettingCodec.isFull(entry)
+                && !fate(author).isCut()
+                && !feeds.isTooFar(author, entry.sequence())
+                && appointments.mayDecide(entry)) {
+            tombstones.add(entry);
+            active = true;
+            return list.members().stream().anyMatch(gone -> tree.containsKey(gone.node()))
+                    || inviteUses.hasGuests(
+                            list.members().stream().map(Event.Gone::invite).collect(Collectors.toSet()));
+        }
+        boolean changes = Tombstones.isAbout(entry)
+                || entry.kind() == EventCodec.CHECKPOINT
+                || feeds.forkedAt(author).isPresent();
+        areTombstonesStale |= changes;
+        return changes;
+    }
+
+    private void settleTombstones() {
+        // They are never stale under a supposed revocation, whose signer would sign the lists again.
+        if (areTombstonesStale && !forgetters.isEmpty()) {
+            areTombstonesStale = false;
+            tombstones.set(
+                    appointments.deciders().stream()
+                            .filter(forgetters::contains)
+                            .flatMap(author -> feeds
+                                    .counting(author, appointments.fate(author).end())
+                                    .stream())
+                            .filter(entry -> Tombstones.isAbout(entry) && appointments.mayDecide(entry))
+                            .collect(Collectors.toSet()),
+                    tree::containsKey);
+        }
+        forgotten = tombstones.among(tree.keySet());
+    }
+
+    /**
+     * Drops the forgotten nodes that are gone by their own word: they joined as ephemeral, or have left. The others are
+     * held without counting, because a thief may have forgotten them, and a recovery then needs their feeds.
+     *
+     * @return the dropped nodes
+     */
+    public List<NodeId> dropForgotten() {
+        List<NodeId> dropped = forgotten.keySet().stream()
+                .filter(node -> !node.equals(self)
+                        && fate(node).isVoid()
+                        && children.getOrDefault(node, Set.of()).isEmpty())
+                .filter(node -> isEphemeral(node)
+                        || feeds.counting(node, Cut.NONE).stream().anyMatch(entry -> entry.kind() == EventCodec.LEFT))
+                .sorted()
+                .toList();
+        dropped.forEach(this::forget);
+        return dropped;
+    }
+
+    private boolean isEphemeral(NodeId node) {
+        Admitted admitted = tree.get(node);
+        return admitted != null
+                && admitted.invite() != null
+                && admitted.invite().terms().isEphemeral();
     }
 
     public Fate fate(NodeId node) {
@@ -265,6 +373,10 @@ public final class Trust {
 
     /** What a newcomer's fate would be. */
     public Fate fateOf(Entry admission, Invite invite) {
+        Optional<Entry> tombstone = tombstoneOfStranger(admission.author());
+        if (tombstone.isPresent()) {
+            return Fate.cutAt(Cut.at(0), tombstone.get());
+        }
         return active || inviteUses.isFull(invite)
                 ? voidBelow(admission.author(), invite, fates)
                         .or(() -> usedUpBefore(admission, invite).map(last -> Fate.cutAt(Cut.at(0), last)))
@@ -294,6 +406,7 @@ public final class Trust {
     public Set<NodeId> settle() {
         Appointments before = appointments;
         appointments = ownership.settle(supposed);
+        settleTombstones();
         Map<NodeId, Fate> settled = new HashMap<>();
         inviteUses.forgetWhoCounts();
         for (NodeId node : admittedTwice.keySet()) {
@@ -373,6 +486,7 @@ public final class Trust {
         admittedTwice.remove(node);
         tree.remove(node);
         fates.remove(node);
+        forgetters.remove(node);
         withdrawals.forget(node);
         ownership.forget(node);
         revocations.forget(node);
@@ -421,6 +535,9 @@ public final class Trust {
 
     /** Like {@link #voidWith}, but ignores how many nodes have used the invite. */
     private Optional<Fate> voidBelow(NodeId node, Invite invite, Map<NodeId, Fate> above) {
+        if (forgotten.containsKey(node)) {
+            return Optional.of(Fate.cutAt(Cut.at(0), forgotten.get(node)));
+        }
         Fate inviter = above.getOrDefault(invite.inviterId(), Fate.MEMBER);
         if (inviter.isVoid() || (inviter.isCut() && !wasIssuedBefore(invite, inviter.end()))) {
             return Optional.of(Fate.cutAt(Cut.at(0), inviter.cause()));
@@ -462,6 +579,11 @@ public final class Trust {
     public boolean wouldThrowOut(NodeId node, Entry entry, Event event) {
         if (!counts(entry, fates)) {
             return false;
+        }
+        if (event instanceof Event.Forgotten list) {
+            return rights().isByOwner(entry)
+                    && !rights().wasOwner(node)
+                    && list.members().stream().anyMatch(gone -> gone.node().equals(node));
         }
         boolean revokesIt = event instanceof Revoked revoked && revoked.target().equals(node);
         if (rights().wasOwner(node)) {

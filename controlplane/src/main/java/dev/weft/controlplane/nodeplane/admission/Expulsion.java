@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.admission;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,10 +55,12 @@ public final class Expulsion {
 
     /** Explains the expulsion to the user. */
     public String text() {
-        return cause().map(entry -> (ledger.guestsUpTo(entry).isEmpty()
-                                ? "this node was revoked by "
-                                : "this node is no longer a member: its invite, or that of whoever invited it, was used up by others"
-                                        + " who joined earlier, the last being ")
+        return cause().map(entry -> (entry.kind() == EventCodec.FORGOTTEN
+                                ? "this node was absent for too long, or its invite was used up, and was removed by "
+                                : ledger.guestsUpTo(entry).isEmpty()
+                                        ? "this node was revoked by "
+                                        : "this node is no longer a member: its invite, or that of whoever invited it, was used up by others"
+                                                + " who joined earlier, the last being ")
                         + ledger.record(entry.author())
                                 .map(record ->
                                         record.name() + " (" + entry.ref().shortText() + ")")

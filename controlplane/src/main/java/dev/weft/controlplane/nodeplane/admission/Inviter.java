@@ -67,25 +67,30 @@ public final class Inviter {
         if (!own.isAdmin()) {
             throw new ControlPlaneException("this node may not invite: it is not an admin. Ask one of: " + admins());
         }
+        if (!request.terms().tags().isEmpty() && !ledger.view().owners().contains(self)) {
+            throw new ControlPlaneException(
+                    "only an owner can give tags, because they have rights under the network's rules");
+        }
         if (!intake.hasRoom()) {
             throw new ControlPlaneException("this node has written too much lately: try again later");
         }
         PrivateKey32 inviteKey = PrivateKey32.random(random);
         Invite invite = Invite.sign(
-                crypto,
-                keys.signing(),
-                ledger.network(),
-                crypto.signingPublicKey(inviteKey),
-                request.admin(),
-                clock.wallMillis() + request.validity().toMillis(),
-                request.uses());
+                        crypto,
+                        keys.signing(),
+                        ledger.network(),
+                        crypto.signingPublicKey(inviteKey),
+                        request.admin(),
+                        clock.wallMillis() + request.validity().toMillis(),
+                        request.uses())
+                .signedWith(request.terms(), crypto, keys.signing());
         intake.publish(new InviteIssued(invite));
         return new InviteToken(invite, inviteKey, contacts(own));
     }
 
     /**
-     * This node first, then random others, so that a joining node reaches a member even if some are down. Those that
-     * offer TCP are preferred, since a node without UDP reaches no other.
+     * This node first, then random permanent members, so that a joining node reaches a member even if some are down.
+     * Those that offer TCP are preferred, since a node without UDP reaches no other.
      */
     private List<Contact> contacts(NodeRecord own) {
         List<NodeId> others = new ArrayList<>(members.present());
@@ -94,7 +99,8 @@ public final class Inviter {
         contacts.add(Contact.of(self, own.controlKey(), ownEndpoints(own), servicesOf(own)));
         others.stream()
                 .flatMap(other -> ledger.record(other).stream())
-                .filter(record -> !record.controlEndpoints().isEmpty())
+                .filter(record ->
+                        !record.controlEndpoints().isEmpty() && !record.terms().isEphemeral())
                 .sorted(Comparator.comparing(
                         record -> TcpUrl.in(servicesOf(record)).isEmpty()))
                 .limit(InviteToken.MAX_CONTACTS - 1L)

@@ -72,6 +72,9 @@ public final class OwnerDecisions {
             throw new ControlPlaneException(
                     record.name() + " is no longer a member (" + record.status().word() + ")");
         }
+        if (record.terms().isEphemeral() && role != Role.MEMBER) {
+            throw new ControlPlaneException(record.name() + " is ephemeral, so it can only be a plain member");
+        }
         if (ledger.view().member(target).map(ledger.view().owners()::roleOf).orElseThrow() == role) {
             return;
         }

@@ -19,6 +19,7 @@ import dev.weft.controlplane.nodeplane.admission.OwnStanding;
 import dev.weft.controlplane.nodeplane.admission.OwnerDecisions;
 import dev.weft.controlplane.nodeplane.admission.RecoverySpread;
 import dev.weft.controlplane.nodeplane.admission.RulesWriter;
+import dev.weft.controlplane.nodeplane.admission.Sweeper;
 import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
 import dev.weft.controlplane.nodeplane.delivery.AddressBook;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
@@ -70,6 +71,7 @@ final class CoreParts {
     final Authority authority;
     final RulesWriter rulesWriter;
     final OwnerDecisions ownerDecisions;
+    final Sweeper sweeper;
     final RecoverySpread recoverySpread;
     final GossipRounds gossip;
     final OwnFeed ownFeed;
@@ -130,6 +132,7 @@ final class CoreParts {
         this.announcer = new Announcer(self, clock, ledger, ownFeed, intake, gossip, outbox);
         this.inviter = new Inviter(self, clock, crypto, keys, ledger, members, intake, announcer, random);
         this.ownerDecisions = new OwnerDecisions(self, ledger, intake, inviter, authority);
+        this.sweeper = new Sweeper(self, clock, config, activeRole, ledger, members, intake, outbox);
         this.recoverySpread = new RecoverySpread(self, ledger, transmitter, random);
         this.leaveAnnouncement = new LeaveAnnouncement(self, ledger, members, this.contacts.keySet(), gossip, random);
         this.detector = new FailureDetector(
@@ -248,15 +251,18 @@ final class CoreParts {
                 ? Math.min(
                         always,
                         Math.min(
-                                announcer.nextWakeMillis(),
+                                Math.min(announcer.nextWakeMillis(), sweeper.nextWakeMillis()),
                                 Math.min(retention.nextWakeMillis(), ownTimes.nextWakeMillis())))
                 : always;
     }
 
     /** Runs everything that is due, except probes, gossip and the leave announcement. */
     void wake(long now, boolean running) {
-        Runnable atWork =
-                () -> EveryPart.run(() -> announcer.wake(now), () -> retention.wake(now), () -> ownTimes.wake(now));
+        Runnable atWork = () -> EveryPart.run(
+                () -> announcer.wake(now),
+                () -> retention.wake(now),
+                () -> ownTimes.wake(now),
+                () -> sweeper.wake(now));
         EveryPart.run(
                 () -> joining.wake(now),
                 () -> recoverySpread.wake(now),

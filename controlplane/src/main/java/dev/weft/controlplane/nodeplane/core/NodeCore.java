@@ -385,6 +385,7 @@ public final class NodeCore {
 
     private void govern() {
         parts.recoverySpread.running(clock.millis());
+        parts.sweeper.ledgerChanged();
         if (parts.members.isSynced()) {
             parts.ownerDecisions.carryOutTerms();
         }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Chooses the addresses for sending to a peer: the source of its last authenticated datagram while that is fresh,
@@ -110,5 +111,9 @@ public final class AddressBook {
         Set<InetSocketAddress> addresses = new LinkedHashSet<>(first);
         announced.apply(peer).forEach(endpoint -> addresses.add(endpoint.toSocketAddress()));
         return new ArrayList<>(addresses).subList(0, Math.min(addresses.size(), MAX_ADDRESSES));
+    }
+
+    void retain(Predicate<NodeId> isKnown) {
+        heard.retain(isKnown);
     }
 }

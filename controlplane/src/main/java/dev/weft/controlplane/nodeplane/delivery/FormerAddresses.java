@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Former addresses of members that cannot be reached at their current ones. A member's last announcement may be wrong,
@@ -82,5 +83,9 @@ final class FormerAddresses {
             }
         }
         return places.stream().limit(MAX_PLACES).toList();
+    }
+
+    void retain(Predicate<NodeId> isKnown) {
+        known.retain(isKnown);
     }
 }

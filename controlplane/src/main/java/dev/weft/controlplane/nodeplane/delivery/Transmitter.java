@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,7 @@ public final class Transmitter {
     private final RandomGenerator random;
     private final LruMap<NodeId, Long> introducedAt = new LruMap<>(MAX_INTRODUCED);
     private final LruMap<NodeId, Long> vouchedAt = new LruMap<>(MAX_INTRODUCED);
+    private long rebuilds;
     /** Whether another member holds all of this node's entries: then they spread by themselves. */
     private boolean isKnown;
     /** Until this time, the member that admitted this node is relied on to tell the others. */
@@ -182,12 +184,26 @@ public final class Transmitter {
         return Optional.empty();
     }
 
+    /** Members are forgotten only in a rebuild of the ledger. */
+    private void dropForgottenPeers() {
+        if (rebuilds != ledger.rebuilds() && !ledger.tombstones().isEmpty()) {
+            rebuilds = ledger.rebuilds();
+            Predicate<NodeId> isHeld = peer -> ledger.feeds().first(peer).isPresent()
+                    || directory.controlKeyOf(peer).isPresent();
+            sealed.retain(isHeld);
+            addresses.retain(isHeld);
+            formerPlaces.retain(isHeld);
+            introducedAt.retain(isHeld);
+        }
+    }
+
     private void sendPacket(
             NodeId peer,
             List<InetSocketAddress> to,
             Packet packet,
             Function<PublicKey32, Optional<byte[]>> shortForm,
             Step.@Nullable Probe probe) {
+        dropForgottenPeers();
         Optional<PublicKey32> key = directory.controlKeyOf(peer);
         if (key.isEmpty() || !sealed.hasSession()) {
             return;

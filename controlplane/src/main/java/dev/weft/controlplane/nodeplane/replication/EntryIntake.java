@@ -36,6 +36,7 @@ public final class EntryIntake {
             EventCodec.ROLE_SET,
             EventCodec.RECOVERY_KEY,
             EventCodec.RECOVERY_BEGUN,
+            EventCodec.FORGOTTEN,
             EventCodec.TERMS_MET,
             EventCodec.STATED);
 
@@ -117,6 +118,7 @@ public final class EntryIntake {
         Entry entry = ownFeed.write(event, clock.wallMillis());
         outbox.store(entry, true);
         news.addOwn(entry);
+        dropForgotten();
         touch(entry, event);
         return entry;
     }
@@ -210,7 +212,7 @@ public final class EntryIntake {
         if (verdict.isTaken()) {
             ledger.takeProofs().forEach(this::keep);
             keep(entry);
-            ledger.takeForgotten().forEach(outbox::prune);
+            dropForgotten();
             // A new author does not know all members yet; an established one does.
             news.add(entry, knowsAuthor);
             if (verdict == Verdict.JUMPED) {
@@ -257,6 +259,13 @@ public final class EntryIntake {
     private void missing(NodeId author, long sequence, @Nullable NodeId sender, @Nullable InetSocketAddress from) {
         if (sender != null && from != null) {
             needs.missing(author, sequence, sender, from);
+        }
+    }
+
+    private void dropForgotten() {
+        for (Pruning pruning : ledger.takeForgotten()) {
+            outbox.prune(pruning);
+            touched.add(pruning.author());
         }
     }
 

@@ -80,6 +80,12 @@ public final class Pull {
     /** An author whose entries are being pulled. */
     private static final class Target {
         long upTo;
+
+        /** The digest of the helper's feed up to there; 0 if it has not told. */
+        long digest;
+
+        /** Whether entries from before a checkpoint have come. There may be more of them than one response holds. */
+        boolean isSparse;
         /**
          * Whether its feed has forked. The missing part may then begin anywhere, so the search reaches further and
          * further back.
@@ -198,6 +204,7 @@ public final class Pull {
         helper.address = address;
         Target target = helper.targets.computeIfAbsent(head.author(), author -> new Target());
         target.first |= needed && head.sequence() == 1;
+        target.digest = head.sequence() < target.upTo ? target.digest : head.digest();
         target.upTo = Math.max(target.upTo, head.sequence());
         if (!target.forked && head.sequence() <= feeds.rank(head.author())) {
             lookBack(head.author(), target);
@@ -248,8 +255,10 @@ public final class Pull {
                 target.back = 0;
                 target.position = target.seen == 0 ? target.position : target.seen;
             }
-            boolean merged = target.forked && moved && target.position >= target.upTo;
-            int patience = target.after == 0 ? MAX_FRUITLESS_FROM_START : MAX_FRUITLESS;
+            target.isSparse |= moved && target.after == 0 && feeds.base(one.getKey()) > 1;
+            boolean gathers = gathers(one.getKey(), target);
+            boolean merged = target.forked && moved && target.position >= target.upTo && !gathers;
+            int patience = target.after == 0 && !gathers ? MAX_FRUITLESS_FROM_START : MAX_FRUITLESS;
             if (merged || isDone(one.getKey(), target) || target.fruitless >= patience) {
                 all.remove();
                 helperOf.remove(one.getKey());
@@ -270,7 +279,17 @@ public final class Pull {
     }
 
     private boolean isDone(NodeId author, Target target) {
-        return !target.forked && feeds.rank(author) >= target.upTo;
+        return (!target.forked && feeds.rank(author) >= target.upTo && !gathers(author, target))
+                || (target.isSparse && stateOf(author) == target.digest);
+    }
+
+    /** Whether the feed is here up to its end, but still lacks entries that its checkpoint keeps. */
+    private boolean gathers(NodeId author, Target target) {
+        return target.isSparse
+                && target.digest != 0
+                && feeds.rank(author) == target.upTo
+                && stateOf(author) != target.digest
+                && feeds.forkedAt(author).isEmpty();
     }
 
     /** Records that an entry of the author arrived from the peer. */
@@ -322,7 +341,9 @@ public final class Pull {
                     long position = target.forked ? target.position : feeds.headSequence(author);
                     long after = position - target.back;
                     // The entries that a checkpoint keeps may be anywhere before it.
-                    target.after = target.back > 0 && after < feeds.base(author) ? 0 : Math.max(0, after);
+                    target.after = gathers(author, target) || (target.back > 0 && after < feeds.base(author))
+                            ? 0
+                            : Math.max(0, after);
                     target.seen = 0;
                     ranges.add(new Range(author, target.after, target.upTo));
                 }

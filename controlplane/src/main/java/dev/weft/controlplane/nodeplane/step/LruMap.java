@@ -3,6 +3,7 @@ package dev.weft.controlplane.nodeplane.step;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A bounded map that evicts the least recently used entry. */
@@ -40,6 +41,10 @@ public final class LruMap<K, V> {
 
     public void remove(K key) {
         values.remove(key);
+    }
+
+    public void retain(Predicate<K> wanted) {
+        boolean unused = values.keySet().removeIf(wanted.negate());
     }
 
     public void clear() {

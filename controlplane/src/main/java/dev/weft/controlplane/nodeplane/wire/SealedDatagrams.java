@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -309,6 +310,12 @@ public final class SealedDatagrams {
         byte[] ciphertext = Arrays.copyOfRange(datagram, INTRODUCTION_HEADER_BYTES, datagram.length);
         byte[] plaintext = crypto.open(derived, nonce(0), header, ciphertext);
         return plaintext == null ? Opened.dropped(DropReason.NOT_OPENED) : new Opened(sender, plaintext, null);
+    }
+
+    /** Drops the sessions with all other peers, which would otherwise take the places of new ones for ever. */
+    public void retain(Predicate<NodeId> isKnown) {
+        boolean unused = incoming.keySet().removeIf(isKnown.negate());
+        outgoing.retain(isKnown);
     }
 
     /** Forgets the sending key for a peer that is not a member. */
