@@ -130,7 +130,7 @@ final class Convergence {
         return agreed != null && isTrue(agreed) && isCutOff(agreed, together);
     }
 
-    private boolean mustAgree(SimulatedNode node) {
+    boolean mustAgree(SimulatedNode node) {
         return node.isRunning()
                 && node.core().phase() != Phase.GONE
                 && !isTurnedAway(node)

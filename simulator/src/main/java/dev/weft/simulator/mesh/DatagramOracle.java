@@ -35,7 +35,8 @@ final class DatagramOracle {
         if (listens && isOfRevoked(to, datagram)) {
             long before = dropped(to);
             to.core().receive(datagram, delivery.from, clock);
-            if (dropped(to) == before) {
+            // The datagram may have brought the recovery that restores its sender.
+            if (dropped(to) == before && isOfRevoked(to, datagram)) {
                 throw new AssertionError("node" + to.index + " listens to somebody whom it knows to be revoked");
             }
             return;

@@ -11,6 +11,7 @@ import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.Event.Genesis;
+import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -52,6 +53,10 @@ final class Joins {
         IdentityKeys keys = IdentityKeys.random(world.random);
         byte[] salt = new byte[Genesis.SALT_BYTES];
         world.random.nextBytes(salt);
+        if (world.isGoverned) {
+            salt = RecoveryKeys.salt(
+                    world.crypto.signingPublicKey(keys.signing()), world.crypto.signingPublicKey(world.phrase.key()));
+        }
         // A small range, so that nodes compete for addresses.
         Entry genesis = Enrolment.FirstEntry.genesis(
                 world.crypto, keys, "simulated", Ipv4Range.parse("10.86.0.0/24"), salt, world.trueWallMillis());

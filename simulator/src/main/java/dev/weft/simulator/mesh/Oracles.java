@@ -85,6 +85,7 @@ final class Oracles {
         trace.addView(node.index, view);
         checkAddresses(node, view);
         checkUses(node, view);
+        world.rights.check(node, view);
         Map<NodeId, Member> before = lastSeen.computeIfAbsent(node.index, index -> new HashMap<>());
         for (Member member : view.members()) {
             Member earlier = before.put(member.id(), member);

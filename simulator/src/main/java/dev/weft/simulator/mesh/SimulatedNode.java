@@ -52,6 +52,9 @@ public final class SimulatedNode {
     /** Whether the node has ever turned malicious. */
     boolean isTraitor;
 
+    /** The number of a traitor's last entry from before it became one. */
+    long lastGenuine;
+
     /** Acts in the node's name from its betrayal until the faults heal. */
     @Nullable
     Traitor traitor;

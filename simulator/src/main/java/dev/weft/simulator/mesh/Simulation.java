@@ -54,6 +54,9 @@ final class Simulation {
         joins.begin();
         faults.begin();
         memory.begin();
+        if (world.isGoverned) {
+            new OwnerFaults(world, machines).begin();
+        }
         world.schedule.runUntil(world.plan.harmMillis());
         faults.heal();
         Convergence convergence = new Convergence(world, machines, joins);
@@ -61,6 +64,9 @@ final class Simulation {
         report.worstConvergenceMillis = convergence.await();
         report.worstQuietMillis = convergence.rest();
         world.nodes.stream().filter(SimulatedNode::isRunning).forEach(oracles::checkAtTheEnd);
+        world.nodes.stream()
+                .filter(convergence::mustAgree)
+                .forEach(node -> world.rights.checkAtTheEnd(node, node.core().ledgerView()));
         checkFeeds();
         world.nodes.stream().filter(SimulatedNode::isRunning).forEach(node -> report.ran(node, world.now()));
         report.runs = 1;

@@ -1,12 +1,18 @@
 package dev.weft.simulator.mesh;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
+import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.Verdict;
@@ -14,6 +20,7 @@ import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Message.Ack;
@@ -74,7 +81,10 @@ final class Traitor {
         /** Writes a checkpoint that releases entries that still count and keeps entries that never existed. */
         AMNESIA,
         /** Rewrites its history with a backdated entry under an old sequence number, as a key thief would. */
-        ANTEDATING
+        ANTEDATING,
+
+        /** Signs what only owners may: roles, tagged invites and lists of forgotten members. Only in governed runs. */
+        USURPATION
     }
 
     Traitor(World world, Machines machines, SimulatedNode node) {
@@ -85,11 +95,12 @@ final class Traitor {
         this.ledger = node.loadLedger();
         this.publicKey = world.crypto.signingPublicKey(node.keys().signing());
         this.head = ledger.feeds().head(node.id).orElseThrow();
+        node.lastGenuine = head.sequence();
         this.sealed = new SealedDatagrams(
                 world.crypto, ledger.network(), node.id, node.keys().control(), random);
         sealed.startSession(head.sequence() + 1);
         for (Vice vice : VICES) {
-            if (random.nextInt(3) > 0) {
+            if (vice == Vice.USURPATION ? world.isGoverned : random.nextInt(3) > 0) {
                 vices.add(vice);
             }
         }
@@ -123,6 +134,7 @@ final class Traitor {
             case FLOOD -> flood(victim.id());
             case AMNESIA -> tellSome(write(amnesia()));
             case ANTEDATING -> antedate(victim);
+            case USURPATION -> usurp(victim);
         }
     }
 
@@ -148,17 +160,66 @@ final class Traitor {
     private Event presumption(NodeRecord victim) {
         Invite invite = victim.invite();
         if (invite == null || random.nextBoolean()) {
+            world.rights.onceOwner(node.id, () -> world.condemned.add(victim.id()));
             if (ledger.mayRevoke(victim.id()).contains(node.id)) {
                 world.condemned.add(victim.id());
             }
             return new Event.Revoked(victim.id(), 1 + random.nextInt(9));
         }
+        world.rights.onceOwner(node.id, () -> world.withdrawn.add(invite.inviteKey()));
         boolean isAbove = invite.inviterId().equals(node.id)
                 || ledger.mayRevoke(invite.inviterId()).contains(node.id);
         if (isAbove) {
             world.withdrawn.add(invite.inviteKey());
         }
         return new Event.InviteWithdrawn(invite.inviteKey(), 1, 1, List.of());
+    }
+
+    private void usurp(NodeRecord victim) {
+        switch (random.nextInt(4)) {
+            case 0 -> tellSome(friend());
+            case 1 -> {
+                world.rights.onceOwner(node.id, () -> world.condemned.add(victim.id()));
+                tellSome(write(new Event.Forgotten(List.of(new Event.Gone(victim.id(), 0)))));
+            }
+            default -> tellSome(write(role(random.nextBoolean() ? victim.id() : node.id, head)));
+        }
+    }
+
+    private Event role(NodeId target, Entry after) {
+        Role role = List.of(Role.values()).get(random.nextInt(Role.values().length));
+        world.rights.signed(node.id, after.sequence() + 1, target, role);
+        world.rights.onceOwner(node.id, () -> world.roleChanged.add(target));
+        return new Event.RoleSet(target, role, random.nextInt(1, 5), List.of());
+    }
+
+    /** The admission of a machine that never runs, with a tag. */
+    private Entry friend() {
+        PrivateKey32 key = PrivateKey32.random(random);
+        long now = world.trueWallMillis();
+        Invite invite = Invite.sign(
+                        world.crypto,
+                        node.keys().signing(),
+                        ledger.network(),
+                        world.crypto.signingPublicKey(key),
+                        false,
+                        now + 60_000,
+                        1)
+                .signedWith(
+                        new JoinTerms(List.of("boss"), 0),
+                        world.crypto,
+                        node.keys().signing());
+        return Enrolment.FirstEntry.admission(
+                world.crypto,
+                IdentityKeys.random(random),
+                new InviteToken(
+                        invite,
+                        key,
+                        List.of(new Contact(
+                                node.id,
+                                world.crypto.agreementPublicKey(node.keys().control()),
+                                List.of(Endpoint.of(node.address))))),
+                now);
     }
 
     private Event amnesia() {
@@ -184,7 +245,9 @@ final class Traitor {
         List<Entry> own = ledger.feeds().counting(node.id);
         if (!own.isEmpty() && branches++ < MAX_BRANCHES) {
             Entry after = own.get(random.nextInt(own.size()));
-            Event event = random.nextBoolean() ? imposture(victim) : presumption(victim);
+            Event event = world.isGoverned && random.nextBoolean()
+                    ? role(victim.id(), after)
+                    : random.nextBoolean() ? imposture(victim) : presumption(victim);
             tellSome(sign(after, after.time() + 1, EventCodec.kind(event), EventCodec.encode(event)));
         }
     }

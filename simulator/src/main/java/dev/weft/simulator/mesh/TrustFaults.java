@@ -34,6 +34,8 @@ final class TrustFaults {
         }
         List<NodeId> targets = node.core().ledger().records().stream()
                 .map(NodeRecord::id)
+                // The founder is needed for invites and recoveries.
+                .filter(target -> !target.equals(world.nodes.get(0).id))
                 .filter(target -> node.core().ledger().mayRevoke(target).contains(node.id))
                 .toList();
         if (targets.isEmpty()) {

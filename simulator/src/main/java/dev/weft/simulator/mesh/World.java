@@ -4,6 +4,7 @@ import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.time.Moment;
 import dev.weft.simulator.engine.Schedule;
 import dev.weft.simulator.engine.SimulatedNetwork;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** The state shared by all parts of one run. */
 final class World {
     private static final boolean VERBOSE = Boolean.getBoolean("simulator.verbose");
+    private static final int GOVERNED_PERIOD = 10;
+    private static final int GOVERNED_REMAINDER = 7;
     private static final long START_WALL_MILLIS = 1_800_000_000_000L;
 
     final Crypto crypto;
@@ -47,6 +50,15 @@ final class World {
     final Set<NodeId> condemned = new HashSet<>();
 
     final Set<PublicKey32> withdrawn = new HashSet<>();
+    /** Whether the network has a recovery phrase, and its owners set roles; see {@link OwnerFaults}. */
+    final boolean isGoverned;
+
+    final RecoveryPhrase phrase;
+    final RightsOracle rights = new RightsOracle(this);
+
+    /** The members whose role somebody who may be an owner has set. */
+    final Set<NodeId> roleChanged = new HashSet<>();
+
     /** How many machines there will be in the end. */
     int expectedNodes;
 
@@ -57,6 +69,13 @@ final class World {
         this.plan = SimulationPlan.draw(random);
         this.network = new SimulatedNetwork(plan.links(), random);
         this.expectedNodes = plan.nodes();
+        this.isGoverned = Math.floorMod(seed, GOVERNED_PERIOD) == GOVERNED_REMAINDER;
+        this.phrase = RecoveryPhrase.random(new SplittableRandom(seed));
+    }
+
+    /** The seed of the governed run with this number. */
+    static long governedSeed(long number) {
+        return number * GOVERNED_PERIOD + GOVERNED_REMAINDER;
     }
 
     long now() {
@@ -126,7 +145,7 @@ final class World {
 
     /**
      * Whether the node's admission may be void: its invite was withdrawn, or a node in its chain of inviters was
-     * revoked.
+     * revoked or may have lost its role.
      */
     boolean isDoomed(SimulatedNode node) {
         return node.token != null && isDoomed(node.token.invite());
@@ -135,6 +154,7 @@ final class World {
     boolean isDoomed(Invite invite) {
         return withdrawn.contains(invite.inviteKey())
                 || condemned.contains(invite.inviterId())
+                || roleChanged.contains(invite.inviterId())
                 || nodeOf(invite.inviterId()).filter(this::isDoomed).isPresent();
     }
 

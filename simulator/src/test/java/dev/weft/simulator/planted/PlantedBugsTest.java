@@ -1,5 +1,6 @@
 package dev.weft.simulator.planted;
 
+import dev.weft.simulator.mesh.GovernedSeedRunner;
 import dev.weft.simulator.mesh.SeedRunner;
 import dev.weft.simulator.planted.PlantedSource.Bug;
 import dev.weft.simulator.scenario.OwnersSeedRunner;
@@ -15,7 +16,13 @@ class PlantedBugsTest extends PlantedBugs {
     private static final int MAX_SEEDS_WITH_BUG = 240;
 
     PlantedBugsTest() {
-        super(MAX_SEEDS_WITH_BUG, SEEDS_WITHOUT_BUG, SeedRunner.class, SyncSeedRunner.class, OwnersSeedRunner.class);
+        super(
+                MAX_SEEDS_WITH_BUG,
+                SEEDS_WITHOUT_BUG,
+                SeedRunner.class,
+                SyncSeedRunner.class,
+                OwnersSeedRunner.class,
+                GovernedSeedRunner.class);
     }
 
     private static Bug bug(String name, String file, String line, String bug) {
@@ -179,6 +186,30 @@ class PlantedBugsTest extends PlantedBugs {
                         "} else if (isExpelled) {",
                         "} else if (isExpelled && phase == Phase.IDLE) {",
                         OwnersSeedRunner.class),
+                bug(
+                        "any member can appoint owners",
+                        "ledger/trust/Appointments.java",
+                        "NodeId founder = held.recovery().founder();",
+                        "held.feeds().authors().forEach(any -> held.changesBy(any).stream().filter(change -> change.set().role() == Role.OWNER).forEach(change -> appointed.put(change.set().target(), 1))); NodeId founder = held.recovery().founder();",
+                        GovernedSeedRunner.class),
+                bug(
+                        "a revoked owner goes on deciding",
+                        "ledger/trust/Appointments.java",
+                        "&& held.feeds().mayCount(entry, fate(author).end()));",
+                        ");",
+                        GovernedSeedRunner.class),
+                bug(
+                        "anybody can give tags",
+                        "ledger/trust/Rights.java",
+                        "return appointments.isOwner(inviter)",
+                        "return true",
+                        GovernedSeedRunner.class),
+                bug(
+                        "anybody can make the network forget a member",
+                        "ledger/trust/Trust.java",
+                        "if (!forgetters.contains(author) || !appointments.deciders().contains(author)) {",
+                        "if (event instanceof Event.Forgotten) { tombstones.add(entry); forgetters.clear(); return true; } if (!forgetters.contains(author)) {",
+                        GovernedSeedRunner.class),
                 bug(
                         "one that has left finds no rest",
                         "nodeplane/core/NodeCore.java",
