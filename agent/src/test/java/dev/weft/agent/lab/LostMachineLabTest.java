@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,28 @@ class LostMachineLabTest {
     private static final String RULE = "allow all to node3 port 7001";
     private static final String[] ONLY_7001 = {"7001/tcp", "7001/udp"};
     private static final String[] EVERY_PORT = {"7001/tcp", "7001/udp", "7002/tcp", "7002/udp"};
+
+    private static final String SINCE = "\"yesterday 18:00\"";
+    private static final Pattern BLOCK = Pattern.compile("^```\\n(.*?)^```", Pattern.DOTALL | Pattern.MULTILINE);
+
+    /** Each constant is a command of the page, and is run below. */
+    private enum Documented {
+        NEW_PHRASE("weft recover --new-phrase"),
+        INVITE_OWNER("weft invite --owner"),
+        PROMOTE("weft role set node2 owner"),
+        REVOKE("weft revoke node4"),
+        REVOKE_DEAD("weft revoke --dead-for 30d --dry-run"),
+        REPLACE("weft invite --replace node1 --owner"),
+        RECOVER("weft recover node1 node2"),
+        REVOKE_STOLEN("weft revoke node3 --since " + SINCE),
+        RECOVER_STOLEN("weft recover node1 --since " + SINCE);
+
+        final String line;
+
+        Documented(String line) {
+            this.line = line;
+        }
+    }
 
     @TempDir
     private Path scratch;
@@ -81,9 +105,19 @@ class LostMachineLabTest {
     }
 
     @Test
+    void thePageHasTheCommandsThatAreRunHereAndNoOthers() throws IOException {
+        assertThat(BLOCK.matcher(Files.readString(Path.of("../docs/lost-machine.md")))
+                        .results()
+                        .flatMap(block -> block.group(1).lines()))
+                .containsExactlyElementsOf(Stream.of(Documented.values())
+                        .map(command -> command.line)
+                        .toList());
+    }
+
+    @Test
     void aSecondOwnerStandsInForTheFounderAndReplacesIt() throws IOException {
         try (LivingNetwork network = new LivingNetwork("standin", 4, scratch)) {
-            network.enrol(2, token(network.weft(1, "invite", "--owner")));
+            network.enrol(2, token(shell(network, 1, Documented.INVITE_OWNER.line)));
             network.start(2);
             network.install(3, 1, false);
             network.install(4, 1, false);
@@ -93,7 +127,9 @@ class LostMachineLabTest {
                     .name();
             network.settle(List.of(1, 2, 3, 4));
             assertThat(owners(network, 3)).containsExactly("node1", "node2");
+            network.awaitOpen(2, 3, ONLY_7001);
             StatusJson.NodeJson founder = network.identity(1);
+            ClosedPortWatch watch = new ClosedPortWatch(network, 2, 3, scratch);
             network.powerOff(1);
             network.powerOff(4);
 
@@ -103,11 +139,12 @@ class LostMachineLabTest {
                     "node1 and node4 are dead",
                     () -> Objects.equals(network.status(2).members().get("dead"), 2L));
             network.await(2, "node4 has been dead for a second", () -> {
-                String preview = network.weft(2, "revoke", "--dead-for", "1s", "--dry-run");
+                String preview = shell(network, 2, Documented.REVOKE_DEAD.line.replace("30d", "1s"));
                 return preview.contains("Would revoke") && preview.contains("node4");
             });
-            network.weft(2, "revoke", "node4");
-            String replacement = token(network.weft(2, "invite", "--replace", "node1", "--owner"));
+            assertThat(shell(network, 2, Documented.REVOKE_DEAD.line)).contains("No member");
+            shell(network, 2, Documented.REVOKE.line);
+            String replacement = token(shell(network, 2, Documented.REPLACE.line));
             awaitMesh(network, 2, 3);
             network.awaitOpen(2, 3, ONLY_7001);
 
@@ -123,6 +160,7 @@ class LostMachineLabTest {
             network.start(1);
             network.awaitOpen(2, 1, EVERY_PORT);
             network.awaitOpen(3, 1);
+            watch.finish();
 
             Path rules = Files.writeString(
                     scratch.resolve("edited.rules"), network.weft(2, "rules").replace("7001", "7002"));
@@ -131,6 +169,12 @@ class LostMachineLabTest {
             assertThat(network.weft(3, "rules")).contains("Signed by node2").doesNotContain("7001");
             assertThat(network.weft(1, "role", "set", "node3", "admin")).containsPattern("admins +node3");
             assertThat(refused(network, 3, "weft revoke node2")).contains("only be revoked by an owner");
+
+            shell(
+                    network,
+                    2,
+                    Documented.REVOKE_STOLEN.line.replace(SINCE, Instant.now().toString()));
+            awaitMesh(network, 1, 2);
         }
     }
 
@@ -165,7 +209,7 @@ class LostMachineLabTest {
                     () -> network.log(2).contains("standing=REVOKED"));
             network.stop(4);
 
-            String recover = "weft recover node1 --since " + stolenAt;
+            String recover = Documented.RECOVER_STOLEN.line.replace(SINCE, stolenAt.toString());
             assertThat(refused(
                             network,
                             3,
@@ -175,6 +219,9 @@ class LostMachineLabTest {
                     .containsPattern("out +node1 .*node5")
                     .contains("Nothing was signed");
             assertThat(network.status(3).node().standing()).isEqualTo("revoked");
+            // The thief has opened every port, and the recovery must close them before it brings the tunnels back.
+            network.awaitOpen(2, 3);
+            ClosedPortWatch watch = new ClosedPortWatch(network, 2, 3, scratch);
             shell(network, 3, recover + " < '" + paper + "'");
             network.await(
                     2,
@@ -190,6 +237,7 @@ class LostMachineLabTest {
             network.awaitOpen(4, 3, ONLY_7001);
             network.awaitOpen(1, 3);
             network.awaitOpen(5, 3);
+            watch.finish();
             assertThat(network.log(3)).doesNotContain(phrase.reveal().substring(0, 11));
         }
     }
@@ -202,12 +250,14 @@ class LostMachineLabTest {
             network.install(3, 1, false);
             network.install(4, 1, false);
             network.weft(1, "rules", "apply", network.file(RULE));
+            network.awaitOpen(4, 3, ONLY_7001);
+            ClosedPortWatch watch = new ClosedPortWatch(network, 4, 3, scratch);
             network.runFromNowOn(Launcher.find());
             network.stop(1);
             network.start(1);
             assertThat(network.weft(1, "status")).contains("no recovery phrase");
-            assertThat(refused(network, 1, "weft role set node2 owner")).contains("too old", "node2, node3, node4");
-            network.weft(1, "recover", "--new-phrase");
+            assertThat(refused(network, 1, Documented.PROMOTE.line)).contains("too old", "node2, node3, node4");
+            shell(network, 1, Documented.NEW_PHRASE.line);
             assertThat(network.status(1).advice()).singleElement().asString().contains("write it down");
             Path paper = scratch.resolve("phrase");
             Files.move(network.folder(1).state().resolve("recovery-phrase"), paper);
@@ -216,7 +266,7 @@ class LostMachineLabTest {
 
             for (int node : List.of(2, 3, 4)) {
                 if (node == 4) {
-                    network.weft(1, "role", "set", "node2", "owner", "--force");
+                    shell(network, 1, Documented.PROMOTE.line + " --force");
                     network.await(
                             1,
                             "status names node4",
@@ -230,11 +280,12 @@ class LostMachineLabTest {
             network.powerOff(1);
             network.powerOff(2);
 
-            shell(network, 4, "weft recover node1 node2 < '" + paper + "'");
+            shell(network, 4, Documented.RECOVER.line + " < '" + paper + "'");
 
             awaitMesh(network, 3, 4);
             assertThat(owners(network, 3)).containsExactly("node4");
             network.awaitOpen(4, 3, ONLY_7001);
+            watch.finish();
         }
     }
 }
