@@ -15,3 +15,6 @@ weft_apt_source: ""
 weft_apt_key: ""
 weft_settings: {}
 weft_host_settings: {}
+weft_routes: []
+weft_offers_exit: false
+weft_exit: ""

@@ -80,3 +80,18 @@ argument_specs:
         type: dict
         default: {}
         description: Those of a single host; they win.
+      weft_routes:
+        type: list
+        elements: raw
+        default: []
+        description: >-
+          The networks that this host routes, which the founder approves. Each is a range, or a dictionary with range and
+          optionally as or site_to_site. A route that is taken out of the list stays until weft route remove.
+      weft_offers_exit:
+        type: bool
+        default: false
+        description: Whether this host offers itself as an exit, which the founder approves.
+      weft_exit:
+        type: str
+        default: ""
+        description: The member that this host uses as its exit, or none. If it is empty, the host's choice is left alone.

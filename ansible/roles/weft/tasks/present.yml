@@ -80,3 +80,9 @@
   when:
     - weft_replace | bool
     - weft_me.inNetwork
+
+- name: Set up routes and exits
+  ansible.builtin.include_tasks: routes.yml
+  when:
+    - weft_routes | length > 0 or weft_offers_exit | bool or weft_exit | length > 0
+    - not ansible_check_mode

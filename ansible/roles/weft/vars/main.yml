@@ -27,3 +27,4 @@ weft_former: >-
 weft_invite: >-
   {{ ['weft', '--instance', weft_instance, 'invite', '--valid', weft_invite_valid] + (['--admin'] if weft_admin | bool else []) }}
 weft_unit: weft@{{ weft_instance }}.service
+weft_argv: [weft, --instance, "{{ weft_instance }}"]

@@ -78,9 +78,7 @@ final class MembersCommand extends PageCommand<MembersJson> {
     private static void add(Table table, MemberJson member, boolean withTunnels) {
         TunnelJson tunnel = member.tunnel();
         String live = member.self() ? "(self)" : tunnel == null ? "-" : word(tunnel);
-        boolean isAgentless = member.status().equals("dead")
-                && tunnel != null
-                && tunnel.state().equals(TunnelJson.UP);
+        boolean isAgentless = member.status().equals("dead") && tunnel != null && tunnel.works();
         String tunnelState = withTunnels || member.self() ? live : "-";
         boolean isOut = member.status().equals("left") || member.status().equals("revoked");
         String meshIp4 = member.meshIp4();

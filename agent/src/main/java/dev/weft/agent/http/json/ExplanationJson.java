@@ -158,7 +158,7 @@ public record ExplanationJson(
             case ALIVE, UNKNOWN -> null;
             case SUSPECT -> hasPeer ? "A suspicion does not affect its WireGuard peer here." : null;
             case DEAD -> {
-                boolean answers = tunnel.state().equals(TunnelJson.UP);
+                boolean answers = tunnel.works();
                 yield !hasPeer
                         ? "This machine has no WireGuard peer for it."
                         : answers

@@ -82,4 +82,9 @@ public record TunnelJson(
                 receivedBytes,
                 sentBytes);
     }
+
+    /** Whether packets get through, directly or by a relay. */
+    public boolean works() {
+        return state.equals(UP) || state.equals(RELAYED);
+    }
 }

@@ -36,7 +36,7 @@ final class TunnelMetrics {
 
     private void add(Member member, TunnelJson tunnel, long nowSeconds) {
         Labels labels = Labels.of("id", member.id().toString()).and("name", member.name());
-        up.put(labels, tunnel.state().equals(TunnelJson.UP) || tunnel.state().equals(TunnelJson.RELAYED) ? 1 : 0);
+        up.put(labels, tunnel.works() ? 1 : 0);
         received.put(labels, tunnel.receivedBytes());
         sent.put(labels, tunnel.sentBytes());
         Long roundTripMillis = tunnel.roundTripMillis();

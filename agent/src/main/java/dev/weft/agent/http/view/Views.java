@@ -154,7 +154,7 @@ public final class Views {
         tunnels.forEach((key, tunnel) -> facts.put(
                 key,
                 new Tunnel(
-                        tunnel.state().equals(TunnelJson.UP) || tunnel.state().equals(TunnelJson.RELAYED),
+                        tunnel.works(),
                         tunnel.state().equals(TunnelJson.DOWN),
                         tunnel.lastHandshake() != null,
                         tunnel.relay() == null ? null : tunnel.relay().name())));
