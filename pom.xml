@@ -259,7 +259,7 @@
               <arg>-XDstringConcat=inline</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
               <arg>-Werror</arg>
-              <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,dev.weft.agent.lab.FromLab -XepExcludedPaths:.*/target/.*</arg>
+              <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,dev.weft.agent.lab.FromLab -XepExcludedPaths:.*/target/.*</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>

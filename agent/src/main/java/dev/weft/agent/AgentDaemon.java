@@ -191,7 +191,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     private void every(int seconds, Runnable task) {
-        var unused = worker.scheduleWithFixedDelay(task, seconds, seconds, TimeUnit.SECONDS);
+        worker.scheduleWithFixedDelay(task, seconds, seconds, TimeUnit.SECONDS);
     }
 
     /** The services that this node announced earlier; the ledger keeps them across restarts. */
@@ -283,7 +283,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private void announceIfChanged() {
         try {
             long asked = loopWatch.asked();
-            var unused = announceFacts().whenComplete((snapshot, failure) -> {
+            announceFacts().whenComplete((snapshot, failure) -> {
                 loopWatch.answered(asked);
                 loopListener.run();
                 if (failure != null) {
@@ -305,7 +305,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     /** Other members judge this machine by the plane that it announces. */
     private void announcePlane() {
         try {
-            Snapshot unused = announceFacts().get(ANNOUNCE_SECONDS, TimeUnit.SECONDS);
+            announceFacts().get(ANNOUNCE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | RuntimeException e) {
             LOG.warn("cannot announce the control plane of this machine yet", e);
         } catch (InterruptedException e) {
@@ -385,8 +385,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             listener.run();
         } else {
             try {
-                var unused =
-                        worker.schedule(() -> onInterfaceUp(listener), INTERFACE_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                worker.schedule(() -> onInterfaceUp(listener), INTERFACE_LOOK_MILLIS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.debug("the agent ends before its interface is up");
             }

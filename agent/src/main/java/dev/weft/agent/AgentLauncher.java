@@ -120,7 +120,7 @@ public final class AgentLauncher {
         if (ended.compareAndSet(false, true)) {
             manager.stopping();
             if (plane.snapshot().standing() == Snapshot.Standing.LEFT) {
-                Departure unused = noteDeparture(plane.snapshot(), paths);
+                noteDeparture(plane.snapshot(), paths);
             }
             daemon.close();
             paths.keepOwner(owner);

@@ -26,7 +26,7 @@ final class DelayedTask {
     void ask() {
         if (asked.compareAndSet(false, true)) {
             try {
-                var unused = worker.schedule(this::run, settleMillis, TimeUnit.MILLISECONDS);
+                worker.schedule(this::run, settleMillis, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.debug("the agent ends; nobody does this any more");
             }

@@ -110,7 +110,7 @@ final class EndpointHints implements AutoCloseable {
                 worker.execute(() -> refresh(snapshot.get(), unreached.get(), listener, null));
             }
         };
-        var unused = worker.scheduleWithFixedDelay(
+        worker.scheduleWithFixedDelay(
                 () -> refresh(snapshot.get(), unreached.get(), listener, answered),
                 0,
                 REFRESH_SECONDS,
@@ -134,9 +134,7 @@ final class EndpointHints implements AutoCloseable {
                 tcp.follow(now.contacts(), worker, answered);
             }
             if (!now.equals(known)) {
-                var unused = controlPlane
-                        .setContacts(now.contacts(), now.allControl())
-                        .join();
+                controlPlane.setContacts(now.contacts(), now.allControl()).join();
                 known = now;
                 listener.run();
             }

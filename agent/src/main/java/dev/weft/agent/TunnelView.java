@@ -16,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Combines WireGuard's tunnel state with the results of in-tunnel probes and the relays in use. */
-public final class TunnelView {
+final class TunnelView {
     private TunnelView() {}
 
     /**

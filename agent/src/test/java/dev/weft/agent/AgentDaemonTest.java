@@ -252,7 +252,7 @@ class AgentDaemonTest {
     void downTakesTheInterfaceAwayAndEnds() throws InterruptedException {
         AgentDaemon daemon = start();
 
-        var unused = new AgentClient(socket).post("/v1/down", Map.of(), StatusJson.class);
+        new AgentClient(socket).post("/v1/down", Map.of(), StatusJson.class);
         daemon.awaitStop();
         daemon.close();
 
@@ -266,7 +266,7 @@ class AgentDaemonTest {
     void leavingSpreadsFirst() throws InterruptedException {
         AgentDaemon daemon = start();
 
-        var unused = new AgentClient(socket).post("/v1/leave", Map.of(), StatusJson.class);
+        new AgentClient(socket).post("/v1/leave", Map.of(), StatusJson.class);
         daemon.awaitStop();
         daemon.close();
 
@@ -312,7 +312,7 @@ class AgentDaemonTest {
     @Test
     void aSecondAgentOnTheStateFolderIsRefused() {
         Path state = folder.resolve("state");
-        var unused = Enrolment.found(state, "office", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "office", Ipv4Range.DEFAULT);
         NodePlaneConfig config = NodePlaneConfig.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         try (NodePlane first = NodePlane.open(state, config)) {
             assertThatExceptionOfType(ControlPlaneException.class)

@@ -108,7 +108,7 @@ class SecretsTest {
 
     @Test
     void neitherKeysNorTokensAreLoggedOrShown() throws IOException {
-        var unused = Enrolment.found(state, "office", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "office", Ipv4Range.DEFAULT);
         StringBuilder shown = new StringBuilder();
         InviteJson invite;
         try (AgentDaemon daemon = start()) {
@@ -132,7 +132,7 @@ class SecretsTest {
 
     @Test
     void nobodyElseCanReadAPrivateKey() throws IOException {
-        var unused = Enrolment.found(state, "office", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "office", Ipv4Range.DEFAULT);
 
         try (Stream<Path> files = Files.walk(state.resolve(IdentityKeys.FOLDER))) {
             for (Path file : files.toList()) {

@@ -38,7 +38,7 @@ public abstract class BenchCommand implements Callable<Integer> {
     /** Waits while the measured system keeps running. */
     protected static void rest(Duration duration) {
         long end = System.nanoTime() + duration.toNanos();
-        var unused = Deadline.of(duration.plusSeconds(1)).until(() -> System.nanoTime() >= end);
+        Deadline.of(duration.plusSeconds(1)).until(() -> System.nanoTime() >= end);
     }
 
     /** Writes the JSON file if requested, and returns an exit code that says whether all limits were met. */

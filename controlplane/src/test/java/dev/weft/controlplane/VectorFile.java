@@ -28,7 +28,7 @@ public record VectorFile<T>(String name, Class<T> type) {
     /** Returns the file's content, for comparison with this version's output. */
     public T keptBeside(T written) throws IOException {
         if (Boolean.getBoolean("vectors.write")) {
-            Path unused = Files.writeString(path(), JSON.writeValueAsString(written) + "\n");
+            Files.writeString(path(), JSON.writeValueAsString(written) + "\n");
         }
         return read();
     }

@@ -108,7 +108,7 @@ final class ChatLoop {
 
         @Override
         public void refuse(ChatException why) {
-            boolean unused = answer.completeExceptionally(why);
+            answer.completeExceptionally(why);
         }
     }
 
@@ -125,11 +125,11 @@ final class ChatLoop {
     }
 
     void members(AgentView view) {
-        boolean unused = submit(() -> tell(view));
+        submit(() -> tell(view));
     }
 
     void agentUnreachable(String cause) {
-        boolean unused = submit(() -> {
+        submit(() -> {
             agentProblem = cause;
             AgentView last = agentView;
             List<Roster.Member> known =
@@ -139,7 +139,7 @@ final class ChatLoop {
     }
 
     void announced(String problem) {
-        boolean unused = submit(() -> announceProblem = problem);
+        submit(() -> announceProblem = problem);
     }
 
     private boolean submit(Command command) {
@@ -157,7 +157,7 @@ final class ChatLoop {
 
     void stop() {
         stopping = true;
-        boolean unused = submit(() -> {});
+        submit(() -> {});
         try {
             thread.join(STOP_MILLIS);
         } catch (InterruptedException e) {

@@ -60,12 +60,12 @@ class BadInputTest {
         alpha = TestDaemon.on(mesh.join("alpha"), folder);
         beta = TestDaemon.on(mesh.join("beta"), folder);
         malloryMachine = join("mallory", malloryKeys);
-        FakeMesh.Machine unused = join("gamma", gammaKeys);
+        join("gamma", gammaKeys);
         alpha.awaitConnection(beta);
         Await.until(
                 "alpha knows all of them", () -> alpha.knows(malloryKeys.chatId()) && alpha.knows(gammaKeys.chatId()));
         alphaAsPeer = new Peer("alpha", keyInFile("key"), List.of(alpha.machine.address()), alpha.machine.port(), 1);
-        MessageId unusedToo = alpha.send("before");
+        alpha.send("before");
         beta.awaitTexts("before");
     }
 
@@ -101,7 +101,7 @@ class BadInputTest {
     /** Good members still talk, and nothing but what is named is shown. */
     private void goesOn(String... shown) {
         alpha.awaitConnection(beta);
-        MessageId unused = alpha.send("after");
+        alpha.send("after");
         String[] all = java.util.Arrays.copyOf(shown, shown.length + 1);
         all[shown.length] = "after";
         alpha.awaitTexts(all);
@@ -208,7 +208,7 @@ class BadInputTest {
         }
         assertThat(alpha.state(id)).isEqualTo("queued");
         alpha.awaitTexts("before", "for gamma alone");
-        MessageId unused = beta.send("after");
+        beta.send("after");
         alpha.awaitTexts("before", "for gamma alone", "after");
     }
 
@@ -229,7 +229,7 @@ class BadInputTest {
             alpha.awaitCount("directs.wrong-ends", 1);
         }
         alpha.awaitTexts("before", "hello", "once");
-        MessageId unused = beta.send("after");
+        beta.send("after");
         alpha.awaitTexts("before", "hello", "once", "after");
     }
 

@@ -31,9 +31,9 @@ class ChatDaemonTest extends TwoDaemons {
         try (TestDaemon gamma = TestDaemon.on(mesh.join("gamma"), folder)) {
             alpha.awaitConnection(gamma);
             beta.awaitConnection(gamma);
-            MessageId unused = alpha.send("hello");
+            alpha.send("hello");
             beta.awaitTexts("hello");
-            unused = beta.send("hello yourself");
+            beta.send("hello yourself");
             for (TestDaemon each : List.of(alpha, beta, gamma)) {
                 each.awaitTexts("hello", "hello yourself");
             }
@@ -67,8 +67,8 @@ class ChatDaemonTest extends TwoDaemons {
 
     @Test
     void whatWasCountedOutlastsAStoreThatFails() {
-        MessageId unused = alpha.send("one");
-        unused = beta.send("two");
+        alpha.send("one");
+        beta.send("two");
         Await.until("both are here", () -> alpha.texts().size() == 2);
         assertThatThrownBy(() -> alpha.ask(chat -> {
                     throw new StoreException("the disk is gone for a moment");
@@ -78,7 +78,7 @@ class ChatDaemonTest extends TwoDaemons {
         assertThat(alpha.counted("store.failed")).isEqualTo(1);
         assertThat(alpha.counted("entries.written")).isEqualTo(1);
         assertThat(alpha.counted("entries.live")).isEqualTo(1);
-        unused = alpha.send("three");
+        alpha.send("three");
         assertThat(alpha.counted("entries.written")).isEqualTo(2);
     }
 
@@ -86,7 +86,7 @@ class ChatDaemonTest extends TwoDaemons {
     void whoIsAwayIsWaitedForAndNothingIsShownTwice() {
         beta.stop();
         Await.until("the connection is gone", () -> !alpha.reaches(beta.chatId()));
-        MessageId unused = alpha.send("one");
+        alpha.send("one");
         MessageId.Direct id = alpha.tell(beta.chatId(), "two");
         assertThat(alpha.state(id)).isEqualTo("queued");
         beta.start();
@@ -105,7 +105,7 @@ class ChatDaemonTest extends TwoDaemons {
         Await.until("it is said", () -> problem(alpha.daemon()).contains("no agent listens on"));
         assertThat(problem(alpha.daemon())).contains("start it");
         assertThat(alpha.<Boolean>ask(chat -> chat.view().isAgentReachable())).isFalse();
-        MessageId unused = alpha.send("still here");
+        alpha.send("still here");
         beta.awaitTexts("still here");
         MessageId.Direct id = beta.tell(alpha.chatId(), "me too");
         Await.until("it is delivered", () -> beta.state(id).equals("delivered"));
@@ -148,7 +148,7 @@ class ChatDaemonTest extends TwoDaemons {
                 .isInstanceOf(ChatException.class)
                 .hasMessageContaining("runs on " + alpha.state)
                 .hasMessageContaining("--state");
-        MessageId unused = alpha.send("the first one goes on");
+        alpha.send("the first one goes on");
         beta.awaitTexts("the first one goes on");
     }
 
@@ -185,14 +185,14 @@ class ChatDaemonTest extends TwoDaemons {
             alpha.awaitConnection(beta);
         }
         assertThat(starts).containsExactly(1L, 2L, 3L);
-        MessageId unused = alpha.send("from the fourth");
+        alpha.send("from the fourth");
         beta.awaitTexts("from the fourth");
         assertThat(beta.counted("frames.old-incarnation")).isZero();
     }
 
     @Test
     void inAnotherNetworkItSaysSoAndKeepsWhatItHas() throws Exception {
-        MessageId unused = alpha.send("of the first network");
+        alpha.send("of the first network");
         alpha.stop();
         alpha.machine.agentEnds();
         try (FakeMesh other = new FakeMesh(Files.createDirectory(folder.resolve("other")), new NetworkId(3, 4))) {

@@ -77,7 +77,7 @@ class MixedVersionsChatTest {
         }
 
         void operate(String id, String operation, String... fields) throws DaemonException {
-            JsonNode unused = post("/v1/messages/" + DaemonClient.encoded(id) + "/" + operation, fields);
+            post("/v1/messages/" + DaemonClient.encoded(id) + "/" + operation, fields);
         }
 
         JsonNode get(String path, Map<String, String> query) {
@@ -173,7 +173,7 @@ class MixedVersionsChatTest {
     private static void addToRoom(Client by, String path, String member) throws DaemonException {
         ObjectNode body = DaemonClient.object().put("name", "vault");
         body.putArray("members").add(member);
-        JsonNode unused = by.daemon.post(path, body);
+        by.daemon.post(path, body);
     }
 
     private static String roomPath(Client at) {

@@ -41,9 +41,9 @@ final class ExportCommand extends WeftCommand {
         Path target = file.toAbsolutePath();
         Path half = target.resolveSibling("." + target.getFileName() + ".new");
         try {
-            Path unused = Files.writeString(half, text);
+            Files.writeString(half, text);
             // Readers see either the old file or the new one.
-            Path unusedToo = Files.move(half, target, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(half, target, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new CliException("cannot write " + file + ": " + e.getMessage());
         }

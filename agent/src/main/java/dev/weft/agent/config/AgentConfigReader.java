@@ -69,7 +69,7 @@ public final class AgentConfigReader {
     /** Whether a file with only this line would be valid. */
     static boolean accepts(String line) {
         TomlTable toml = new TomlTable(TomlText.parse(line, false), false);
-        var unused = map(toml, "");
+        map(toml, "");
         return toml.faults().isEmpty();
     }
 
@@ -122,7 +122,7 @@ public final class AgentConfigReader {
         try {
             return text.equals("off") ? null : PublicEndpoint.parse(text);
         } catch (IllegalArgumentException e) {
-            var unused = toml.wrong(ConfigKey.PUBLIC_ENDPOINT, String.valueOf(e.getMessage()), text);
+            toml.wrong(ConfigKey.PUBLIC_ENDPOINT, String.valueOf(e.getMessage()), text);
             return null;
         }
     }

@@ -7,7 +7,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 
 /** Checks that a configured program is executable and not world-writable. */
-public final class ProgramFile {
+final class ProgramFile {
     private ProgramFile() {}
 
     /** The problem and its remedy; empty if there is none. */

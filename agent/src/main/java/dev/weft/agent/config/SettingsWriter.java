@@ -31,22 +31,21 @@ public final class SettingsWriter {
         }
         Path folder = target.resolveSibling("");
         if (Files.notExists(folder)) {
-            Path unused = Files.setPosixFilePermissions(
+            Files.setPosixFilePermissions(
                     Files.createDirectories(folder), PosixFilePermissions.fromString("rwxr-xr-x"));
         }
         Path temporary = target.resolveSibling("." + target.getFileName() + ".new");
         try {
             if (exists) {
-                Path unused = Files.copy(
-                        target, temporary, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+                Files.copy(target, temporary, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
             }
-            Path unused = Files.writeString(temporary, text);
+            Files.writeString(temporary, text);
             if (!exists) {
-                unused = Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-r--r--"));
+                Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-r--r--"));
             }
-            unused = Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
         } finally {
-            boolean unused = Files.deleteIfExists(temporary);
+            Files.deleteIfExists(temporary);
         }
     }
 

@@ -25,24 +25,22 @@ public record TcpSettings(TcpUrl url, @Nullable Endpoint listen) {
         try {
             address = listen.equals("auto") ? null : Endpoint.parse(listen);
         } catch (IllegalArgumentException e) {
-            var unused = toml.wrong(ConfigKey.TCP_LISTEN, listen);
+            toml.wrong(ConfigKey.TCP_LISTEN, listen);
         }
         if (url.equals("off")) {
             if (address != null) {
-                var unused = toml.wrong(
-                        ConfigKey.TCP_LISTEN, "it needs tcpUrl, which tells the others where to connect", listen);
+                toml.wrong(ConfigKey.TCP_LISTEN, "it needs tcpUrl, which tells the others where to connect", listen);
             }
             return null;
         }
         try {
             TcpSettings settings = new TcpSettings(TcpUrl.parse(url), address);
             if (!relay) {
-                var unused = toml.wrong(
-                        ConfigKey.TCP_URL, "it needs relay = true, by which its clients reach the others", url);
+                toml.wrong(ConfigKey.TCP_URL, "it needs relay = true, by which its clients reach the others", url);
             }
             return settings;
         } catch (IllegalArgumentException e) {
-            var unused = toml.wrong(ConfigKey.TCP_URL, String.valueOf(e.getMessage()), url);
+            toml.wrong(ConfigKey.TCP_URL, String.valueOf(e.getMessage()), url);
             return null;
         }
     }

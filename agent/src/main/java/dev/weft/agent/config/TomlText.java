@@ -75,7 +75,7 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
                     } else if (!table.isEmpty()
                             && root.get(name) instanceof ObjectNode whole
                             && read.get(name) instanceof ObjectNode piece) {
-                        JsonNode unused = whole.setAll(piece);
+                        whole.setAll(piece);
                     } else {
                         faults.add(new SettingsFault(
                                 statement.line(),

@@ -183,7 +183,7 @@ final class DnsServer implements AutoCloseable {
     private void converse(Socket socket, InetAddress client) {
         CompletableFuture<Boolean> end =
                 new CompletableFuture<Boolean>().completeOnTimeout(true, MAX_CONNECTION_SECONDS, TimeUnit.SECONDS);
-        var unused = end.thenRun(() -> quietly(socket));
+        end.thenRun(() -> quietly(socket));
         try {
             while (true) {
                 byte[] query = TcpMessages.read(socket, MAX_QUERY_BYTES, TCP_IDLE_MILLIS, clock);

@@ -75,7 +75,7 @@ public final class EventHook implements AutoCloseable {
     /** Subscribes to events until the process exits. */
     public void follow(ControlPlane controlPlane) {
         if (starter != null) {
-            var unused = controlPlane.subscribe(this::changed);
+            controlPlane.subscribe(this::changed);
         }
     }
 
@@ -107,7 +107,7 @@ public final class EventHook implements AutoCloseable {
 
     private void schedule(long delayMillis) {
         try {
-            var unused = worker.schedule(this::look, delayMillis, TimeUnit.MILLISECONDS);
+            worker.schedule(this::look, delayMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.debug("the agent ends, and nobody is told of it");
         }

@@ -21,7 +21,7 @@ record SetprivStarter(Path program, String user) implements Starter {
     public void start(EventMessage message) {
         CommandRunner local = ProcessRunner.local();
         String group = local.run(List.of("id", "--group", user), "").strip();
-        String unused = ProcessRunner.local()
+        ProcessRunner.local()
                 .withPrefix(List.of(
                         "setpriv",
                         "--reuid=" + user,

@@ -49,7 +49,7 @@ public final class HostKeyPublisher {
         }
         stated = key;
         try {
-            var unused = governance
+            governance
                     .get()
                     .state(HostKeys.TOPIC, HostKeys.TYPE, key.isEmpty() ? null : key)
                     .whenComplete((view, failure) -> {

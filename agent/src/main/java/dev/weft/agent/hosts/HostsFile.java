@@ -73,7 +73,7 @@ final class HostsFile {
         try {
             return replace(file, fresh, network, lines);
         } finally {
-            boolean unused = Files.deleteIfExists(fresh);
+            Files.deleteIfExists(fresh);
         }
     }
 
@@ -116,7 +116,7 @@ final class HostsFile {
             if (age > -ABANDONED_SECONDS && age < ABANDONED_SECONDS) {
                 throw e;
             }
-            boolean unused = Files.deleteIfExists(fresh);
+            Files.deleteIfExists(fresh);
             create(fresh);
         }
     }
@@ -130,7 +130,7 @@ final class HostsFile {
         byte[] content = changed(read(file), network, lines);
         if (content.length == 0 && kind == BlockKind.KNOWN_HOSTS) {
             // Unlike the hosts file, this one exists only for Weft.
-            boolean unused = Files.deleteIfExists(file);
+            Files.deleteIfExists(file);
             return Outcome.WRITTEN;
         }
         write(fresh, content);
@@ -140,7 +140,7 @@ final class HostsFile {
             Files.setPosixFilePermissions(fresh, java.nio.file.attribute.PosixFilePermissions.fromString("rw-r--r--"));
         }
         try {
-            Path unused = Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
             return Outcome.WRITTEN;
         } catch (AccessDeniedException e) {
             throw e;
@@ -191,9 +191,9 @@ final class HostsFile {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             ByteBuffer buffer = ByteBuffer.wrap(content);
             while (buffer.hasRemaining()) {
-                int unused = channel.write(buffer);
+                channel.write(buffer);
             }
-            FileChannel unused = channel.truncate(content.length);
+            channel.truncate(content.length);
             channel.force(true);
         }
     }

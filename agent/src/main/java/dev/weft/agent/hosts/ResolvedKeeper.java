@@ -52,7 +52,7 @@ public final class ResolvedKeeper {
             if (link == null || !isResolvedRunning.getAsBoolean()) {
                 wanted = null;
                 trouble = "";
-                boolean unused = Files.deleteIfExists(file);
+                Files.deleteIfExists(file);
                 return;
             }
             if (!link.equals(wanted)) {

@@ -134,7 +134,7 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
     private void call(CommandRunner runner, String method, String signature, List<String> values) {
         List<String> command = busctl("call", OBJECT, SERVICE + ".Manager", method, signature, Integer.toString(index));
         command.addAll(values);
-        String unused = runner.run(command);
+        runner.run(command);
     }
 
     private static List<String> busctl(String verb, String... arguments) {

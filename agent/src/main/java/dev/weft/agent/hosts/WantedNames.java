@@ -41,9 +41,9 @@ public final class WantedNames {
         StringBuilder text = new StringBuilder(first).append('\n');
         lines.forEach(line -> text.append(line).append('\n'));
         Path fresh = file.resolveSibling("." + file.getFileName() + ".new");
-        Path unused = Files.writeString(fresh, text, StandardCharsets.US_ASCII);
+        Files.writeString(fresh, text, StandardCharsets.US_ASCII);
         // The folder's permissions control who can read it.
-        Path unusedToo = Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
+        Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-r--r--"));
         Path unusedMove = Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         Path unusedSignal = Files.write(file.resolveSibling(SIGNAL), new byte[0]);
     }

@@ -114,7 +114,7 @@ public final class AgentServer implements AutoCloseable {
     private void careSoon() {
         if (careDue.compareAndSet(false, true)) {
             try {
-                var unused = worker.schedule(this::care, CARE_MILLIS, TimeUnit.MILLISECONDS);
+                worker.schedule(this::care, CARE_MILLIS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.debug("the agent is shutting down", e);
             }
@@ -123,7 +123,7 @@ public final class AgentServer implements AutoCloseable {
 
     /** Catches exceptions so that one failure does not cancel the periodic task. */
     private void every(long millis, Runnable task) {
-        var unused = worker.scheduleWithFixedDelay(
+        worker.scheduleWithFixedDelay(
                 () -> {
                     try {
                         task.run();
@@ -172,7 +172,7 @@ public final class AgentServer implements AutoCloseable {
         for (Runnable task : worker.getQueue()) {
             // Otherwise termination would wait for delayed tasks.
             if (task instanceof Delayed later && later.getDelay(TimeUnit.MILLISECONDS) > 0) {
-                boolean unused = worker.remove(task);
+                worker.remove(task);
             }
         }
         try {

@@ -31,7 +31,7 @@ public final class EphemeralLeave {
             return false;
         }
         try {
-            var unused = agent.controlPlane().leave().get(LIMIT_SECONDS, TimeUnit.SECONDS);
+            agent.controlPlane().leave().get(LIMIT_SECONDS, TimeUnit.SECONDS);
             LOG.info("left the network, as an ephemeral member does when it is stopped");
             return true;
         } catch (ExecutionException | TimeoutException e) {

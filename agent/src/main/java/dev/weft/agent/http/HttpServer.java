@@ -119,7 +119,7 @@ final class HttpServer {
     /** Starts serving. */
     void start(Runnable onConnection) {
         slowClients.onOpened(onConnection);
-        Javalin unused = javalin.start();
+        javalin.start();
         Connectors.takeOver(
                 ports, javalin.jettyServer().server(), Objects.requireNonNull(http), slowClients.connections());
     }
@@ -144,7 +144,7 @@ final class HttpServer {
 
     void stop() {
         try {
-            Javalin unused = javalin.stop();
+            javalin.stop();
         } catch (JavalinException e) {
             // The server has stopped anyway; a client that kept sending requests, such as an open page, was cut off.
             LOG.info("http.cut-off", e);

@@ -133,8 +133,8 @@ final class InviteRoutes {
         int uses = orElse(body.uses(), 1);
         boolean admin = orElse(body.admin(), false);
         // Validate the fields one at a time, so that the error names the invalid one.
-        var unused = Routes.checked("validitySeconds", () -> new InviteRequest(validity, 1, admin));
-        unused = Routes.checked("uses", () -> new InviteRequest(validity, uses, admin));
+        Routes.checked("validitySeconds", () -> new InviteRequest(validity, 1, admin));
+        Routes.checked("uses", () -> new InviteRequest(validity, uses, admin));
         List<String> tags = orElse(body.tags(), List.of());
         if (tags.stream().anyMatch(Objects::isNull)) {
             throw Problem.ofField("tags", "a tag cannot be null");
@@ -167,7 +167,7 @@ final class InviteRoutes {
             throw new Problem(409, "several invites begin with '" + wanted + "': " + String.join(", ", names));
         }
         String name = names.get(0);
-        var unused = Routes.await(agent.controlPlane().withdrawInvite(name));
+        Routes.await(agent.controlPlane().withdrawInvite(name));
         LedgerCopy after = Routes.await(agent.controlPlane().ledger());
         Answers.json(context, new WithdrawalJson(name, joined(name, after)));
     }

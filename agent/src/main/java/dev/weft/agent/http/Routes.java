@@ -105,18 +105,18 @@ final class Routes {
     }
 
     private void rotateKey(Context context) throws IOException {
-        var unused = RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
+        RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
         Answers.json(context, await(agent.rotateKey()));
     }
 
     private void leave(Context context) throws IOException {
-        var unused = RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
+        RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
         StatusJson last = Views.status(agent, await(agent.controlPlane().leave()));
         end(context, last);
     }
 
     private void down(Context context) throws IOException {
-        var unused = RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
+        RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
         boolean unusedLeft = EphemeralLeave.run(agent);
         end(context, Views.status(agent, snapshot()));
     }

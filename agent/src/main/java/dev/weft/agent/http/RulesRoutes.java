@@ -45,7 +45,7 @@ final class RulesRoutes {
             Answers.json(context, Routes.checked("text", () -> agent.rules().apply(request)));
         });
         routes.post("/v1/rules/keep", context -> {
-            var unused = RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
+            RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
             Answers.json(context, agent.rules().keep());
         });
     }

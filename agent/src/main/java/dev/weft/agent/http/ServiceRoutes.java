@@ -62,7 +62,7 @@ final class ServiceRoutes {
 
     private String name(Context context) {
         String name = context.pathParam("name");
-        var unused = Routes.checked("name", () -> new Service(name, ANY_PORT, Map.of()));
+        Routes.checked("name", () -> new Service(name, ANY_PORT, Map.of()));
         if (name.equals(Service.MESH)) {
             throw new Problem(409, "'" + name + "' is announced by the agent itself: choose another name");
         }
@@ -82,7 +82,7 @@ final class ServiceRoutes {
         if (port == null) {
             throw Problem.ofField("port", "a service needs a port: 1 to 65535");
         }
-        var unused = Routes.checked("port", () -> new Service(name, port, Map.of()));
+        Routes.checked("port", () -> new Service(name, port, Map.of()));
         Map<String, @Nullable String> attributes = Objects.requireNonNullElse(body.attributes(), Map.of());
         attributes.forEach((key, value) -> {
             if (value == null) {

@@ -56,7 +56,7 @@ public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
     /** Recursively changes the folder's owner to this user, without following links. */
     public void take(Path folder) {
         try {
-            Path unused = Files.walkFileTree(folder, new SimpleFileVisitor<>() {
+            Files.walkFileTree(folder, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) throws IOException {
                     return give(path);

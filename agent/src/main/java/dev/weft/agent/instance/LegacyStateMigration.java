@@ -74,7 +74,7 @@ public record LegacyStateMigration(Path base) {
             }
             gather(folder);
             owner.ifPresent(weft -> weft.take(folder));
-            boolean unused = Files.deleteIfExists(base.resolve(LOCK));
+            Files.deleteIfExists(base.resolve(LOCK));
             if (owner.isPresent()) {
                 owner.get().letIn(base);
             }
@@ -89,19 +89,19 @@ public record LegacyStateMigration(Path base) {
     private void gather(Path folder) throws IOException {
         Path onTheWay = base.resolve(ON_THE_WAY);
         if (!Files.isDirectory(onTheWay)) {
-            Path unused = Files.createDirectory(
+            Files.createDirectory(
                     onTheWay, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
         for (String name : FILES) {
             Path file = base.resolve(name);
             if (Files.exists(file)) {
-                Path unused = Files.move(file, onTheWay.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                Files.move(file, onTheWay.resolve(name), StandardCopyOption.ATOMIC_MOVE);
                 sync(onTheWay);
             }
         }
         removeUnpacked();
         makeRoom(folder);
-        Path unused = Files.move(onTheWay, folder, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(onTheWay, folder, StandardCopyOption.ATOMIC_MOVE);
         sync(base);
     }
 
@@ -124,9 +124,9 @@ public record LegacyStateMigration(Path base) {
     /** Frees the target path. A folder without a network comes from the service manager or an interrupted enrolment. */
     private static void makeRoom(Path folder) throws IOException {
         try {
-            boolean unused = Files.deleteIfExists(folder);
+            Files.deleteIfExists(folder);
         } catch (DirectoryNotEmptyException e) {
-            Path unused = PutAside.move(folder);
+            PutAside.move(folder);
         }
     }
 

@@ -43,7 +43,7 @@ public record SocketLocation(Path wellKnown, Path ofDefault) {
         if (Files.isDirectory(folder)) {
             return false;
         }
-        Path unused = Files.createDirectory(
+        Files.createDirectory(
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
         return true;
     }
@@ -55,7 +55,7 @@ public record SocketLocation(Path wellKnown, Path ofDefault) {
         }
         try {
             // Relative, so that it also resolves from outside a container.
-            Path unused = Files.createSymbolicLink(wellKnown, base.relativize(ofDefault));
+            Files.createSymbolicLink(wellKnown, base.relativize(ofDefault));
         } catch (FileAlreadyExistsException e) {
             // The file is not ours.
         }

@@ -59,7 +59,7 @@ public final class Agents {
     void awaitReady(LabState.Node node, ProcessMark agent) {
         boolean ready = Deadline.of(START_LIMIT).until(() -> !ProcessTable.runs(agent) || answers(node));
         if (ready && node.number() != LabState.COORDINATOR && mayBeEnding(node)) {
-            boolean unused = Deadline.of(FAILING_LIMIT).until(() -> !ProcessTable.runs(agent));
+            Deadline.of(FAILING_LIMIT).until(() -> !ProcessTable.runs(agent));
         }
         if (!ready || !ProcessTable.runs(agent)) {
             throw new LabException("the agent of %s %s; the end of its log:\n%s"
@@ -150,7 +150,7 @@ public final class Agents {
 
     /** Has this node switch all nodes to another control plane. */
     void usePlane(LabState.Node node, PlaneRequestJson plane) {
-        PlaneJson unused = client(node).post("/v1/plane", plane, PlaneJson.class);
+        client(node).post("/v1/plane", plane, PlaneJson.class);
     }
 
     PlanJson plan(LabState.Node node) {

@@ -42,7 +42,7 @@ public final class LabCoordinator {
         }
         lab.start(List.of(LabState.COORDINATOR));
         // The coordinator starts listening shortly before it logs its key.
-        boolean unused = Deadline.of(LEAD_LIMIT).until(() -> KEY.matcher(log()).find());
+        Deadline.of(LEAD_LIMIT).until(() -> KEY.matcher(log()).find());
         progress.accept("the coordinator answers at " + place());
         useAgain();
         progress.accept("the coordinator leads all nodes");

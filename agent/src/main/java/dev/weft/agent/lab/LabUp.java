@@ -121,7 +121,7 @@ public final class LabUp {
      */
     private void clearAway() {
         cancelled = true;
-        boolean unused = Deadline.of(CLEAR_LIMIT).until(() -> {
+        Deadline.of(CLEAR_LIMIT).until(() -> {
             boolean builderIsDone = finished;
             try {
                 new Removal(folder).run();

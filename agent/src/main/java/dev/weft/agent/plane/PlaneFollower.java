@@ -51,7 +51,7 @@ final class PlaneFollower implements AutoCloseable {
 
     private void plan(long millis) {
         try {
-            var unused = worker.schedule(this::follow, millis, TimeUnit.MILLISECONDS);
+            worker.schedule(this::follow, millis, TimeUnit.MILLISECONDS);
             planned = true;
         } catch (RejectedExecutionException e) {
             LOG.debug("the agent ends before it changes its control plane");

@@ -196,7 +196,7 @@ public final class PlaneKeeper implements PlaneControl {
         // Other nodes learn of this from the announcement after the switch.
         note = StoredPlaneChoice.of(choice, settings, followedMillis, order);
         try {
-            PlaneComparison unused = planes.use(choice);
+            planes.use(choice);
         } catch (RuntimeException e) {
             note = before;
             throw e;

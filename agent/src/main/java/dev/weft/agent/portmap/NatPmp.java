@@ -28,7 +28,7 @@ record NatPmp(RouterLink link) implements MappingProtocol {
 
     @Override
     public void release(Request request) {
-        var unused = ask(request.at(0), 0, link.gateway().address());
+        ask(request.at(0), 0, link.gateway().address());
     }
 
     private Optional<Answer> ask(Request request, int seconds, InetAddress outer) {

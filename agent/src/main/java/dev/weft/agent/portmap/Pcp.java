@@ -36,7 +36,7 @@ record Pcp(RouterLink link) implements MappingProtocol {
 
     @Override
     public void release(Request request) {
-        var unused = ask(request.at(0), 0);
+        ask(request.at(0), 0);
     }
 
     private Optional<Answer> ask(Request request, int seconds) {

@@ -49,7 +49,7 @@ public final class PortMapKeeper implements AutoCloseable {
      * @param listener is told each change
      */
     public void start(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {
-        var unused = worker.scheduleWithFixedDelay(() -> look(isDoubted, listener), 0, LOOK_SECONDS, TimeUnit.SECONDS);
+        worker.scheduleWithFixedDelay(() -> look(isDoubted, listener), 0, LOOK_SECONDS, TimeUnit.SECONDS);
     }
 
     private synchronized void look(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {

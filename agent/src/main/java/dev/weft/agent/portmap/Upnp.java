@@ -54,7 +54,7 @@ final class Upnp implements MappingProtocol {
     @Override
     public void release(Request request) {
         if (used != null) {
-            var unused = call(used, "DeletePortMapping", mappingOf(request.outerPort()));
+            call(used, "DeletePortMapping", mappingOf(request.outerPort()));
         }
     }
 

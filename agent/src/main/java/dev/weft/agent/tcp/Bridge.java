@@ -105,7 +105,7 @@ final class Bridge implements Closeable {
 
     private static void deliver(ByteBuffer datagram, DatagramChannel to) throws IOException {
         try {
-            int unused = to.write(datagram);
+            to.write(datagram);
         } catch (PortUnreachableException e) {
             // The interface is being made again. Both protocols repeat what is lost.
         }
@@ -115,7 +115,7 @@ final class Bridge implements Closeable {
         ByteBuffer batch = ByteBuffer.allocate(WebSocket.MAX_WRITE_BYTES);
         try {
             while (true) {
-                int unused = selector.select(key -> {}, KEEPALIVE_MILLIS);
+                selector.select(key -> {}, KEEPALIVE_MILLIS);
                 // The control plane goes first, so that a transfer does not starve its probes.
                 collect(control, Records.CONTROL, batch.clear());
                 collect(wireguard, Records.WIREGUARD, batch);

@@ -77,7 +77,7 @@ public final class TcpTransport implements AutoCloseable {
                 && !isClosed
                 && (config.tcp() != null || !Offer.all(snapshot.get(), contacts).isEmpty())) {
             running = new Running(worker, listener);
-            var unused = worker.scheduleWithFixedDelay(running::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            worker.scheduleWithFixedDelay(running::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

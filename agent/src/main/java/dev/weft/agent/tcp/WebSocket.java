@@ -161,7 +161,7 @@ final class WebSocket {
             byte[] fresh = new byte[4];
             masks.nextBytes(fresh);
             frame.put(fresh).put(payload, 0, length);
-            int unused = toggleMask(frame.array(), frame.position() - length, length, fresh, 0);
+            toggleMask(frame.array(), frame.position() - length, length, fresh, 0);
         }
         out.write(frame.array(), 0, frame.position());
         out.flush();

@@ -29,7 +29,7 @@ class AnotherNetworkTest {
         NodePlaneConfig loopback = NodePlaneConfig.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         try (NodePlane plane = NodePlane.open(folder.resolve("state"), loopback)) {
             plane.start(new LocalFacts("node1", plane.wireguardPublicKey(), List.of(), List.of(), List.of()));
-            var unused = plane.leave().get(10, TimeUnit.SECONDS);
+            plane.leave().get(10, TimeUnit.SECONDS);
         }
 
         CommandRun second = CommandRun.in(folder, "init", "--network", "second");

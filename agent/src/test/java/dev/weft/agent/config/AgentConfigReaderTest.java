@@ -285,7 +285,7 @@ class AgentConfigReaderTest {
                 "[" + "1,".repeat(10_000) + "]",
                 "[".repeat(300) + "]".repeat(300))) {
             try {
-                var unused = read(key.key() + " = " + value);
+                read(key.key() + " = " + value);
             } catch (ConfigException e) {
                 refused++;
                 assertThat(e.getMessage()).contains(file + " line 1").hasSizeLessThan(1_000);

@@ -32,6 +32,6 @@ public final class Fuzzing {
     }
 
     public static void fuzzerTestOneInput(byte[] input) {
-        boolean unused = Objects.requireNonNull(parser).read(input);
+        Objects.requireNonNull(parser).read(input);
     }
 }

@@ -68,7 +68,7 @@ final class LedgerInput {
         byte[] datagram = PaddedDatagrams.strip(input);
         boolean isOpened = false;
         if (datagram.length >= 2 && ShortDatagrams.isShort(datagram)) {
-            var unused = RECEIVER.shortForm().open(datagram, node -> Optional.of(SENDER));
+            RECEIVER.shortForm().open(datagram, node -> Optional.of(SENDER));
             isOpened = accepts(() -> {
                 var ignored = RECEIVER.shortForm()
                         .read(datagram, new NodeId(1, 1), Arrays.copyOfRange(datagram, 1, datagram.length));
@@ -79,7 +79,7 @@ final class LedgerInput {
                     : RECEIVER.open(datagram, node -> Optional.of(SENDER));
             isOpened = opened.plaintext().length > 0 || opened.dropReason() == DropReason.REPLAYED;
         }
-        boolean unused = accepts(() -> {
+        accepts(() -> {
             var ignored = Datagram.decode(input);
         });
         boolean isPacket = accepts(() -> requireSame(PacketCodec.encode(PacketCodec.decode(input)), input));
@@ -102,7 +102,7 @@ final class LedgerInput {
                 requireSame(EventCodec.encode(event), entry.body());
             }
             if (event instanceof Event.Announced announced) {
-                var unused = Contact.of(entry.author(), SENDER, List.of(), announced.services());
+                Contact.of(entry.author(), SENDER, List.of(), announced.services());
             }
         });
     }

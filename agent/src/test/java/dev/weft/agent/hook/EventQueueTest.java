@@ -36,7 +36,7 @@ class EventQueueTest {
     @Test
     void runsKeepTheirDistance() {
         queue.add(event("member-dead", "a"), 0);
-        EventQueue.Batch unused = queue.take(2_000);
+        queue.take(2_000);
 
         queue.add(event("member-recovered", "a"), 2_100);
 

@@ -71,7 +71,7 @@ class AgentPageReachTest extends PageInBrowser {
     void threeHundredMembersFitIntoASquareAndTheExceptionsAreSaid() throws Exception {
         MadeUpMesh mesh = new MadeUpMesh("plant", "gate", Instant.now().minus(Duration.ofDays(9)));
         for (int number = 2; number <= MEMBERS; number++) {
-            int unused = mesh.join("sensor-" + number);
+            mesh.join("sensor-" + number);
         }
         show(mesh, Map.of());
         List<Member> members = agent.controlPlane.snapshot.view().members();

@@ -193,7 +193,7 @@ class BadRequestsTest {
     private static void isAnswered(HttpReply reply, String what) throws IOException {
         assertThat(reply.status()).as(start(what)).isIn(200, 400, 404, 414, 431);
         if (reply.status() != 200) {
-            var unused = TestHttp.problem(reply, reply.status());
+            TestHttp.problem(reply, reply.status());
         }
     }
 

@@ -67,7 +67,7 @@ abstract class PageInBrowser {
                 .url();
         browser.window(WIDE, 860, false);
         browser.dark(false);
-        List<String> unused = browser.console();
+        browser.console();
     }
 
     @AfterEach
@@ -81,7 +81,7 @@ abstract class PageInBrowser {
         Instant start = Instant.now().minus(Duration.ofDays(3)).truncatedTo(ChronoUnit.SECONDS);
         MadeUpMesh mesh = new MadeUpMesh("office", "gate", start);
         for (String name : List.of("mail", "build-1", "build-2", "backup", "printer", "camera", "laptop-ana", "wiki")) {
-            int unused = mesh.after(Duration.ofMinutes(7)).join(name);
+            mesh.after(Duration.ofMinutes(7)).join(name);
         }
         mesh.after(Duration.ofHours(20)).kill(2, 5);
         mesh.after(Duration.ofMinutes(3)).announce(5, "backup");

@@ -82,12 +82,12 @@ class TrustRoutesTest {
 
     @Test
     void aTimeBecomesTheNumberOfTheLastEntryUntilThen() {
-        var unused = revoke(Map.of("node", "node2", "since", "2026-01-02T03:04:08.5Z"));
+        revoke(Map.of("node", "node2", "since", "2026-01-02T03:04:08.5Z"));
         assertThat(agent.controlPlane.revoked.get(second)).hasValue(1);
-        unused = revoke(Map.of("node", second.shortText(), "since", "2026-02-02T03:04:08Z"));
+        revoke(Map.of("node", second.shortText(), "since", "2026-02-02T03:04:08Z"));
         assertThat(agent.controlPlane.revoked.get(second)).hasValue(1);
         agent.controlPlane.ledger = copy;
-        unused = revoke(Map.of("node", second.toString(), "since", "2026-01-02T03:04:09Z"));
+        revoke(Map.of("node", second.toString(), "since", "2026-01-02T03:04:09Z"));
         assertThat(agent.controlPlane.revoked.get(second)).hasValue(2);
     }
 

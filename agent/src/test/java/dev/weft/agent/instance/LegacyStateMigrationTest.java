@@ -60,7 +60,7 @@ class LegacyStateMigrationTest {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             for (String name : LegacyStateMigration.FILES.subList(0, moved)) {
                 if (Files.exists(cut.resolve(name))) {
-                    Path unused = Files.move(cut.resolve(name), onTheWay.resolve(name));
+                    Files.move(cut.resolve(name), onTheWay.resolve(name));
                 }
             }
             LegacyStateMigration half = new LegacyStateMigration(cut);
@@ -88,7 +88,7 @@ class LegacyStateMigrationTest {
 
     @Test
     void anotherNetworkOfThatNameIsNotTouched() throws IOException {
-        Path unused = Files.move(base.resolve("lab"), weft);
+        Files.move(base.resolve("lab"), weft);
 
         assertThatThrownBy(() -> state.moveTo(weft, Optional.empty()))
                 .isInstanceOf(InstanceException.class)

@@ -115,7 +115,7 @@ class AgentDownLabTest {
     @Test
     @Order(4)
     void noPingIsLostHoweverLongTheAgentIsGone() {
-        boolean unused = absence.until(absence::isOver);
+        absence.until(absence::isOver);
         List<RunningPing.Result> results = PINGS.stream().map(RunningPing::stop).toList();
         Figures.tell(
                 "agent down for " + absence.elapsedMillis() / 1_000 + " s, pings to and from its machine: " + results);

@@ -74,7 +74,7 @@ class ChatDayLabTest {
         // It is told of what comes after it was let in, and nothing says when that is.
         int[] knocks = {0};
         await("the bot listens", () -> {
-            var unused = posts.post(BOT, List.of(new ChatPosts.Text(0, KNOCK + knocks[0]++)));
+            posts.post(BOT, List.of(new ChatPosts.Text(0, KNOCK + knocks[0]++)));
             return Deadline.of(Duration.ofMillis(500)).until(() -> !bot.heard().isEmpty());
         });
     }

@@ -151,8 +151,8 @@ final class ChatDisk {
             return file;
         }
         try {
-            boolean unused = Files.deleteIfExists(Path.of(mirror + "-shm"));
-            unused = Files.deleteIfExists(Path.of(mirror + "-wal"));
+            Files.deleteIfExists(Path.of(mirror + "-shm"));
+            Files.deleteIfExists(Path.of(mirror + "-wal"));
             Path copied = Files.copy(file, mirror, StandardCopyOption.REPLACE_EXISTING);
             Path log = Path.of(file + "-wal");
             if (Files.exists(log)) {
@@ -169,7 +169,7 @@ final class ChatDisk {
         try (Connection connection = connect();
                 PreparedStatement statement = connection.prepareStatement("VACUUM INTO ?")) {
             statement.setString(1, target.toString());
-            boolean unused = statement.execute();
+            statement.execute();
             Path restricted = Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rw-------"));
             return SqliteChatStore.open(restricted, network(), self());
         } catch (SQLException e) {

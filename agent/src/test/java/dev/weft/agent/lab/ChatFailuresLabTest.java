@@ -59,7 +59,7 @@ class ChatFailuresLabTest {
         lab = LabUp.run(FOLDER, ALL.size(), true, line -> {});
         posts = new ChatPosts(lab);
         judge = new ChatJudge(ALL, posts, scratch);
-        long unused = judge.awaitSettled();
+        judge.awaitSettled();
     }
 
     @AfterAll
@@ -104,7 +104,7 @@ class ChatFailuresLabTest {
     }
 
     private static void pause(long millis) {
-        boolean unused = Deadline.of(Duration.ofMillis(millis)).until(() -> false);
+        Deadline.of(Duration.ofMillis(millis)).until(() -> false);
     }
 
     /** Looks again and again without a pause: what follows comes right after. */

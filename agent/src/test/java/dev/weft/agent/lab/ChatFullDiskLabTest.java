@@ -73,7 +73,7 @@ class ChatFullDiskLabTest {
                                 && !posts.status(2).isMissingNode()))
                 .isTrue();
         judge = new ChatJudge(List.of(1, 2), posts, folder);
-        long unused = judge.awaitSettled();
+        judge.awaitSettled();
     }
 
     private static LabChat startCramped() throws IOException {
@@ -112,7 +112,7 @@ class ChatFullDiskLabTest {
 
     @AfterEach
     void makeRoom() throws IOException {
-        boolean unused = Files.deleteIfExists(small.resolve("filler"));
+        Files.deleteIfExists(small.resolve("filler"));
     }
 
     private static int round;

@@ -132,7 +132,7 @@ final class ChatJudge {
             for (int node : disks.keySet()) {
                 Path copy = scratch.resolve("judged-" + node + ".db");
                 for (String rest : List.of("", "-wal", "-shm")) {
-                    boolean unused = Files.deleteIfExists(Path.of(copy + rest));
+                    Files.deleteIfExists(Path.of(copy + rest));
                 }
                 stores.put(node, disk(node).copy(copy));
             }

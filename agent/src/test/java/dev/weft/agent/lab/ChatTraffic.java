@@ -44,7 +44,7 @@ final class ChatTraffic implements AutoCloseable {
                             }
                             judge.take(posts.post(node, texts));
                             Deadline pause = Deadline.of(PAUSE);
-                            boolean unused = pause.until(() -> traffic.stopped);
+                            pause.until(() -> traffic.stopped);
                         }
                     },
                     traffic.threads));

@@ -83,7 +83,7 @@ final class LabChat implements AutoCloseable {
     /** Kills the daemon and its descendants with SIGKILL. */
     void kill() throws InterruptedException {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
-        boolean unused = process.destroyForcibly().waitFor(END_SECONDS, TimeUnit.SECONDS);
+        process.destroyForcibly().waitFor(END_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Runs one command of the chat, such as {@code log} or {@code person link}, in this node. */

@@ -7,7 +7,6 @@ import dev.weft.agent.lab.process.LabFolder;
 import dev.weft.agent.lab.process.LabTool;
 import dev.weft.agent.lab.process.Launcher;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
-import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import java.io.IOException;
@@ -55,7 +54,7 @@ class MixedTrustLabTest {
         today = LabUp.bareHosts(FOLDER, LOST, line -> {});
         before = new Lab(FOLDER, new Launcher(VERSION_02));
         mesh = new Mesh(today);
-        String unused = run(today, FOUNDER, "weft", "init", "--network", "lab");
+        run(today, FOUNDER, "weft", "init", "--network", "lab");
         today.start(List.of(FOUNDER));
         join(BYSTANDER, run(today, FOUNDER, "weft", "invite"));
     }
@@ -70,7 +69,7 @@ class MixedTrustLabTest {
     }
 
     private static void join(int node, String token) {
-        NetworkId unused = Enrolment.join(state(node), token.strip());
+        Enrolment.join(state(node), token.strip());
         before.start(List.of(node));
         LabWait.await(today, node, "it has joined", () -> mesh.allSee(STAYING, node, "alive"));
     }
@@ -89,7 +88,7 @@ class MixedTrustLabTest {
         PublicKey32 lostKey = mesh.key(LOST);
         String stolenAt = Instant.now().toString();
         before.end(List.of(LOST), false);
-        String unused = run(before, ADMIN, "weft", "revoke", "node4", "--yes");
+        run(before, ADMIN, "weft", "revoke", "node4", "--yes");
         LabWait.await(today, FOUNDER, "it is revoked", () -> mesh.allSee(STAYING, LOST, "revoked"));
 
         String answer = run(today, FOUNDER, "weft", "revoke", "node3", "--since", stolenAt, "--yes");
@@ -128,13 +127,12 @@ class MixedTrustLabTest {
         try {
             LabWait.await(today, host, "the coordinator runs", () -> isReady(log));
             String place = today.node(host).address();
-            String unused =
-                    run(client, node, "weft", "plane", "use", "coordinator", "--coordinator", place, "--key", key);
+            run(client, node, "weft", "plane", "use", "coordinator", "--coordinator", place, "--key", key);
             assertThat(run(client, node, "weft", "plane")).contains(place);
-            unused = run(client, node, "weft", "plane", "use", "gossip");
+            run(client, node, "weft", "plane", "use", "gossip");
         } finally {
             coordinator.destroy();
-            Process unused = coordinator.onExit().join();
+            coordinator.onExit().join();
         }
     }
 

@@ -56,9 +56,9 @@ class MixedVersionsLabTest {
         today = LabUp.bareHosts(FOLDER, ALL.size(), line -> {});
         before = new Lab(FOLDER, new Launcher(VERSION_01));
         posts = new ChatPosts(today);
-        String unused = run(before, 1, "weft", "init", "--network", "lab");
+        run(before, 1, "weft", "init", "--network", "lab");
         before.start(List.of(1));
-        unused = run(before, 2, "weft", "join", token());
+        run(before, 2, "weft", "join", token());
         before.start(List.of(2));
         before.startChats(List.of(1, 2));
         awaitStore(1);
@@ -101,7 +101,7 @@ class MixedVersionsLabTest {
     }
 
     private static void settle(ChatJudge judge) throws IOException {
-        long unused = judge.awaitSettled();
+        judge.awaitSettled();
         judge.judge(true);
     }
 
@@ -116,7 +116,7 @@ class MixedVersionsLabTest {
 
         before.endChats(List.of(1), false);
         before.end(List.of(1), false);
-        String unused = run(today, 1, "umount", MOUNTED_PROGRAM);
+        run(today, 1, "umount", MOUNTED_PROGRAM);
         Files.delete(FOLDER.node("node1").run().resolve("weft-chat-program"));
         today.start(List.of(1));
 

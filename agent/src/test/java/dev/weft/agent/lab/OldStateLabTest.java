@@ -27,7 +27,7 @@ class OldStateLabTest {
         lab = LabUp.bareHosts(FOLDER, 1, line -> {});
         StateOfVersion01.copy("weft", FOLDER.node("node1").states());
         StateOfVersion01.copy("weft-chat", FOLDER.node("node1").chatState());
-        var unused = LabTool.run(
+        LabTool.run(
                 List.of(
                         "chown",
                         "-R",

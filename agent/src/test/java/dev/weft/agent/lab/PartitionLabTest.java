@@ -51,7 +51,7 @@ class PartitionLabTest {
             lab.breakUp(faults -> faults.withGroups(GROUPS));
             awaitTrue("each side holds the other for dead", PartitionLabTest::sidesAreApart);
             long apart = partition.elapsedMillis();
-            boolean unused = partition.until(partition::isOver);
+            partition.until(partition::isOver);
             lab.breakUp(faults -> Faults.NONE);
             // From here on packets get through: counting begins before the first of them.
             Deadline clock = Deadline.unlimited();

@@ -42,7 +42,7 @@ final class Passers {
         }
         threads.shutdown();
         for (Future<?> pass : passes) {
-            var unused = pass.get();
+            pass.get();
         }
         System.out.println("passed " + count);
     }
@@ -50,7 +50,7 @@ final class Passers {
     private static void pass(String[] arguments, int number) throws Exception {
         Path state = Path.of(arguments[1]).resolve("passer" + number);
         int port = FIRST_PORT + number;
-        var unused = Enrolment.join(state, arguments[0]);
+        Enrolment.join(state, arguments[0]);
         try (NodePlane plane = NodePlane.open(state, NodePlaneConfig.of(new InetSocketAddress(port)))) {
             Endpoint control = new Endpoint(Endpoint.parseAddress(arguments[2]), port);
             Endpoint nowhere = new Endpoint(control.address(), 1);

@@ -55,7 +55,7 @@ class PlaneSwapLabTest {
                                         node -> posts.status(node).path("ready").asBoolean())))
                 .isTrue();
         judge = new ChatJudge(CHATTING, posts, scratch);
-        long unused = judge.awaitSettled();
+        judge.awaitSettled();
     }
 
     @AfterAll

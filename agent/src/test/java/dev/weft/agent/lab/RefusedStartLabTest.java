@@ -93,7 +93,7 @@ class RefusedStartLabTest {
             for (Path file : files.toList()) {
                 Path link = programs.resolve(file.getFileName().toString());
                 if (!link.endsWith("wg") && !Files.exists(link, java.nio.file.LinkOption.NOFOLLOW_LINKS)) {
-                    Path unused = Files.createSymbolicLink(link, file);
+                    Files.createSymbolicLink(link, file);
                 }
             }
         }

@@ -98,7 +98,7 @@ class RotateKeyLabTest {
             Deadline pause = Deadline.of(Duration.ofMillis(afterMillis));
             pause.until(pause::isOver);
             lab.end(List.of(1), true);
-            var unused = command.join();
+            command.join();
             lab.start(List.of(1));
             awaitOneMesh();
             changed += mesh.key(1).equals(before) ? 0 : 1;

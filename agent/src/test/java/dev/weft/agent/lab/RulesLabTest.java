@@ -196,7 +196,7 @@ class RulesLabTest {
         assertThat(kept.rules().get(0).trialSecondsLeft()).isZero();
 
         Deadline end = Deadline.of(Duration.ofSeconds(4));
-        boolean unused = end.until(end::isOver);
+        end.until(end::isOver);
         assertThat(pings(3, 2)).isFalse();
         assertThat(pings(1, 2)).isTrue();
         assertThat(weft(2, "rules")).contains("# Signed by node1", "deny node3 to node2");

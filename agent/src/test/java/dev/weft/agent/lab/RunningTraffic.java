@@ -105,7 +105,7 @@ final class RunningTraffic {
             judge.take(posts.post(
                     from,
                     List.of(new ChatPosts.Text(0, "to all, " + mark), new ChatPosts.Text(to, "to you, " + mark))));
-            boolean unused = Deadline.of(PAUSE).until(() -> stopped);
+            Deadline.of(PAUSE).until(() -> stopped);
         }
     }
 
@@ -140,7 +140,7 @@ final class RunningTraffic {
         List<RunningPing.Result> results = pings.stream().map(RunningPing::stop).toList();
         stopped = true;
         writing.join();
-        long unused = judge.awaitSettled();
+        judge.awaitSettled();
         try {
             judge.judge(false);
         } catch (IOException e) {

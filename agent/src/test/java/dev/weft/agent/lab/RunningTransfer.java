@@ -45,8 +45,7 @@ final class RunningTransfer {
 
     private static RunningTransfer start(Lab lab, int from, int to, String address, List<String> pace) {
         Path serverLog = lab.folder().node("node" + to).path().resolve("iperf-server.log");
-        var unused = LabTool.background(
-                lab.inNode(to, List.of("iperf3", "-s", "-1", "-B", address)), lab.environment(), serverLog);
+        LabTool.background(lab.inNode(to, List.of("iperf3", "-s", "-1", "-B", address)), lab.environment(), serverLog);
         Path log = lab.folder().node("node" + from).path().resolve("iperf.log");
         List<String> client = new ArrayList<>(List.of(
                 "iperf3", "-c", address, "-t", "600", "-i", "0.2", "--forceflush", "--connect-timeout", "5000"));
@@ -71,7 +70,7 @@ final class RunningTransfer {
     /** Deletes the log, because earlier output would make a client appear to be running before it has connected. */
     private static void forget(Path log) {
         try {
-            boolean unused = Files.deleteIfExists(log);
+            Files.deleteIfExists(log);
         } catch (IOException e) {
             throw new LabException("cannot delete " + log, e);
         }

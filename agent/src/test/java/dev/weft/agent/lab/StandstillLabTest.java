@@ -50,7 +50,7 @@ class StandstillLabTest {
                     Long.toString(Objects.requireNonNull(lab.node(node).agent()).pid());
             LabTool.run(List.of("kill", "-STOP", pid), "");
             Deadline pause = Deadline.of(PAUSE);
-            boolean unused = pause.until(pause::isOver);
+            pause.until(pause::isOver);
             LabTool.run(List.of("kill", "-CONT", pid), "");
             Deadline clock = Deadline.unlimited();
             awaitTrue("all alive again", () -> allAlive());

@@ -137,7 +137,7 @@ class TcpLabTest {
     }
 
     private void start(int node, Path log, String... command) {
-        var unused = LabTool.background(nat.lab.inNode(node, List.of(command)), nat.lab.environment(), log);
+        LabTool.background(nat.lab.inNode(node, List.of(command)), nat.lab.environment(), log);
     }
 
     private Path useProxy(Path folder, String url) throws IOException {

@@ -270,7 +270,7 @@ class TrustLabTest {
 
     private static void staysOut() {
         Deadline watch = Deadline.of(WATCH);
-        boolean unused = watch.until(() -> {
+        watch.until(() -> {
             assertThat(isOutOfEveryInterface()).isTrue();
             assertThat(mesh.allSee(STAYING, 4, "revoked")).isTrue();
             assertThat(STAYING)

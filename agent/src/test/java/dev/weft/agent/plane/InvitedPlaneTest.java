@@ -67,7 +67,7 @@ class InvitedPlaneTest {
         PlaneKeeper keeper = new PlaneKeeper(node, PlaneSettings.DEFAULT, state, InstantSource.system());
         running.add(keeper);
         keeper.planes().onChange(kind -> {
-            var unused = keeper.planes().announce(facts(name, node, port, keeper));
+            keeper.planes().announce(facts(name, node, port, keeper));
         });
         keeper.planes().start(facts(name, node, port, keeper));
         return keeper;
@@ -150,7 +150,7 @@ class InvitedPlaneTest {
 
     @Test
     void settingsOverruleTheInviteAndAnAddressOfNoUseIsRefusedBefore() throws Exception {
-        NetworkId unused = Enrolment.found(folder.resolve("node1"), "office", Ipv4Range.DEFAULT);
+        Enrolment.found(folder.resolve("node1"), "office", Ipv4Range.DEFAULT);
         InviteToken token;
         try (NodePlane node =
                 NodePlane.open(folder.resolve("node1"), NodePlaneConfig.of(new InetSocketAddress(HERE, freePort())))) {

@@ -237,10 +237,6 @@ public final class FakeRouter implements RouterLink {
         StringBuilder rules = new StringBuilder("flush chain ip nat in");
         mappings.forEach((outerPort, port) -> rules.append(
                 "; add rule ip nat in iifname eth0 udp dport %d dnat to %s:%d".formatted(outerPort, client, port)));
-        Process unused = new ProcessBuilder("nft", rules.toString())
-                .inheritIO()
-                .start()
-                .onExit()
-                .join();
+        new ProcessBuilder("nft", rules.toString()).inheritIO().start().onExit().join();
     }
 }

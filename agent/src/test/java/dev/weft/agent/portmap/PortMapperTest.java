@@ -138,7 +138,7 @@ class PortMapperTest {
         PortMapper mapper = mapper(router);
 
         for (long now = 0; now < 24 * 60 * MINUTE; now += 5_000) {
-            var unused = mapper.step(true, now);
+            mapper.step(true, now);
         }
 
         assertThat(router.requests).filteredOn("add PCP"::equals).hasSizeBetween(24, 30);

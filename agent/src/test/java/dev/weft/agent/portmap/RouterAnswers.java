@@ -13,7 +13,7 @@ public final class RouterAnswers {
     public static void read(byte[] bytes) {
         for (String protocol : new String[] {"PCP", "NAT-PMP", "UPnP"}) {
             for (int spoiled = 0; spoiled < 5; spoiled++) {
-                var unused = map(protocol, spoiled, answer -> bytes);
+                map(protocol, spoiled, answer -> bytes);
             }
         }
     }

@@ -29,7 +29,7 @@ public final class RouterInput {
         for (String protocol : PROTOCOLS) {
             for (int number = 0; number < ANSWERS; number++) {
                 byte[] choice = {(byte) PROTOCOLS.indexOf(protocol), (byte) number};
-                var unused = RouterAnswers.map(protocol, number, answer -> {
+                RouterAnswers.map(protocol, number, answer -> {
                     seeds.add(ByteBuffer.allocate(2 + answer.length)
                             .put(choice)
                             .put(answer)

@@ -101,7 +101,7 @@ final class NamespaceNetwork implements NetworkState, AutoCloseable {
 
     @Override
     public void setForwarding(String name, boolean on) {
-        var unused = call(() -> {
+        call(() -> {
             netlink.setForwarding(name, on);
             return name;
         });
@@ -109,7 +109,7 @@ final class NamespaceNetwork implements NetworkState, AutoCloseable {
 
     @Override
     public void switchOff(int index) {
-        var unused = call(() -> {
+        call(() -> {
             netlink.switchOff(index);
             return index;
         });

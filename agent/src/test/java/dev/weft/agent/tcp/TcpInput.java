@@ -59,7 +59,7 @@ public final class TcpInput {
     private static void readRecords(WebSocket socket, InputStream in) throws IOException {
         Records records = new Records(socket);
         while (in.available() > 0) {
-            int unused = records.next();
+            records.next();
         }
         socket.write(new byte[Records.HEADER_BYTES], Records.HEADER_BYTES);
     }
@@ -81,7 +81,7 @@ public final class TcpInput {
     /** What a reader sends before its input ends. */
     private static byte[] answer(Reader reader, byte[] input) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        boolean unused = read(reader, new ByteArrayInputStream(input), out);
+        read(reader, new ByteArrayInputStream(input), out);
         return out.toByteArray();
     }
 

@@ -137,7 +137,7 @@ class TcpListenerTest {
     void aRecordedHandshakeCannotBeRepeated() throws IOException {
         Socket socket = tls();
         ByteArrayOutputStream recording = new ByteArrayOutputStream();
-        WebSocket unused = client.connect(url, serverKey, socket.getInputStream(), new ByteArrayOutputStream() {
+        client.connect(url, serverKey, socket.getInputStream(), new ByteArrayOutputStream() {
             @Override
             public void flush() throws IOException {
                 writeTo(recording);
@@ -171,7 +171,7 @@ class TcpListenerTest {
         Socket socket = tls();
         WebSocket newcomer = connect(socket);
         send(newcomer, Records.CONTROL, 1);
-        var unused = receive(control);
+        receive(control);
         members.add(node);
         millis.set(TcpListener.PENDING_MILLIS);
         listener.tend();
@@ -193,7 +193,7 @@ class TcpListenerTest {
 
         Socket oldest = tcp();
         for (int i = 0; i < TcpListener.MAX_PENDING; i++) {
-            var unused = tcp();
+            tcp();
         }
         oldest.setSoTimeout(Bridge.SILENCE_MILLIS - 2_000);
         assertEnds(oldest);
@@ -251,7 +251,7 @@ class TcpListenerTest {
     private static void assertEnds(Socket socket) {
         long start = System.nanoTime();
         try {
-            var unused = socket.getInputStream().readAllBytes();
+            socket.getInputStream().readAllBytes();
         } catch (IOException e) {
             assertThat(e).isNotInstanceOf(SocketTimeoutException.class);
         }

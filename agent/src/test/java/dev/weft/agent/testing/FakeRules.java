@@ -48,7 +48,7 @@ public final class FakeRules implements RulesControl {
 
     @Override
     public RulesJson apply(RulesRequestJson request) {
-        RulesCheckJson unused = check(request);
+        check(request);
         return state();
     }
 

@@ -82,7 +82,7 @@ public final class MadeUpMesh {
                 EventCodec.encode(genesis));
         NetworkId id = NetworkId.of(entry.wire());
         ledger = new Ledger(id, CRYPTO, entry.author());
-        Entry unused = first.write(genesis);
+        first.write(genesis);
         long expiry = start.plus(Duration.ofDays(3_650)).toEpochMilli();
         invite = Invite.sign(CRYPTO, first.key, id, CRYPTO.signingPublicKey(inviteKey), false, expiry, Invite.MAX_USES);
         Entry unusedInvite = first.write(new Event.InviteIssued(invite));
@@ -99,8 +99,7 @@ public final class MadeUpMesh {
         Feed feed = new Feed();
         feeds.add(feed);
         byte[] proven = invite.admissionBytes(feed.publicKey, feed.wireguardKey, feed.wireguardKey);
-        Entry unused = feed.write(
-                new Event.Admission(invite, feed.wireguardKey, feed.wireguardKey, CRYPTO.sign(inviteKey, proven)));
+        feed.write(new Event.Admission(invite, feed.wireguardKey, feed.wireguardKey, CRYPTO.sign(inviteKey, proven)));
         announce(feeds.size(), name);
         return feeds.size();
     }
@@ -113,7 +112,7 @@ public final class MadeUpMesh {
     public void announce(int node, String name, List<Service> services) {
         Feed feed = feed(node);
         Endpoint endpoint = Endpoint.parse("198.18." + node / 250 + "." + (1 + node % 250) + ":51820");
-        Entry unused = feed.write(new Event.Announced(name, feed.wireguardKey, List.of(endpoint), List.of(), services));
+        feed.write(new Event.Announced(name, feed.wireguardKey, List.of(endpoint), List.of(), services));
     }
 
     public Entry suspect(int accuser, int node) {
@@ -124,7 +123,7 @@ public final class MadeUpMesh {
     public void kill(int accuser, int node) {
         Entry suspicion = suspect(accuser, node);
         after(Duration.ofSeconds(4));
-        Entry unused = feed(accuser).write(new Event.Dead(feed(node).incarnation, List.of(suspicion.ref())));
+        feed(accuser).write(new Event.Dead(feed(node).incarnation, List.of(suspicion.ref())));
     }
 
     /** Plays the partition {@code 1,2/3} and its end. Returns the time of the last verdict before the heal. */
@@ -141,7 +140,7 @@ public final class MadeUpMesh {
     }
 
     public void leave(int node) {
-        Entry unused = feed(node).write(new Event.Left());
+        feed(node).write(new Event.Left());
     }
 
     public PublicKey32 wireguardKey(int node) {

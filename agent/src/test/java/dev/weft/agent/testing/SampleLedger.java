@@ -69,7 +69,7 @@ public final class SampleLedger {
     public static LedgerCopy revoked() {
         SampleLedger sample = new SampleLedger();
         sample.write();
-        Entry unused = sample.first.write(new Event.Revoked(NodeId.of(sample.second.publicKey), 1));
+        sample.first.write(new Event.Revoked(NodeId.of(sample.second.publicKey), 1));
         return sample.read();
     }
 
@@ -111,7 +111,7 @@ public final class SampleLedger {
         Entry genesis = first.write(new Event.Genesis(
                 "office", Ipv4Range.DEFAULT, Samples.key(1), Samples.key(1), new byte[Event.Genesis.SALT_BYTES]));
         network = NetworkId.of(genesis.wire());
-        Entry unused = first.write(announced(1));
+        first.write(announced(1));
         Entry alive = join();
         Event.Incarnation life = new Event.Incarnation(alive.author(), alive.sequence(), alive.shortHash());
         Entry suspicion = first.write(new Event.Suspected(life, Event.Evidence.REFUSED, 1_000));

@@ -40,11 +40,11 @@ public final class StateOfVersion01 {
                 Path copy = target.resolve(source.relativize(file).toString());
                 boolean isFolder = Files.isDirectory(file);
                 if (!isFolder) {
-                    Path unused = Files.copy(file, copy);
+                    Files.copy(file, copy);
                 } else if (!Files.isDirectory(copy)) {
-                    Path unused = Files.createDirectory(copy);
+                    Files.createDirectory(copy);
                 }
-                Path unused = Files.setPosixFilePermissions(
+                Files.setPosixFilePermissions(
                         copy, PosixFilePermissions.fromString(isFolder ? "rwx------" : "rw-------"));
             }
         }

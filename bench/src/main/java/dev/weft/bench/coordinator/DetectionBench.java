@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Measures how soon all other nodes show a machine as dead, with a coordinator and with gossip. Both use the same real
  * nodes, on loopback in one process.
  */
-public final class DetectionBench {
+final class DetectionBench {
     public static final int MACHINES = 10;
     private static final int KILLS = 3;
     private static final Duration QUIET = Duration.ofSeconds(3);

@@ -91,13 +91,13 @@ final class RulesBench extends MeshBench {
                     figures.add("builtMillis", "signed rules -> enforced, ms", 0, MAX_BUILT_MILLIS, (double) millis);
                     figures.add("builtCpuMillis", "processor time for that, ms", 0, cpu * 1_000);
                 }
-                long unused = transfer.guard(false);
+                transfer.guard(false);
             }
             transfer.send();
             for (int turn = 0; turn < turns; turn++) {
                 // Alternate the order, so that steady drift affects both cases equally.
                 for (boolean on : turn % 2 == 0 ? new boolean[] {false, true} : new boolean[] {true, false}) {
-                    long unused = transfer.guard(on);
+                    transfer.guard(on);
                     (on ? with : without).add(transfer.watch(WATCHED_MILLIS));
                 }
             }
@@ -149,7 +149,7 @@ final class RulesBench extends MeshBench {
                 System.err.println("rules " + run + " of " + runs);
                 double seconds = apply(lab, closing, () -> all.stream().allMatch(node -> enforces(place, node)));
                 figures.add("enforcedSeconds", "weft rules apply -> all " + nodes + " enforce them, s", 2, seconds);
-                double unused = apply(lab, "/dev/null", () -> all.stream().noneMatch(node -> hasTable(lab, node)));
+                apply(lab, "/dev/null", () -> all.stream().noneMatch(node -> hasTable(lab, node)));
             }
         } finally {
             LabDown.run(place);

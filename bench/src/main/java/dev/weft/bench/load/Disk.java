@@ -24,7 +24,7 @@ final class Disk {
                 long before = System.nanoTime();
                 ByteBuffer all = ByteBuffer.allocate(bytes);
                 while (all.hasRemaining()) {
-                    int unused = channel.write(all);
+                    channel.write(all);
                 }
                 channel.force(false);
                 micros.add((System.nanoTime() - before) / 1_000);

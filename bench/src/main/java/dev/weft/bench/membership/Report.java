@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the results as a text table. */
-public final class Report {
+final class Report {
     private Report() {}
 
     /** One row per figure, one column per outcome. */

@@ -151,7 +151,7 @@ final class Scenario {
         }
         measured(Figure.CUT_DEAD, Timing.last(dead(said, victim), cut, survivors));
         progress.accept("  of the survivors: " + Timing.spread(dead(said, victim), cut));
-        long unused = fleet.kill(victim);
+        fleet.kill(victim);
         silence.end(address);
         Journal.pause(SETTLE);
         restart(victim, survivors);

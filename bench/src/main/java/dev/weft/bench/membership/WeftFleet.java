@@ -122,7 +122,7 @@ final class WeftFleet implements Fleet {
         awaitAll(mark, Kind.STOPPED, apart.size());
         inShared.removeAll(apart);
         for (String name : apart) {
-            long unused = restart(name);
+            restart(name);
         }
     }
 
@@ -179,7 +179,7 @@ final class WeftFleet implements Fleet {
         children.awaitEnd(name);
         String fresh = "n" + made++;
         enrolled.add(fresh);
-        long unused = restart(fresh);
+        restart(fresh);
         return fresh;
     }
 

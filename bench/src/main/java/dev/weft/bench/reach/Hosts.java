@@ -65,7 +65,7 @@ final class Hosts implements AutoCloseable {
 
     /** Lets others {@link #fetch} from this host. */
     void serve(int node) {
-        var unused = background(node, List.of("iperf3", "--server"));
+        background(node, List.of("iperf3", "--server"));
     }
 
     /**

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The few members that really exist. Each is an interface on this machine that sends a keepalive every second. */
-public final class FarEnds implements AutoCloseable {
+final class FarEnds implements AutoCloseable {
     private static final long HANDSHAKES_WITHIN_MILLIS = 20_000;
     private static final long COUNTERS_WITHIN_MILLIS = 5_000;
 

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * One member's view of a very large mesh. A few members exist, with real keys and endpoints; the others have unroutable
  * addresses.
  */
-public final class ManyPeers {
+final class ManyPeers {
     static final String NAME = "wg0";
     public static final String OTHER = "wgsync";
     static final int LIVE = 4;

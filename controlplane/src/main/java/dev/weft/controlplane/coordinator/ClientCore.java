@@ -181,7 +181,7 @@ final class ClientCore {
             // This machine has gained entries since its last report; the next report reflects them.
             current.soon(now.millis());
         } else if (current.follow(update, now.millis())) {
-            var unused = entryExchange.take(update.entries(), outgoing);
+            entryExchange.take(update.entries(), outgoing);
             hasStatusNews |= isFirst;
             for (Map.Entry<NodeId, Heard> each : changes.entrySet()) {
                 hasStatusNews |= apply(each.getKey(), each.getValue());

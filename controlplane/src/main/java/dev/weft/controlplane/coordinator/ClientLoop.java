@@ -79,7 +79,7 @@ final class ClientLoop {
 
     /** Runs a command on the core's thread. Drops the command if the queue is full. */
     void submit(Consumer<Moment> command) {
-        boolean unused = commands.offer(command);
+        commands.offer(command);
         selector.wakeup();
     }
 
@@ -91,7 +91,7 @@ final class ClientLoop {
     void leave(long atMostMillis) {
         submit(core::leave);
         try {
-            boolean unused = goodbye.await(atMostMillis, TimeUnit.MILLISECONDS);
+            goodbye.await(atMostMillis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -208,7 +208,7 @@ final class ClientLoop {
         Ask ask = step.ask();
         if (ask != null) {
             // At most one request is ever pending.
-            boolean unused = asks.offer(ask);
+            asks.offer(ask);
         }
         if (!step.entries().isEmpty()) {
             listener.entries(step.entries());
@@ -244,7 +244,7 @@ final class ClientLoop {
             open = connect(address);
         }
         try {
-            int unused = open.write(ByteBuffer.wrap(datagram));
+            open.write(ByteBuffer.wrap(datagram));
         } catch (IOException e) {
             // No route, or this machine has lost the address: send the next report from a new socket.
             connectedTo = null;

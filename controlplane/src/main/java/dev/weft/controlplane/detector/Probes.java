@@ -170,7 +170,7 @@ final class Probes {
         if (!probe.indirect) {
             goIndirect(target, probe, now);
         }
-        boolean unused = askHelpers(target, probe, now);
+        askHelpers(target, probe, now);
         probe.refused = true;
         probe.deadline = Math.min(probe.deadline, now + roundTrips.refusedTimeoutMillis(target));
     }
@@ -214,7 +214,7 @@ final class Probes {
         boolean last = config.pingRepeats() == 0;
         actions.ping(target, probe.id, last);
         if (last) {
-            boolean unused = askHelpers(target, probe, now);
+            askHelpers(target, probe, now);
         }
     }
 

@@ -74,7 +74,7 @@ public final class CborReader {
 
     /** Enters an array of exactly {@code size} items. */
     public void array(int size) throws MalformedException {
-        int unused = array(size, size);
+        array(size, size);
     }
 
     public void end() throws MalformedException {

@@ -71,7 +71,7 @@ public final class DiskReserve {
         }
         if (hollow) {
             hollow = false;
-            boolean unused = giveBack();
+            giveBack();
         }
         try (FileChannel channel = FileChannel.open(
                 file,
@@ -79,14 +79,14 @@ public final class DiskReserve {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
             ByteBuffer filling = filling(file.toAbsolutePath().hashCode());
             while (filling.hasRemaining()) {
-                int unused = channel.write(filling);
+                channel.write(filling);
             }
             // A file system may not allocate the space until it writes the data.
             channel.force(true);
             held = true;
         } catch (IOException e) {
             held = Files.exists(file);
-            boolean unused = giveBack();
+            giveBack();
         }
     }
 
@@ -109,7 +109,7 @@ public final class DiskReserve {
      */
     public void giveBackWhenScarce() {
         if (usableBytes() < BYTES) {
-            boolean unused = giveBack();
+            giveBack();
         }
     }
 

@@ -207,7 +207,7 @@ public final class Entry {
 
     private static Payload decodePayload(CborReader reader) throws MalformedException {
         reader.array(7);
-        long unused = reader.number(VERSION, VERSION);
+        reader.number(VERSION, VERSION);
         PublicKey32 authorKey = PublicKey32.fromBytes(reader.bytes(PublicKey32.BYTES));
         long sequence = reader.number(1, Long.MAX_VALUE - 1);
         byte[] previous = sequence == 1 ? reader.bytes(0) : reader.bytes(HASH_BYTES);

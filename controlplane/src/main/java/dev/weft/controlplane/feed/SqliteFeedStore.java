@@ -288,7 +288,7 @@ public final class SqliteFeedStore implements FeedStore {
                 insert.setBytes(4, entry.wire());
                 insert.addBatch();
             }
-            int[] unused = insert.executeBatch();
+            insert.executeBatch();
         }
     }
 

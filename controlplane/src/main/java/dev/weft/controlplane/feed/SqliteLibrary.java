@@ -18,7 +18,7 @@ public final class SqliteLibrary {
         SecretFiles.makeFolder(temporary);
         try (Stream<Path> leftovers = Files.list(temporary)) {
             for (Path leftover : leftovers.toList()) {
-                boolean unused = Files.deleteIfExists(leftover);
+                Files.deleteIfExists(leftover);
             }
         }
         if (System.getProperty("org.sqlite.tmpdir") == null) {

@@ -126,7 +126,7 @@ public final class BouncyCastleCrypto implements Crypto {
         cipher.init(sealing, new AEADParameters(new KeyParameter(key), TAG_BYTES * 8, nonce, associatedData));
         byte[] output = new byte[cipher.getOutputSize(input.length)];
         int written = cipher.processBytes(input, 0, input.length, output, 0);
-        int unused = cipher.doFinal(output, written);
+        cipher.doFinal(output, written);
         return output;
     }
 }

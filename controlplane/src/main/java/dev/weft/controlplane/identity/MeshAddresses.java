@@ -59,7 +59,7 @@ public final class MeshAddresses {
      */
     public static List<Claim> displaced(Ipv4Range range, List<Claim> claims) {
         List<Claim> displaced = new ArrayList<>();
-        var unused = new MeshAddresses().give(range, claims, (claim, attempt) -> {
+        new MeshAddresses().give(range, claims, (claim, attempt) -> {
             if (attempt > claim.firstAttempt()) {
                 displaced.add(new Claim(claim.node(), claim.admittedAt(), attempt));
             }

@@ -25,9 +25,9 @@ public final class SecretFiles {
             if (Files.notExists(folder)) {
                 Path parent = folder.toAbsolutePath().getParent();
                 if (parent != null) {
-                    Path unused = Files.createDirectories(parent);
+                    Files.createDirectories(parent);
                 }
-                Path unused = Files.createDirectory(folder, PosixFilePermissions.asFileAttribute(FOLDER_MODE));
+                Files.createDirectory(folder, PosixFilePermissions.asFileAttribute(FOLDER_MODE));
             }
             checkMode(folder, FOLDER_MODE, "700");
         } catch (IOException e) {
@@ -40,14 +40,14 @@ public final class SecretFiles {
         Path folder = folderOf(file);
         Path temporary = folder.resolve("." + file.getFileName() + ".new");
         try {
-            boolean unused = Files.deleteIfExists(temporary);
+            Files.deleteIfExists(temporary);
             try (FileChannel channel = FileChannel.open(
                     temporary,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                     PosixFilePermissions.asFileAttribute(FILE_MODE))) {
                 ByteBuffer buffer = ByteBuffer.wrap(content);
                 while (buffer.hasRemaining()) {
-                    int unusedCount = channel.write(buffer);
+                    channel.write(buffer);
                 }
                 channel.force(true);
             }
@@ -66,7 +66,7 @@ public final class SecretFiles {
     /** Deletes a partly written secret, so that it neither lingers nor takes up space on a full disk. */
     private static void removeHalf(Path temporary, KeyFileException failed) {
         try {
-            boolean unused = Files.deleteIfExists(temporary);
+            Files.deleteIfExists(temporary);
         } catch (IOException e) {
             failed.addSuppressed(e);
         }

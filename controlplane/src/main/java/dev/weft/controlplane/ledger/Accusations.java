@@ -73,7 +73,7 @@ public final class Accusations {
                 byAccuser.computeIfAbsent(charge.accuser(), accuser -> new TreeMap<>());
         NavigableSet<Charge> words =
                 lives.computeIfAbsent(Key.of(charge.accusation().target()), life -> new TreeSet<>(FIRST));
-        boolean unused = words.add(charge);
+        words.add(charge);
         if (words.size() > MAX_WORDS) {
             words.pollLast();
         }

@@ -178,7 +178,7 @@ final class Inspection {
         }
         boolean good = invite.hasValidSignature(crypto);
         if (good && signed.size() < MAX_REMEMBERED_INVITES) {
-            boolean unused = signed.add(invite);
+            signed.add(invite);
         }
         return good;
     }

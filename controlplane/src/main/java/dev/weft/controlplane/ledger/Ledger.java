@@ -131,12 +131,12 @@ public final class Ledger {
                 feeds.restore(entry);
                 publishedRules.taken(entry);
                 facts.taken(entry);
-                boolean unused = trust.taken(entry, EventCodec.decode(entry));
+                trust.taken(entry, EventCodec.decode(entry));
                 any = true;
             }
         }
         if (any) {
-            boolean unused = settle();
+            settle();
             rebuild();
             view = null;
         }

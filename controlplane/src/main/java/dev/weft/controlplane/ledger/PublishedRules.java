@@ -79,7 +79,7 @@ final class PublishedRules {
     /** Called when an entry is accepted. */
     void taken(Entry entry) {
         if (entry.kind() == EventCodec.ACCESS_RULES) {
-            boolean unused = authors.add(entry.author());
+            authors.add(entry.author());
             known.remove(entry.author());
         } else if (entry.kind() == EventCodec.CHECKPOINT
                 || (authors.contains(entry.author())

@@ -118,7 +118,7 @@ final class Records {
         } else if (event instanceof Admission admission) {
             Invite invite = admission.invite();
             record = new NodeRecord(entry, admission.controlKey(), admission.wireguardKey(), invite);
-            int unused = usesByInvite.merge(invite.inviteKey(), 1, Integer::sum);
+            usesByInvite.merge(invite.inviteKey(), 1, Integer::sum);
         } else {
             throw new IllegalStateException("inspected as an admission");
         }
@@ -150,7 +150,7 @@ final class Records {
         if (record != null) {
             record.applyAccusation(entry, accusation);
         } else if (accusedStrangers.size() < MAX_ACCUSED_STRANGERS) {
-            boolean unused = accusedStrangers.add(target);
+            accusedStrangers.add(target);
         }
     }
 

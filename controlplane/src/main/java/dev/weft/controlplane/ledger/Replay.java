@@ -32,7 +32,7 @@ public final class Replay {
     /** The ledger of a node that holds these entries, some possibly without their predecessors. */
     public static Ledger ofHeld(NetworkId network, Crypto crypto, NodeId self, Collection<Entry> entries) {
         Ledger ledger = new Ledger(network, crypto, self, Long.MAX_VALUE);
-        Map<Entry, Verdict> unused = fill(ledger, entries);
+        fill(ledger, entries);
         return ledger;
     }
 

@@ -32,13 +32,13 @@ final class Seniority {
     }
 
     void forget(PublicKey32 inviter) {
-        boolean unused = issuedAt.keySet().removeIf(key -> key.inviter().equals(inviter));
+        issuedAt.keySet().removeIf(key -> key.inviter().equals(inviter));
     }
 
     /** If several entries issue the same invite, the earliest counts. */
     void issued(Entry entry, InviteIssued issued) {
         if (entry.authorKey().equals(issued.invite().inviter())) {
-            long unused = issuedAt.merge(Key.of(issued.invite()), entry.time(), Math::min);
+            issuedAt.merge(Key.of(issued.invite()), entry.time(), Math::min);
         }
     }
 

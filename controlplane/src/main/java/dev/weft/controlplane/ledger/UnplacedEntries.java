@@ -41,8 +41,7 @@ final class UnplacedEntries {
 
     /** Forgets an entry that its author did not sign. */
     void forget(Entry forged) {
-        boolean unused =
-                byAuthor.getOrDefault(forged.author(), new ArrayDeque<>()).remove(forged);
+        byAuthor.getOrDefault(forged.author(), new ArrayDeque<>()).remove(forged);
     }
 
     /**

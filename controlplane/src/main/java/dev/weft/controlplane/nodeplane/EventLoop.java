@@ -220,7 +220,7 @@ final class EventLoop {
             statusFrom = now.millis();
             statusNews = false;
             String trouble = tendStore();
-            boolean unused = guard.survives("status", () -> publisher.refreshStatus("", trouble));
+            guard.survives("status", () -> publisher.refreshStatus("", trouble));
             if (unpublished) {
                 publish();
             }
@@ -310,13 +310,12 @@ final class EventLoop {
     private final class CoreReceiver implements UdpSockets.Receiver {
         @Override
         public void received(byte[] datagram, InetSocketAddress from) {
-            boolean unused = guard.survives("datagram", () -> core.receive(datagram, from, SystemTime.now()));
+            guard.survives("datagram", () -> core.receive(datagram, from, SystemTime.now()));
         }
 
         @Override
         public void refused(Step.Probe probe) {
-            boolean unused =
-                    guard.survives("refusal", () -> core.refused(probe.target(), probe.id(), SystemTime.now()));
+            guard.survives("refusal", () -> core.refused(probe.target(), probe.id(), SystemTime.now()));
         }
     }
 }

@@ -329,7 +329,7 @@ public final class NodePlane implements ControlPlane {
 
     @Override
     public void see(DataPath path) {
-        var unused = submit(now -> {
+        submit(now -> {
             core.see(path, now);
             return path;
         });

@@ -115,7 +115,7 @@ final class StateFolder implements AutoCloseable {
             for (Path file : files.filter(
                             path -> String.valueOf(path.getFileName()).startsWith(LEDGER_FILE))
                     .toList()) {
-                boolean unused = Files.deleteIfExists(file);
+                Files.deleteIfExists(file);
             }
         } catch (IOException e) {
             throw new StoreException("cannot clean up " + folder + ": " + e.getMessage(), e);

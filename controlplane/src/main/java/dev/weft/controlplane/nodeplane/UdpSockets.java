@@ -112,11 +112,11 @@ final class UdpSockets implements AutoCloseable {
         Connected own = probe == null ? null : connected.of(send.address(), probe, now);
         ByteBuffer datagram = ByteBuffer.wrap(send.datagram());
         if (own == null) {
-            int unused = common.send(datagram, send.address());
+            common.send(datagram, send.address());
             return;
         }
         try {
-            int unused = own.channel.write(datagram);
+            own.channel.write(datagram);
         } catch (IOException e) {
             // The error may belong to an earlier datagram; only sending another one raises it again.
             writeAgain(own.channel, send);
@@ -125,11 +125,11 @@ final class UdpSockets implements AutoCloseable {
 
     private void writeAgain(DatagramChannel channel, Step.Send send) throws IOException {
         try {
-            int unused = channel.write(ByteBuffer.wrap(send.datagram()));
+            channel.write(ByteBuffer.wrap(send.datagram()));
         } catch (IOException e) {
             // For example, this machine no longer has the socket's source address. The next probe reconnects.
             connected.close(send.address());
-            int unused = common.send(ByteBuffer.wrap(send.datagram()), send.address());
+            common.send(ByteBuffer.wrap(send.datagram()), send.address());
         }
     }
 
@@ -169,7 +169,7 @@ final class UdpSockets implements AutoCloseable {
     private void drainUnconnected(AddressSockets.@Nullable Bound bound, Receiver receiver, long now)
             throws IOException {
         try {
-            boolean unused = drain(bound == null ? common : bound.channel(), bound, receiver, now);
+            drain(bound == null ? common : bound.channel(), bound, receiver, now);
             failuresInARow = 0;
         } catch (IOException e) {
             if (!common.isOpen() || ++failuresInARow >= MAX_FAILURES_IN_A_ROW) {

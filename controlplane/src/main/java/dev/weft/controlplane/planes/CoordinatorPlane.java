@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * members, so at worst it is late or unavailable. Members that report to it count as alive for as long as it says they
  * are. While it is unavailable, its last report stays in effect.
  */
-public final class CoordinatorPlane extends LedPlane {
+final class CoordinatorPlane extends LedPlane {
     private final CoordinatorAddress address;
     private final Subscription following;
     private final CompletableFuture<Void> inStep = new CompletableFuture<>();
@@ -129,7 +129,7 @@ public final class CoordinatorPlane extends LedPlane {
     private final class Hearing implements CoordinatorClient.Listener {
         @Override
         public void entries(List<Entry> entries) {
-            var unused = node.take(entries);
+            node.take(entries);
         }
 
         @Override
@@ -141,7 +141,7 @@ public final class CoordinatorPlane extends LedPlane {
         @Override
         public void state(CoordinatorState now) {
             if (now.phase() == CoordinatorState.Phase.IN_STEP) {
-                var unused = node.tookAll().whenComplete((snapshot, failure) -> inStep.complete(null));
+                node.tookAll().whenComplete((snapshot, failure) -> inStep.complete(null));
             }
         }
     }

@@ -107,7 +107,7 @@ public final class PlaneSwitch implements ControlPlane {
             InstantSource clock,
             Duration readyLimit,
             ScheduledExecutorService worker) {
-        var unused = node.setPassive(first.kind() != PlaneKind.GOSSIP);
+        node.setPassive(first.kind() != PlaneKind.GOSSIP);
         return new PlaneSwitch(node, first, clock, readyLimit, worker);
     }
 
@@ -131,7 +131,7 @@ public final class PlaneSwitch implements ControlPlane {
         node.start(facts);
         if (leader.plane() instanceof LedPlane led) {
             // The ledger's contents are enough to start with.
-            var unused = led.begin().exceptionally(failure -> null);
+            led.begin().exceptionally(failure -> null);
         }
     }
 
@@ -190,7 +190,7 @@ public final class PlaneSwitch implements ControlPlane {
                 awaitReady(led, choice);
             }
             PeerRetention.requireAll(relay.shown(), next.snapshot());
-            var unused = node.setPassive(choice.kind() != PlaneKind.GOSSIP).join();
+            node.setPassive(choice.kind() != PlaneKind.GOSSIP).join();
         } catch (RuntimeException e) {
             retire(next);
             throw e instanceof CompletionException && e.getCause() instanceof ControlPlaneException cause ? cause : e;
@@ -202,7 +202,7 @@ public final class PlaneSwitch implements ControlPlane {
                 .addKeyValue("before", before.state().choice())
                 .log();
         announcer.accept(choice.kind());
-        var unusedToo = worker.schedule(leader.source()::trust, INHERITED_SECONDS, TimeUnit.SECONDS);
+        worker.schedule(leader.source()::trust, INHERITED_SECONDS, TimeUnit.SECONDS);
         before.subscription().close();
         retire(before.plane());
         return comparison;

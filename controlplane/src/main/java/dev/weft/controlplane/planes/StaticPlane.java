@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Gets members from a signed file, which can be copied here by any means. There is no failure detection, so all other
  * members are {@link MemberStatus#UNKNOWN}. A newer file is picked up automatically.
  */
-public final class StaticPlane extends LedPlane {
+final class StaticPlane extends LedPlane {
     static final long LOOK_SECONDS = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(StaticPlane.class);
@@ -79,7 +79,7 @@ public final class StaticPlane extends LedPlane {
 
     private void look() {
         if (!MembersFileReader.stamp(file).equals(stamp)) {
-            var unused = load().exceptionally(failure -> null);
+            load().exceptionally(failure -> null);
         }
     }
 

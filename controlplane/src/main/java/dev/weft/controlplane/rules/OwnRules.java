@@ -57,7 +57,7 @@ public record OwnRules(List<String> allow, List<String> deny) {
     /** Checks a line for errors that do not depend on the membership. */
     public static Optional<String> fault(String line) {
         try {
-            Parsed unused = parse(Rule.ALLOW, line);
+            parse(Rule.ALLOW, line);
             return Optional.empty();
         } catch (RuleException e) {
             return Optional.of(String.valueOf(e.getMessage()));

@@ -45,7 +45,7 @@ public final class TokenBucket {
      * debt is repaid.
      */
     public boolean overdraw(int count, long now) {
-        int unused = available(now);
+        available(now);
         if (thousandths <= 0) {
             return false;
         }

@@ -94,7 +94,7 @@ public final class AddressSockets implements AutoCloseable {
             if (isUsual) {
                 return false;
             }
-            int unused = request.socket.channel.send(ByteBuffer.wrap(datagram), peer);
+            request.socket.channel.send(ByteBuffer.wrap(datagram), peer);
             return now - request.at <= FRESH_MILLIS;
         } catch (IOException e) {
             // This machine has lost the address, or the route.

@@ -143,7 +143,7 @@ public final class BenchMachines implements AutoCloseable {
 
     private static void send(BenchMachine machine, byte[] datagram) {
         try {
-            int unused = machine.channel.write(ByteBuffer.wrap(datagram));
+            machine.channel.write(ByteBuffer.wrap(datagram));
         } catch (IOException e) {
             // The coordinator is not listening at the moment; the next report retries.
             return;

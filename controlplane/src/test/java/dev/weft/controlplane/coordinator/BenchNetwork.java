@@ -48,7 +48,7 @@ public final class BenchNetwork implements LocalEntries {
 
     synchronized void take(List<Entry> entries) {
         entries.forEach(entry -> {
-            var unused = ledger.offer(entry);
+            ledger.offer(entry);
         });
     }
 

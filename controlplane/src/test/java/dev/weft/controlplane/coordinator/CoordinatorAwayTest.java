@@ -135,7 +135,7 @@ class CoordinatorAwayTest {
         settle();
         SimulatedCoordinator.Backup old = world.coordinator.backup();
         for (int i = 0; i < 20; i++) {
-            var unused = world.machine(1 + i % 5).announce("renamed" + i, world.now());
+            world.machine(1 + i % 5).announce("renamed" + i, world.now());
             world.run(500);
         }
         world.runUntil(10_000, world::allInStep);

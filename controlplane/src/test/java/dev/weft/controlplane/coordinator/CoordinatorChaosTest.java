@@ -47,11 +47,11 @@ class CoordinatorChaosTest {
                 }
                 case 5 -> machine.isRunning = !machine.isRunning;
                 case 6 -> {
-                    var unused = machine.start(world.now());
+                    machine.start(world.now());
                 }
                 case 7 -> world.coordinator.fillDisk(random.nextBoolean());
                 default -> {
-                    var unused = machine.announce("renamed" + i, world.now());
+                    machine.announce("renamed" + i, world.now());
                 }
             }
             if (random.nextInt(5) == 0 && world.coordinatorRuns) {

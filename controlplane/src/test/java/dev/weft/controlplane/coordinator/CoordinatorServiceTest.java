@@ -141,7 +141,7 @@ class CoordinatorServiceTest {
         SecretFiles.makeFolder(backup);
         try (DirectoryStream<Path> files = Files.newDirectoryStream(temporary.resolve("coordinator"))) {
             for (Path file : files) {
-                Path unused = Files.copy(file, backup.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+                Files.copy(file, backup.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
         service = serve(temporary.resolve("coordinator"), port);

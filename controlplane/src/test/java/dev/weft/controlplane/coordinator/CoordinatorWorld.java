@@ -74,7 +74,7 @@ final class CoordinatorWorld {
         machine.take(known);
         machine.take(author.feed);
         machines.add(machine);
-        var unused = machine.announce("node" + machines.size(), now());
+        machine.announce("node" + machines.size(), now());
     }
 
     SimulatedMachine machine(int number) {

@@ -29,7 +29,7 @@ class LyingCoordinatorTest {
     void anOldListThatIsShownAgainAndAgain() {
         world.runUntil(10_000, world::allInStep);
         SimulatedCoordinator.Backup old = world.coordinator.backup();
-        var unused = world.machine(2).announce("renamed", world.now());
+        world.machine(2).announce("renamed", world.now());
         world.run(3_000);
         world.machine(2).isRunning = false;
         for (int i = 0; i < 60 && world.machine(1).state().phase() != Phase.DISTRUSTED; i++) {

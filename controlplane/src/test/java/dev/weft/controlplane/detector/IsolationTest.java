@@ -34,7 +34,7 @@ class IsolationTest {
 
     @Test
     void whoHearsAnybodyIsNotCutOff() {
-        boolean unused = isolation.heard(ASKED);
+        isolation.heard(ASKED);
         assertThat(isolation.explains(probe, ENDED)).isFalse();
     }
 

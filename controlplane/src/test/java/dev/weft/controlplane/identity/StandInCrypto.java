@@ -49,7 +49,7 @@ public final class StandInCrypto implements Crypto {
 
     @Override
     public byte @Nullable [] agree(PrivateKey32 privateKey, PublicKey32 publicKey) {
-        long unused = agreements.incrementAndGet();
+        agreements.incrementAndGet();
         return spread(ByteBuffer.wrap(publicKey.toBytes()).getLong() * scalar(privateKey));
     }
 

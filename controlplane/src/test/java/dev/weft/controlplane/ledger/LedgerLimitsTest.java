@@ -71,7 +71,7 @@ class LedgerLimitsTest extends LedgerStory {
         Ledger other = new Ledger(NetworkId.of(start.wire()), quick, chief.id);
         Author guest = guest(other);
         for (int i = 0; i < LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT + 10; i++) {
-            Verdict unused = full.offer(guest.write(SOME_KIND, new byte[0]));
+            full.offer(guest.write(SOME_KIND, new byte[0]));
         }
         Entry named = guest.announce("far");
         long cut = named.sequence();

@@ -206,8 +206,8 @@ class LostPastTest extends LedgerStory {
     @Test
     void ofTwoCheckpointsWithOneNumberTheSameOneCounts() {
         asOldCopy(anna, 4, copy -> {
-            Entry unused = copy.announce("left");
-            unused = copy.announce("right");
+            copy.announce("left");
+            copy.announce("right");
             ledger.offer(copy.feed.get(4));
             ledger.offer(copy.feed.get(5));
             ledger.offer(copy.write(new Checkpoint(List.of(2L))));

@@ -6,7 +6,6 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.HybridTime;
-import dev.weft.controlplane.feed.Pruning;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Announced;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
@@ -262,7 +261,7 @@ class SameNumberTest extends LedgerStory {
                 Collections.shuffle(all, dice);
                 all.subList(0, dice.nextInt(all.size() + 1)).forEach(each::offer);
                 if (dice.nextInt(3) == 0) {
-                    List<Pruning> unused = each.prune(2 * LATER, 1);
+                    each.prune(2 * LATER, 1);
                 }
             }
             for (int round = 0; round < 12; round++) {

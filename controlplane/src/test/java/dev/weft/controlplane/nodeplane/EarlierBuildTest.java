@@ -45,7 +45,7 @@ class EarlierBuildTest {
     void startsWithACheckpoint(int entries) {
         Entry genesis = author.found("net", Ipv4Range.DEFAULT);
         while (author.feed.size() < entries) {
-            Entry unused = author.announce("founder");
+            author.announce("founder");
         }
         Entry mattering = author.write(SOME_KIND, new byte[0]);
         Ledger ledger = new Ledger(NetworkId.of(genesis.wire()), crypto, author.id);
@@ -65,7 +65,7 @@ class EarlierBuildTest {
     void whoHoldsAllAndWhoDoesNotAgreeBeforeAndAfterItsCheckpoint() {
         Entry genesis = author.found("net", Ipv4Range.DEFAULT);
         for (int i = 0; i < LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT + 100; i++) {
-            Entry unused = author.announce("name" + i);
+            author.announce("name" + i);
         }
         Ledger whole = new Ledger(NetworkId.of(genesis.wire()), crypto, author.id);
         assertThat(StoredEntries.fill(whole, author.feed)).isEmpty();

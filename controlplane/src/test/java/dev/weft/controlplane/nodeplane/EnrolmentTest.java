@@ -85,7 +85,7 @@ class EnrolmentTest {
 
     @Test
     void everyFileIsForTheOwnerOnly() throws IOException {
-        NetworkId unused = Enrolment.found(state, "home", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "home", Ipv4Range.DEFAULT);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(state)))
                 .isEqualTo("rwx------");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(state.resolve("network.json"))))
@@ -138,7 +138,7 @@ class EnrolmentTest {
 
     @Test
     void oneProcessAtATimeWorksOnAFolder() {
-        NetworkId unused = Enrolment.found(state, "home", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "home", Ipv4Range.DEFAULT);
         try (NodePlane running = NodePlane.open(state, CONFIG)) {
             assertThatThrownBy(() -> NodePlane.open(state, CONFIG))
                     .isInstanceOf(ControlPlaneException.class)
@@ -196,7 +196,7 @@ class EnrolmentTest {
                 "\u0000\u0000\u0000\u0000"
             })
     void aDamagedNetworkFileIsRefused(String content) throws IOException {
-        NetworkId unused = Enrolment.found(state, "home", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "home", Ipv4Range.DEFAULT);
         Files.writeString(state.resolve("network.json"), content);
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(() -> NodePlane.open(state, CONFIG))
@@ -222,7 +222,7 @@ class EnrolmentTest {
 
     @Test
     void keysOfAnotherNodeAreNoticed() {
-        NetworkId unused = Enrolment.found(state, "home", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "home", Ipv4Range.DEFAULT);
         IdentityKeys.random(random).save(state);
         assertThatThrownBy(() -> NodePlane.open(state, CONFIG))
                 .isInstanceOf(StoreException.class)
@@ -231,7 +231,7 @@ class EnrolmentTest {
 
     @Test
     void keysThatOthersMayReadAreRefused() throws IOException {
-        NetworkId unused = Enrolment.found(state, "home", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "home", Ipv4Range.DEFAULT);
         Path key = state.resolve("keys/identity.key");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
         assertThatThrownBy(() -> NodePlane.open(state, CONFIG))
@@ -243,7 +243,7 @@ class EnrolmentTest {
 
     @Test
     void aDamagedLedgerIsRefusedAndKept() throws IOException {
-        NetworkId unused = Enrolment.found(state, "home", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "home", Ipv4Range.DEFAULT);
         Path ledger = state.resolve("ledger.db");
         byte[] damaged = Files.readAllBytes(ledger);
         Arrays.fill(damaged, damaged.length - 100, damaged.length, (byte) 0x55);
@@ -256,7 +256,7 @@ class EnrolmentTest {
 
     @Test
     void theLedgerOfAnotherNetworkIsRefused() throws IOException {
-        NetworkId unused = Enrolment.found(state, "home", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "home", Ipv4Range.DEFAULT);
         Path other = parent.resolve("other");
         NetworkId foreign = Enrolment.found(other, "other", Ipv4Range.DEFAULT);
         Files.write(state.resolve("ledger.db"), Files.readAllBytes(other.resolve("ledger.db")));

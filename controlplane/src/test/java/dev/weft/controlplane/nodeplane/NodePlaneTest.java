@@ -14,7 +14,6 @@ import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.Ipv4Range;
-import dev.weft.controlplane.identity.NetworkId;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -90,7 +89,7 @@ class NodePlaneTest {
     @Test
     void announcementsAreSeenByListenersAndSurviveARestart() throws Exception {
         int port = freePort();
-        NetworkId unused = Enrolment.found(parent.resolve("founder"), "test", Ipv4Range.DEFAULT);
+        Enrolment.found(parent.resolve("founder"), "test", Ipv4Range.DEFAULT);
         NodePlane founder = start("founder", port);
         await(founder, snapshot -> allAnnounced(snapshot, 1));
         List<Snapshot> heard = Collections.synchronizedList(new ArrayList<>());
@@ -134,7 +133,7 @@ class NodePlaneTest {
         for (NodePlane plane : List.of(founder, third)) {
             await(plane, snapshot -> allAnnounced(snapshot, 3));
         }
-        Snapshot unused = get(founder.revoke(second.snapshot().self(), OptionalLong.of(cut)));
+        get(founder.revoke(second.snapshot().self(), OptionalLong.of(cut)));
         await(third, snapshot -> snapshot.standing() == Snapshot.Standing.REVOKED);
         assertThat(third.status().note()).contains("this node was revoked by founder");
 
@@ -167,7 +166,7 @@ class NodePlaneTest {
 
     @Test
     void aPortInUseIsNamed() throws Exception {
-        NetworkId unused = Enrolment.found(parent.resolve("founder"), "test", Ipv4Range.DEFAULT);
+        Enrolment.found(parent.resolve("founder"), "test", Ipv4Range.DEFAULT);
         try (DatagramSocket taken = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             NodePlane plane = NodePlane.open(parent.resolve("founder"), config(taken.getLocalPort()));
             planes.add(plane);
@@ -179,7 +178,7 @@ class NodePlaneTest {
     }
 
     private NodePlane found() throws IOException {
-        NetworkId unused = Enrolment.found(parent.resolve("founder"), "test", Ipv4Range.DEFAULT);
+        Enrolment.found(parent.resolve("founder"), "test", Ipv4Range.DEFAULT);
         NodePlane founder = start("founder", freePort());
         await(
                 founder,
@@ -189,7 +188,7 @@ class NodePlaneTest {
     }
 
     private NodePlane join(String name, String token) throws IOException {
-        NetworkId unused = Enrolment.join(parent.resolve(name), token);
+        Enrolment.join(parent.resolve(name), token);
         return start(name, freePort());
     }
 

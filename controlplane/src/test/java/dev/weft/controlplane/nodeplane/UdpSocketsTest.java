@@ -261,7 +261,7 @@ class UdpSocketsTest {
 
     private static void startOne() {
         try {
-            int unused = new ProcessBuilder("true").start().waitFor();
+            new ProcessBuilder("true").start().waitFor();
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -78,7 +78,7 @@ class DamagedFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"network.json", "ledger.db", "keys/identity.key", "keys/control.key", "keys/wireguard.key"})
     void ofAMember(String name) throws IOException {
-        NetworkId unused = Enrolment.found(state, "test", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "test", Ipv4Range.DEFAULT);
         assertAllDamageIsRefused(state.resolve(name), this::openMember, "Restore it from a backup");
     }
 
@@ -105,7 +105,7 @@ class DamagedFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"keys/identity.key", "keys/control.key"})
     void aKeyThatStillLooksLikeOne(String name) throws IOException {
-        NetworkId unused = Enrolment.found(state, "test", Ipv4Range.DEFAULT);
+        Enrolment.found(state, "test", Ipv4Range.DEFAULT);
         Path file = state.resolve(name);
         assertRefused(file, withAnotherLetter(file, 20), this::openMember, "Restore");
     }

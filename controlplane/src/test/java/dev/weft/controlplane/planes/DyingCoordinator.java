@@ -47,7 +47,7 @@ final class DyingCoordinator implements AutoCloseable {
 
     private static void pass(Socket from, Socket to) {
         try {
-            long unused = from.getInputStream().transferTo(to.getOutputStream());
+            from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException e) {
             // One of the two sockets was closed.
             return;

@@ -10,7 +10,6 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Ipv4Range;
-import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
@@ -73,9 +72,9 @@ public final class LoopbackMesh implements AutoCloseable {
     public Machine add(String name, PlaneChoice choice, Duration readyLimit) throws IOException {
         Path state = parent.resolve(name);
         if (planes.isEmpty()) {
-            NetworkId unused = Enrolment.found(state, "test", Ipv4Range.DEFAULT);
+            Enrolment.found(state, "test", Ipv4Range.DEFAULT);
         } else {
-            NetworkId unused = Enrolment.join(state, token);
+            Enrolment.join(state, token);
         }
         int port = freePort();
         NodePlane node = NodePlane.open(

@@ -103,7 +103,7 @@ class PlaneContractTest {
                 .allMatch(event -> event.kind() == MembershipEvent.Kind.UPDATED);
         subscription.close();
         int before = heard.size();
-        Snapshot unused = get(first.planes().announce(first.facts()));
+        get(first.planes().announce(first.facts()));
         assertThat(heard).hasSize(before);
     }
 

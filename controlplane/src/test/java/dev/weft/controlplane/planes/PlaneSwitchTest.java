@@ -72,7 +72,7 @@ class PlaneSwitchTest {
     @Test
     void nobodyIsMissingAtAnyMomentOfAChange() throws IOException {
         List<Snapshot> heard = new CopyOnWriteArrayList<>();
-        var unused = first.planes().subscribe((snapshot, events) -> heard.add(snapshot));
+        first.planes().subscribe((snapshot, events) -> heard.add(snapshot));
         List<String> before = identities(first.planes().snapshot());
         PlaneChoice file = PlaneChoice.ofFile(LoopbackMesh.export(second, folder.resolve("members")));
         for (int round = 0; round < 3; round++) {
@@ -98,7 +98,7 @@ class PlaneSwitchTest {
     void aCoordinatorComesAndGoesWhileEverybodyIsSeenAlive() throws IOException {
         List<Snapshot> heard = new CopyOnWriteArrayList<>();
         for (Machine machine : List.of(first, second)) {
-            var unused = machine.planes().subscribe((snapshot, events) -> heard.add(snapshot));
+            machine.planes().subscribe((snapshot, events) -> heard.add(snapshot));
         }
         try (Choices choices = new Choices(folder)) {
             CoordinatorService service = choices.serve(first, 0);
@@ -132,7 +132,7 @@ class PlaneSwitchTest {
         Machine third = mesh.add("third", PlaneChoice.GOSSIP, Duration.ofSeconds(2));
         await(third.planes(), snapshot -> isAnnounced(snapshot, 3));
         List<Snapshot> heard = new CopyOnWriteArrayList<>();
-        var unused = third.planes().subscribe((snapshot, events) -> heard.add(snapshot));
+        third.planes().subscribe((snapshot, events) -> heard.add(snapshot));
         try (Choices choices = new Choices(folder);
                 DyingCoordinator dying = new DyingCoordinator(choices.serve(first, 0))) {
             PlaneChoice choice = PlaneChoice.ofCoordinator(dying.address());
@@ -174,7 +174,7 @@ class PlaneSwitchTest {
             assertThat(first.planes().status().counters()).doesNotContainKey("suspicions.written");
 
             List<Snapshot> heard = new CopyOnWriteArrayList<>();
-            var unused = first.planes().subscribe((snapshot, events) -> heard.add(snapshot));
+            first.planes().subscribe((snapshot, events) -> heard.add(snapshot));
             List<Runnable> timersOfTheFirstSwitch = List.copyOf(first.timers().getQueue());
             assertThat(timersOfTheFirstSwitch).hasSize(1);
             first.planes().use(PlaneChoice.GOSSIP);
@@ -278,7 +278,7 @@ class PlaneSwitchTest {
         first.planes().use(PlaneChoice.ofFile(file));
         Machine third = mesh.add("third", PlaneChoice.GOSSIP);
         await(third.planes(), snapshot -> isAnnounced(snapshot, 3));
-        Path unused = LoopbackMesh.export(third, file);
+        LoopbackMesh.export(third, file);
         await(second.planes(), snapshot -> isAnnounced(snapshot, 3));
         Files.writeString(file, old);
         Files.writeString(file.resolveSibling("x"), "");

@@ -198,7 +198,7 @@ public final class AgentLink implements AutoCloseable {
 
     private void pause(long millis) {
         try {
-            boolean unused = closing.await(millis, TimeUnit.MILLISECONDS);
+            closing.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             closing.countDown();
         }

@@ -66,7 +66,7 @@ final class NotifyProgram {
             } else if (exitCode != 0) {
                 failed("exit code " + exitCode);
             }
-            boolean unused = limit.cancel(false);
+            limit.cancel(false);
         } catch (IOException e) {
             failed(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {

@@ -40,7 +40,7 @@ final class RemoveCommand extends ChatCommand {
         }
         boolean isOwn = item.at("/author/self").asBoolean() && !isHereAlone;
         if (isOwn && !item.path("takenBack").asBoolean()) {
-            JsonNode unused = daemon.post(message + "/delete", DaemonClient.object());
+            daemon.post(message + "/delete", DaemonClient.object());
         }
         for (JsonNode file : item.path("files")) {
             String name = SafeText.line(file.path("name").asText());

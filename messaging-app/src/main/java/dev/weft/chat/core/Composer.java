@@ -152,7 +152,7 @@ public final class Composer {
             }
             if (TextParts.mayContinue(draft.texts.get(draft.texts.size() - 1))) {
                 // Skips a hybrid time, so that the next text is not taken for a part of this one.
-                long unused = context.nextTime(now);
+                context.nextTime(now);
             }
         }
         if (peer == null) {

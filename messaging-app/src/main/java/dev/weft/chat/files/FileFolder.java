@@ -84,7 +84,7 @@ public final class FileFolder {
 
     void forget(FileId file) throws IOException {
         remove(file);
-        Path unused = Files.createFile(mark(file));
+        Files.createFile(mark(file));
     }
 
     /** The path of a complete file. */
@@ -158,7 +158,7 @@ public final class FileFolder {
 
     private static void remove(Path... files) throws IOException {
         for (Path each : files) {
-            boolean unused = Files.deleteIfExists(each);
+            Files.deleteIfExists(each);
         }
     }
 
@@ -184,19 +184,19 @@ public final class FileFolder {
             remove(mark(file));
             return new Found(file, size, true);
         } finally {
-            boolean unused = Files.deleteIfExists(taken);
+            Files.deleteIfExists(taken);
         }
     }
 
     private static void writeAll(FileChannel channel, ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
-            int unused = channel.write(bytes);
+            channel.write(bytes);
         }
     }
 
     private void make() throws IOException {
         if (Files.notExists(folder)) {
-            Path unused = Files.createDirectories(
+            Files.createDirectories(
                     folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
     }

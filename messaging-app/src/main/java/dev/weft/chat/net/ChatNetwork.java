@@ -220,7 +220,7 @@ public final class ChatNetwork implements AutoCloseable {
                     channel.bind(new InetSocketAddress(own, 0));
                 }
             }
-            boolean unused = channel.connect(new InetSocketAddress(target, peer.port()));
+            channel.connect(new InetSocketAddress(target, peer.port()));
             add(channel, peer, true);
         } catch (IOException | UnresolvedAddressException | UnsupportedAddressTypeException e) {
             closeQuietly(channel);
@@ -290,7 +290,7 @@ public final class ChatNetwork implements AutoCloseable {
     }
 
     private void release(PeerConnection connection, boolean wasOpen) {
-        boolean unused = connections.remove(connection);
+        connections.remove(connection);
         CloseReason reason = connection.closed() == null ? CloseReason.ENDING : connection.closed();
         count(reason);
         try {

@@ -3,7 +3,7 @@ package dev.weft.chat.net;
 import java.util.Locale;
 
 /** Why a connection ended or was never established. Each reason has a counter. */
-public enum CloseReason {
+enum CloseReason {
     /** The peer closed the connection, or its machine reset it. */
     ENDED_BY_PEER("the other side closed it"),
     /** Nothing was received for too long. */

@@ -79,7 +79,7 @@ final class MeshListeners {
             channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
             channel.bind(new InetSocketAddress(address, port), BACKLOG);
             channel.configureBlocking(false);
-            SelectionKey unused = channel.register(selector, SelectionKey.OP_ACCEPT);
+            channel.register(selector, SelectionKey.OP_ACCEPT);
             bound.put(address, channel);
             problems.remove(address);
             LOG.atInfo()

@@ -70,7 +70,7 @@ final class PeerConnection {
         this.heardMillis = now;
         this.wroteMillis = now;
         this.connecting = dialled && !channel.isConnected();
-        boolean unused = queue.offer(handshake.hello());
+        queue.offer(handshake.hello());
         interest();
     }
 

@@ -109,7 +109,7 @@ public final class DaemonClient {
             throw refused(connection.getResponseCode(), connection.getErrorStream());
         }
         try (InputStream in = connection.getInputStream()) {
-            long unused = Files.copy(in, to);
+            Files.copy(in, to);
         }
     }
 

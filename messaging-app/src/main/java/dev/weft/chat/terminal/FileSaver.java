@@ -55,7 +55,7 @@ public final class FileSaver {
                 return file;
             }
             if (!isWanted) {
-                JsonNode unused = daemon.post("/v1/files/" + file.path("hash").asText(), DaemonClient.object());
+                daemon.post("/v1/files/" + file.path("hash").asText(), DaemonClient.object());
                 isWanted = true;
             } else if (state.equals("failed")) {
                 throw new DaemonException(409, file.path("problem").asText());

@@ -249,7 +249,7 @@ final class Session {
             commands.asFile(
                     typed,
                     link -> {
-                        boolean unused = screenState.editor.insert(link);
+                        screenState.editor.insert(link);
                         screenState.notice = "too long for a message: it will be sent as a file";
                     },
                     why -> screenState.notice = "too long, and could not be attached as a file: " + why);

@@ -154,7 +154,7 @@ public final class TerminalInterface {
             }
         } catch (IOError e) {
             // The terminal is gone: for example, the window was closed or the ssh connection broke.
-            var unused = tasks.offer(session::end);
+            tasks.offer(session::end);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -42,7 +42,7 @@ final class EventRoute {
         try {
             String lastEventId = context.header("Last-Event-ID");
             // Subscribe before sending the headers, so that no event is missed in between.
-            boolean unused = Answers.await(daemon.ask(chat -> {
+            Answers.await(daemon.ask(chat -> {
                 hub.join(queue, lastEventId, chat);
                 return true;
             }));
@@ -54,7 +54,7 @@ final class EventRoute {
             queue.end();
             queues.remove(queue);
             listeners.decrementAndGet();
-            var unused = daemon.ask(chat -> {
+            daemon.ask(chat -> {
                 hub.leave(queue);
                 return true;
             });

@@ -120,7 +120,7 @@ final class FileRoutes {
                     .contentType(picture.isEmpty() ? "application/octet-stream" : picture);
             context.res().setContentLengthLong(Files.size(path));
             if (!context.method().name().equals("HEAD")) {
-                long unused = in.transferTo(context.res().getOutputStream());
+                in.transferTo(context.res().getOutputStream());
             }
         }
     }

@@ -122,7 +122,7 @@ final class Routes {
         if (upTo == null) {
             throw new Problem(400, "give the position to mark as read: upTo");
         }
-        boolean unused = Answers.await(daemon.ask(chat -> {
+        Answers.await(daemon.ask(chat -> {
             scopes(chat, with).forEach(scope -> chat.core().markRead(scope, upTo, chat.now()));
             return true;
         }));

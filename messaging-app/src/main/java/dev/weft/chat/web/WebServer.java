@@ -57,7 +57,7 @@ public final class WebServer implements AutoCloseable {
             Endpoint reading = parsed.endpoint;
             if (reading.method.equals(HandlerType.GET)) {
                 Handler handler = reading.path.equals(EVENTS) ? context -> context.status(200) : reading.handler;
-                InternalRouter unused = router.addHttpEndpoint(new Endpoint(HandlerType.HEAD, reading.path, handler));
+                router.addHttpEndpoint(new Endpoint(HandlerType.HEAD, reading.path, handler));
             }
         }
     }
@@ -81,8 +81,7 @@ public final class WebServer implements AutoCloseable {
                     e);
         }
         daemon.listen(server.hub);
-        var unused = server.worker.scheduleWithFixedDelay(
-                server::settle, SETTLE_MILLIS, SETTLE_MILLIS, TimeUnit.MILLISECONDS);
+        server.worker.scheduleWithFixedDelay(server::settle, SETTLE_MILLIS, SETTLE_MILLIS, TimeUnit.MILLISECONDS);
         return server;
     }
 
@@ -119,7 +118,7 @@ public final class WebServer implements AutoCloseable {
 
     private void settle() {
         if (hub.isDirty()) {
-            var unused = daemon.ask(chat -> {
+            daemon.ask(chat -> {
                 hub.settle(chat);
                 return true;
             });

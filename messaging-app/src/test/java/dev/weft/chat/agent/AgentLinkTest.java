@@ -98,7 +98,7 @@ class AgentLinkTest {
                 "{\"entries\": [{\"entry\": \"x/8\", \"kind\": \"suspected\", \"text\": \"no answer\"},"
                         + "{\"entry\": \"x/9\", \"kind\": \"dead\", \"text\": \"found dead by two\"}]}");
         link.start();
-        AgentView unused = Heard.await(heard.views, any -> true);
+        Heard.await(heard.views, any -> true);
         agent.say(": still here\n\n");
         agent.say(FakeAgent.event(
                 "r-2",
@@ -113,7 +113,7 @@ class AgentLinkTest {
     @Test
     void anAgentThatEndsIsUnreachableAndNotEmpty() throws Exception {
         link.start();
-        AgentView unused = Heard.await(heard.views, any -> true);
+        Heard.await(heard.views, any -> true);
         agent.close();
         String cause = Heard.await(heard.causes, text -> text.contains("no agent listens"));
         assertThat(cause).contains("sock").contains("start it");
@@ -126,9 +126,9 @@ class AgentLinkTest {
     @Test
     void aStreamThatBreaksIsResumedWhereItEnded() throws Exception {
         link.start();
-        AgentView unused = Heard.await(heard.views, any -> true);
+        Heard.await(heard.views, any -> true);
         agent.say(FakeAgent.event("r-2", "member-updated", "{\"member\": " + member(BETA, "b2", "alive", "") + "}"));
-        AgentView unusedToo = Heard.await(heard.views, view -> beta(view).name().equals("b2"));
+        Heard.await(heard.views, view -> beta(view).name().equals("b2"));
         agent.firstEvents =
                 FakeAgent.event("r-3", "member-updated", "{\"member\": " + member(BETA, "b3", "alive", "") + "}");
         agent.hangUp();
@@ -156,12 +156,12 @@ class AgentLinkTest {
     void givesInToAnotherProgramThatAnnouncesToo() throws Exception {
         String other = "{\"name\": \"chat\", \"port\": 1, \"attributes\": {}}";
         link.start();
-        AgentView unused = Heard.await(heard.views, any -> true);
+        Heard.await(heard.views, any -> true);
         for (int i = 2; i < 12; i += 2) {
             for (String service : new String[] {other, CHAT_JSON}) {
                 agent.say(FakeAgent.event(
                         "r-" + i, "member-updated", "{\"member\": " + member(OWN, "alpha", "alive", service) + "}"));
-                AgentView unusedToo = Heard.await(heard.views, any -> true);
+                Heard.await(heard.views, any -> true);
             }
         }
         assertThat(agent.requests.stream().filter(request -> request.startsWith("PUT")))

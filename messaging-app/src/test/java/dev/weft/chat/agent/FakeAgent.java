@@ -72,7 +72,7 @@ public final class FakeAgent implements AutoCloseable {
                 write(listener, chunk(text));
             } catch (IOException e) {
                 // The listener has disconnected.
-                boolean unused = listeners.remove(listener);
+                listeners.remove(listener);
             }
         }
     }
@@ -175,7 +175,7 @@ public final class FakeAgent implements AutoCloseable {
     private static void write(SocketChannel channel, String text) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
         while (bytes.hasRemaining()) {
-            int unused = channel.write(bytes);
+            channel.write(bytes);
         }
     }
 
@@ -191,6 +191,6 @@ public final class FakeAgent implements AutoCloseable {
         for (SocketChannel channel : open) {
             channel.close();
         }
-        boolean unused = Files.deleteIfExists(socket);
+        Files.deleteIfExists(socket);
     }
 }

@@ -33,9 +33,9 @@ class CommandsTest extends CommandRunning {
 
     @Test
     void logHasAuthorSequenceAndVerifiedSignatureALine() throws Exception {
-        var unused = beta.send("hello");
+        beta.send("hello");
         alpha.awaitTexts("hello");
-        var unusedToo = alpha.send("hello yourself");
+        alpha.send("hello yourself");
         // Beside messages it has who joined.
         List<String> lines = done("log", "--json")
                 .output()
@@ -203,11 +203,11 @@ class CommandsTest extends CommandRunning {
     void followPrintsWhatCameWhileTheDaemonWasRestarted() throws Exception {
         Following following = new Following("follow");
         web.close();
-        var unused = beta.send("missed");
+        beta.send("missed");
         Await.until("it is here", () -> alpha.texts().contains("missed"));
         List<String> many =
                 IntStream.range(0, 700).mapToObj(number -> "burst " + number).toList();
-        var unusedToo = alpha.ask(chat -> chat.core().composer(chat.now()).say(Scope.GROUP, many));
+        alpha.ask(chat -> chat.core().composer(chat.now()).say(Scope.GROUP, many));
         assertThat(following.output.toString()).doesNotContain("missed");
         DaemonFile file = new DaemonFile(state());
         web = WebServer.start(alpha.daemon(), file.token(), DaemonFile.newRun(), "test", 0);
@@ -243,7 +243,7 @@ class CommandsTest extends CommandRunning {
         void awaitMore() {
             int before = output.toString().length();
             Await.until("it follows", () -> {
-                var unused = beta.send("message " + ++number);
+                beta.send("message " + ++number);
                 return output.toString().length() > before;
             });
         }

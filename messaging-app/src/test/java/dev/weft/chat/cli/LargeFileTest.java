@@ -89,7 +89,7 @@ class LargeFileTest {
     private static String output(Path state, String... arguments) {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        int unused = WeftChat.commandLine(InputStream.nullInputStream(), Map.of("WEFT_CHAT_STATE", state.toString()))
+        WeftChat.commandLine(InputStream.nullInputStream(), Map.of("WEFT_CHAT_STATE", state.toString()))
                 .setOut(writer)
                 .setErr(writer)
                 .execute(arguments);

@@ -76,8 +76,8 @@ class OperationCommandsTest extends CommandRunning {
         send("--reply-to", id, "oops");
         // As version 0.2 replies and reacts.
         String quote = "> alpha (" + MessageId.parse(id).shortText() + "): the root password is hunter2\n";
-        var unused = beta.send(quote + "really?");
-        unused = beta.send(quote + "👀");
+        beta.send(quote + "really?");
+        beta.send(quote + "👀");
         Await.until("they came", () -> hasReactions(id));
         send("--take-back", id);
         assertThat(everything() + item(id))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Persons as commands link their machines, see them and write to them. */
 class PersonCommandsTest extends CommandRunning {
     private static void link(TestDaemon here, TestDaemon there, String name) {
-        boolean unused = here.ask(chat -> link(chat, there, name));
+        here.ask(chat -> link(chat, there, name));
     }
 
     private static boolean link(ChatAccess chat, TestDaemon there, String name) throws ChatRefusedException {
@@ -33,7 +33,7 @@ class PersonCommandsTest extends CommandRunning {
                         """);
         link(beta, alpha, "");
         Await.until("both say so", () -> run("person").output().equals("ann (you): alpha, beta\n"));
-        var unused = beta.send("from the other one");
+        beta.send("from the other one");
         Await.until("it came", () -> run("log").output().contains("ann: from the other one"));
         assertThat(done("status").output()).as("nothing unread").doesNotContain("1 unread");
         JsonNode people = done("person", "--json").json().path("people");
@@ -52,7 +52,7 @@ class PersonCommandsTest extends CommandRunning {
         try (TestDaemon gamma = join("gamma")) {
             done("dm", "beta", "first");
             beta.awaitTexts("first");
-            var unused = gamma.tell(alpha.chatId(), "second");
+            gamma.tell(alpha.chatId(), "second");
             alpha.awaitTexts("first", "second");
             link(beta, gamma, "ann");
             link(gamma, beta, "");

@@ -43,7 +43,7 @@ class RunTest {
     @BeforeEach
     void begin() {
         mesh = new FakeMesh(folder);
-        FakeMesh.Machine unused = mesh.join("alpha");
+        mesh.join("alpha");
     }
 
     @AfterEach
@@ -107,7 +107,7 @@ class RunTest {
                         .isEqualTo("rw-------");
             }
             // As an open page has one: a connection that stays, and the stream of events.
-            JsonNode unused = awaitStatus(1);
+            awaitStatus(1);
             InputStream events = new DaemonClient(new DaemonFile(state()).read()).events("");
             process.destroy();
             assertThat(process.waitFor(END_SECONDS, TimeUnit.SECONDS)).isTrue();
@@ -123,25 +123,25 @@ class RunTest {
     @Test
     void aSecondOneIsRefusedAndAKilledOneIsFollowedByTheNext() throws Exception {
         Process first = run();
-        JsonNode unused = awaitStatus(1);
+        awaitStatus(1);
         Process second = run();
         assertThat(second.waitFor(END_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(second.exitValue()).isEqualTo(1);
         assertThat(Files.readString(folder.resolve("run.log")))
                 .contains("weft-chat: a weft-chat daemon runs on " + state() + " already", "--state")
                 .doesNotContain("\tat ");
-        unused = awaitStatus(1);
+        awaitStatus(1);
         first.destroyForcibly();
         assertThat(first.waitFor(END_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(status().path("output").asText()).contains("does not answer", "start it again");
-        Process unusedToo = run();
-        unused = awaitStatus(2);
+        run();
+        awaitStatus(2);
     }
 
     @Test
     void aDamagedStoreIsSaidAndLeft() throws Exception {
         Process first = run();
-        JsonNode unused = awaitStatus(1);
+        awaitStatus(1);
         first.destroy();
         assertThat(first.waitFor(END_SECONDS, TimeUnit.SECONDS)).isTrue();
         Files.writeString(state().resolve("chat.db"), "this was a store once".repeat(500));

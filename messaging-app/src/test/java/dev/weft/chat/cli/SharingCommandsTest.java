@@ -30,7 +30,7 @@ class SharingCommandsTest extends CommandRunning {
         assertThat(done("quiet", "off").output()).isEqualTo("notifications are on\n");
         assertThat(run("quiet", "soon").errors()).contains("30m, 2h or 1d");
         assertThat(run("mute", "zeta").errors()).contains("nobody is called 'zeta'");
-        var unused = beta.send("@alpha lunch?");
+        beta.send("@alpha lunch?");
         Await.until("it is counted", () -> run("status").output().contains("1 unread, 1 mentions you"));
     }
 
@@ -124,7 +124,7 @@ class SharingCommandsTest extends CommandRunning {
     @Test
     void everythingIsExportedForOtherPrograms() throws Exception {
         for (int number = 1; number <= 510; number++) {
-            var unused = alpha.send("message " + number + (number == 510 ? " <script>" : ""));
+            alpha.send("message " + number + (number == 510 ? " <script>" : ""));
         }
         List<String> lines = done("export").output().lines().toList();
         assertThat(lines).hasSizeGreaterThanOrEqualTo(511);

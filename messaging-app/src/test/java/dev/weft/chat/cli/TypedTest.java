@@ -35,7 +35,7 @@ class TypedTest {
                         new ByteArrayInputStream(new byte[0]), Map.of("WEFT_CHAT_STATE", folder.toString()))
                 .setOut(new PrintWriter(all, true))
                 .setErr(new PrintWriter(all, true));
-        int unused = command.execute(arguments);
+        command.execute(arguments);
         return all.toString();
     }
 
@@ -49,8 +49,8 @@ class TypedTest {
         assertThatThrownBy(() -> plain.stateFolder(null, "../office"))
                 .hasMessageContaining("not a valid instance name");
         // As the unit weft-chat@weft makes it.
-        Path unused = Files.createDirectories(chats.resolve("weft"));
-        unused = Files.createFile(chats.resolve("weft/identity.key"));
+        Files.createDirectories(chats.resolve("weft"));
+        Files.createFile(chats.resolve("weft/identity.key"));
         assertThat(plain.stateFolder(null, null)).isEqualTo(chats.resolve("weft"));
     }
 

@@ -151,7 +151,7 @@ class BadPeersTest {
             TestChat.turnUntil(() -> chat.network.nextWakeMillis() > START, START, chat);
             chat.turn(START);
             chat.turn(START);
-            byte[] unused = raw.read();
+            raw.read();
             raw.frame(raw.read());
             awaitClosure(CloseReason.FORGED);
         }
@@ -162,7 +162,7 @@ class BadPeersTest {
         try (RawPeer raw = new RawPeer(member, chat)) {
             chat.turn(START);
             awaitClosure(CloseReason.HANDSHAKE_TIMEOUT, START + PeerConnection.HANDSHAKE_MILLIS);
-            byte[] unused = raw.read();
+            raw.read();
             assertThat(raw.isEnded()).isTrue();
         }
     }

@@ -62,7 +62,7 @@ public final class MadPeer implements AutoCloseable {
         peer.frame(handshake.hello());
         try {
             peer.frame(handshake.receive(peer.read()));
-            byte[] unused = handshake.receive(peer.read());
+            handshake.receive(peer.read());
         } catch (ClosedException e) {
             throw new IOException("the handshake failed", e);
         }
@@ -97,7 +97,7 @@ public final class MadPeer implements AutoCloseable {
     public boolean isClosed() throws IOException {
         try {
             while (true) {
-                byte[] unused = read();
+                read();
             }
         } catch (EOFException | SocketException e) {
             return true;

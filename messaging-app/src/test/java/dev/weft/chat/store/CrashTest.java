@@ -101,7 +101,7 @@ class CrashTest {
                 answered = Long.parseLong(line);
                 if (answered == afterSteps) {
                     // Its output stays open this way, and what it still said is heard.
-                    boolean unused = writer.toHandle().destroyForcibly();
+                    writer.toHandle().destroyForcibly();
                 }
             }
         } finally {

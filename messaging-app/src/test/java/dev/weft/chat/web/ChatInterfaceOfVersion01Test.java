@@ -66,7 +66,7 @@ class ChatInterfaceOfVersion01Test {
 
     @Test
     void everyFieldIsThere() throws Exception {
-        var unused = beta.send("to all");
+        beta.send("to all");
         alpha.awaitTexts("to all");
         gamma.close();
         Await.until(
@@ -77,8 +77,7 @@ class ChatInterfaceOfVersion01Test {
         JsonNode direct = post("/v1/direct", DaemonClient.object().put("to", to).put("text", "to you"));
         Await.until("it is delivered", () -> explain(direct).toString().contains("\"receipt\""));
         Await.until("it is marked", () -> explain(group).toString().contains("\"stored-by\""));
-        var unusedToo =
-                post("/v1/direct", DaemonClient.object().put("to", "gamma").put("text", "later"));
+        post("/v1/direct", DaemonClient.object().put("to", "gamma").put("text", "later"));
         JsonNode conversation = get("/v1/conversation", Map.of("limit", "50", "with", ""));
         String order = conversation.at("/items/0/order").asText();
         assertThat(get("/v1/search", Map.of("q", "all")).path("items")).hasSize(2);

@@ -80,8 +80,8 @@ class FacesTest extends TwoDaemons {
 
     @Test
     void whatIsReadInOneFaceIsReadInTheOther() throws Exception {
-        var unused = beta.send("to all");
-        var unusedToo = beta.tell(alpha.chatId(), "to you");
+        beta.send("to all");
+        beta.tell(alpha.chatId(), "to you");
         alpha.awaitTexts("to all", "to you");
         awaitHeard("status", "\"unread\":2");
         String order = face.get("/v1/conversation", Map.of("limit", "1"))
@@ -120,7 +120,7 @@ class FacesTest extends TwoDaemons {
 
     @Test
     void whatNobodyReadsIsToldToEveryFace() {
-        var unused = beta.send("@alpha lunch?");
+        beta.send("@alpha lunch?");
         awaitHeard("notification", "\"title\":\"beta mentions you\",\"text\":\"@alpha lunch?\"");
         awaitHeard("status", "\"mentions\":1");
     }

@@ -78,7 +78,7 @@ public final class FakeDaemon implements AutoCloseable {
         config.routes.get("/v1/messages/{id}/explain", this::explain);
         config.routes.post("/v1/messages", context -> write(context, "message"));
         config.routes.post("/v1/messages/{id}/{operation}", context -> {
-            JsonNode unused = body(context);
+            body(context);
             if (!refusal.isEmpty()) {
                 throw new HttpResponseException(409, refusal);
             }
@@ -189,7 +189,7 @@ public final class FakeDaemon implements AutoCloseable {
 
     private void write(Context context, String kind) throws JsonProcessingException, InterruptedException {
         ObjectNode item = taken(context, kind);
-        boolean unused = held.await(HOLD_SECONDS, TimeUnit.SECONDS);
+        held.await(HOLD_SECONDS, TimeUnit.SECONDS);
         answer(context.status(201), item);
     }
 

@@ -43,7 +43,7 @@ final class FakeFiles {
         pen.fillRect(0, 0, 640, 400);
         pen.dispose();
         try (ByteArrayOutputStream out = new ByteArrayOutputStream()) {
-            boolean unused = ImageIO.write(image, "png", out);
+            ImageIO.write(image, "png", out);
             return out.toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -189,7 +189,7 @@ final class ChatConnections {
     private void resetOther(SimulatedConnection.End end) {
         SimulatedConnection.End other = end.other();
         if (end.machine.hasPower && other.isOpen) {
-            boolean unused = leg(end.machine, other.machine, () -> close(other, "reset"));
+            leg(end.machine, other.machine, () -> close(other, "reset"));
         }
     }
 

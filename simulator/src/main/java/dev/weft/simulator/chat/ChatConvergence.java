@@ -155,10 +155,10 @@ final class ChatConvergence {
 
     private void write(ChatMachine machine) {
         try {
-            ConversationItem unused = machine.core().sendGroup("last words of " + machine, world.clock(machine));
+            machine.core().sendGroup("last words of " + machine, world.clock(machine));
             for (ChatMachine other : good) {
                 if (!other.equals(machine)) {
-                    unused = machine.core()
+                    machine.core()
                             .sendDirect(
                                     other.chatId(), "farewell to " + other + " by " + machine, world.clock(machine));
                 }

@@ -36,7 +36,7 @@ public final class ChatSeedRunner {
     /** Returns the failure message of any failing seed, or null if all pass. */
     public static @Nullable String anyFinding(long firstSeed, int seeds) {
         return ManySeeds.anyFinding(firstSeed, seeds, seed -> {
-            ChatReport unused = ChatSimulation.run(seed, new StandInCrypto());
+            ChatSimulation.run(seed, new StandInCrypto());
         });
     }
 }

@@ -44,10 +44,10 @@ final class ChatTalk {
         try {
             Moment now = world.clock(machine);
             if (isDirect) {
-                ConversationItem.Direct unused = machine.core().sendDirect(to.chatId(), "direct " + written++, now);
+                machine.core().sendDirect(to.chatId(), "direct " + written++, now);
                 world.report.directs++;
             } else {
-                ConversationItem.Group unused = machine.core().sendGroup("group " + written++, now);
+                machine.core().sendGroup("group " + written++, now);
                 world.report.groups++;
             }
             if (random.nextInt(20) == 0) {

@@ -104,7 +104,7 @@ public final class ManySeeds<R> {
                 }
             }
         } finally {
-            List<Runnable> unused = workers.shutdownNow();
+            workers.shutdownNow();
         }
         if (!failures.isEmpty()) {
             throw new AssertionError(String.join("\n", failures));

@@ -3,7 +3,6 @@ package dev.weft.simulator.mesh;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance.Loss;
 import dev.weft.controlplane.Role;
-import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.HashSet;
 import java.util.List;
@@ -89,8 +88,7 @@ final class OwnerFaults {
         world.condemned.add(stolen.id);
         machines.command(heir, core -> {
             try {
-                View unused =
-                        core.recover(world.phrase, List.of(new Loss(stolen.id, cut, null)), false, world.clock(heir));
+                core.recover(world.phrase, List.of(new Loss(stolen.id, cut, null)), false, world.clock(heir));
                 world.rights.recovered(stolen.id, cut);
                 world.report.count(Detail.RECOVERY);
                 world.note("the phrase revokes node" + stolen.index + " after " + cut);

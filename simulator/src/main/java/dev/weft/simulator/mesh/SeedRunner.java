@@ -39,7 +39,7 @@ public final class SeedRunner {
     /** Returns the failure message of any failing seed, or null if all pass. */
     public static @Nullable String anyFinding(long firstSeed, int seeds) {
         return ManySeeds.anyFinding(firstSeed, seeds, seed -> {
-            SimulationReport unused = Simulation.run(seed, new StandInCrypto());
+            Simulation.run(seed, new StandInCrypto());
         });
     }
 }

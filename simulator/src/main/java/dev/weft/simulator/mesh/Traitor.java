@@ -15,7 +15,6 @@ import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
-import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.EventCodec;
@@ -125,7 +124,7 @@ final class Traitor {
             case SLANDER -> slander(victim);
             case EQUIVOCATION -> equivocate(victim);
             case WITHHOLDING -> {
-                Entry unused = write(imposture(victim));
+                write(imposture(victim));
                 tellSome(write(imposture(victim)));
             }
             case IMPOSTURE -> tellSome(write(imposture(victim)));
@@ -291,7 +290,7 @@ final class Traitor {
     private Entry sign(Entry after, long time, int kind, byte[] body) {
         Entry entry = Entry.sign(
                 world.crypto, node.keys().signing(), publicKey, after.sequence() + 1, after.hash(), time, kind, body);
-        Verdict unused = ledger.offer(entry);
+        ledger.offer(entry);
         return entry;
     }
 
@@ -329,7 +328,7 @@ final class Traitor {
         try {
             Packet packet = PacketCodec.decode(opened.plaintext());
             for (byte[] wire : packet.entries()) {
-                Verdict unused = ledger.offer(Entry.decode(wire, LedgerLimits.MAX_ENTRY_BYTES));
+                ledger.offer(Entry.decode(wire, LedgerLimits.MAX_ENTRY_BYTES));
             }
             answer(opened.sender(), packet.message());
         } catch (MalformedException | IllegalArgumentException e) {

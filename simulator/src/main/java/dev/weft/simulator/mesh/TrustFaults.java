@@ -61,7 +61,7 @@ final class TrustFaults {
         String name = token.invite().name();
         boolean isNew = world.withdrawn.add(token.invite().inviteKey());
         if (isDone(node, core -> {
-            int unused = core.withdrawInvite(name, world.clock(node));
+            core.withdrawInvite(name, world.clock(node));
         })) {
             happened(Fault.WITHDRAWAL, node.index + " withdraws " + name);
             joins.tryWith(token);

@@ -29,7 +29,7 @@ class AdditionsTest {
 
     @Test
     void itStandsAtTheMessageAndCallsNobody() {
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.say(alpha, "lunch?");
         circle.say(beta, answer(lunch(beta), "👍"));
         circle.say(beta, answer(lunch(beta), "❤"));
@@ -47,7 +47,7 @@ class AdditionsTest {
 
     @Test
     void theSameAgainTakesItBack() {
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.say(alpha, "lunch?");
         circle.say(beta, answer(lunch(beta), "👍"));
         circle.say(alpha, answer(lunch(alpha), "👍"));
@@ -57,7 +57,7 @@ class AdditionsTest {
 
     @Test
     void othersCannotCrowdOutTheAuthorsDeletion() {
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.say(alpha, "lunch?");
         for (int i = 0; i < 500; i++) {
             circle.say(beta, answer(lunch(beta), "👍"));
@@ -80,7 +80,7 @@ class AdditionsTest {
 
     @Test
     void onlyItsAuthorSaysAMessageAnew() {
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.say(alpha, "luch?");
         circle.say(beta, answer(lunch(beta), QuotingChat.EDIT + "never"));
         assertThat(beta.core.additions().changesOf(lunch(beta))).isEmpty();

@@ -19,7 +19,7 @@ class AttentionTest {
 
     @BeforeEach
     void join() {
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.pass(1_000);
     }
 
@@ -66,11 +66,11 @@ class AttentionTest {
     void whoReadsIsNotCalledAndNeitherIsTheAuthor() {
         circle.say(alpha, "my own");
         circle.say(beta, "hello");
-        var unused = circle.tell(beta, alpha, "psst");
+        circle.tell(beta, alpha, "psst");
         read(Scope.ALL);
         circle.pass(10_000);
         assertThat(told()).isEmpty();
-        var unusedToo = circle.tell(beta, alpha, "psst again");
+        circle.tell(beta, alpha, "psst again");
         circle.say(beta, "read by somebody");
         read(Scope.GROUP);
         circle.pass(10_000);

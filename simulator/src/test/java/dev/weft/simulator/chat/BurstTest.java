@@ -42,14 +42,14 @@ class BurstTest {
         for (int i = 0; i < 100; i++) {
             circle.say(alpha, "one of many");
         }
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         assertThat(beta.texts()).hasSize(100);
         assertThat(beta.counted(CHECKED)).isEqualTo(2);
     }
 
     @Test
     void manyMessagesWaitForTheDiskTogether() {
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.pass(1_000);
         int before = beta.syncs;
         for (int i = 0; i < 100; i++) {
@@ -82,7 +82,7 @@ class BurstTest {
         assertThat(alpha.texts()).containsExactly("text 1", "text 2");
         hear(gamma, toGamma, second);
         assertThat(gamma.texts()).containsExactly("text 2");
-        long unused = circle.join(alpha, gamma);
+        circle.join(alpha, gamma);
         assertThat(gamma.texts()).containsExactly("text 1", "text 2");
     }
 

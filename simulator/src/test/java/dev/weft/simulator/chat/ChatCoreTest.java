@@ -38,11 +38,11 @@ class ChatCoreTest {
 
     @Test
     void whoWasAwayGetsFromOthersWhatItMissed() {
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.say(alpha, "one");
         circle.say(beta, "two");
         circle.part(alpha, beta);
-        unused = circle.join(beta, gamma);
+        circle.join(beta, gamma);
         assertThat(gamma.texts()).containsExactly("one", "two");
         assertThat(gamma.core.view().gaps()).isEmpty();
         assertThat(alpha.store.heldElsewhere(1))
@@ -53,8 +53,8 @@ class ChatCoreTest {
     @Test
     void whatComesTogetherIsOneStep() throws Exception {
         long connection = circle.join(alpha, beta);
-        ConversationItem unused = alpha.core.sendGroup("one", circle.time());
-        unused = alpha.core.sendGroup("two", circle.time());
+        alpha.core.sendGroup("one", circle.time());
+        alpha.core.sendGroup("two", circle.time());
         ConversationItem.Direct direct = alpha.core.sendDirect(beta.id(), "psst", circle.time());
         ChatStep written = alpha.core.takeStep();
         alpha.store.write(written.writes());
@@ -84,7 +84,7 @@ class ChatCoreTest {
 
     @Test
     void anAuthorHearsAtOnceOfOneMessageAndOfManyTogether() {
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.pass(1_000);
         long before = haves(beta);
         for (int i = 1; i <= 10; i++) {
@@ -109,7 +109,7 @@ class ChatCoreTest {
         circle.say(alpha, "one");
         circle.say(alpha, "two");
         beta.isMuted = true;
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         beta.isMuted = false;
         circle.say(alpha, "three");
         assertThat(beta.texts()).containsExactly("three");
@@ -125,7 +125,7 @@ class ChatCoreTest {
                 .satisfies(gap -> assertThat(gap)
                         .extracting(Gap::first, Gap::last, Gap::state, Gap::reason)
                         .containsExactly(1L, 2L, Gap.State.UNAVAILABLE, "offline: alpha, gamma"));
-        unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         assertThat(beta.texts()).containsExactly("one", "two", "three");
         assertThat(beta.core.view().gaps()).isEmpty();
     }
@@ -137,8 +137,8 @@ class ChatCoreTest {
         circle.rosters();
         circle.pass(5_000);
         List.of("one", "two", "three", "four", "five").forEach(text -> circle.say(alpha, text));
-        long unused = circle.join(alpha, beta);
-        unused = circle.join(gamma, beta);
+        circle.join(alpha, beta);
+        circle.join(gamma, beta);
         assertThat(beta.texts()).containsExactly("four", "five");
         assertThat(beta.core.view().gaps())
                 .singleElement()
@@ -149,7 +149,7 @@ class ChatCoreTest {
 
     @Test
     void whatSomebodyAwayMayKeepHasNotExpired() {
-        long unused = circle.join(alpha, gamma);
+        circle.join(alpha, gamma);
         List.of("one", "two", "three", "four", "five").forEach(text -> circle.say(alpha, text));
         circle.part(alpha, gamma);
         alpha.config = alpha.config.withRetention(2, Long.MAX_VALUE / 2);
@@ -157,7 +157,7 @@ class ChatCoreTest {
         circle.rosters();
         circle.pass(5_000);
         circle.say(alpha, "six");
-        unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.pass(70_000);
         assertThat(beta.texts()).containsExactly("five", "six");
         assertThat(beta.core.view().gaps())
@@ -166,7 +166,7 @@ class ChatCoreTest {
                         .extracting(Gap::first, Gap::last, Gap::state, Gap::reason)
                         .containsExactly(
                                 1L, 4L, Gap.State.UNAVAILABLE, "their author no longer keeps them; offline: gamma"));
-        unused = circle.join(beta, gamma);
+        circle.join(beta, gamma);
         assertThat(beta.texts()).containsExactly("one", "two", "three", "four", "five", "six");
         assertThat(beta.core.view().gaps()).isEmpty();
     }
@@ -176,14 +176,14 @@ class ChatCoreTest {
         ConversationItem.Direct item = circle.tell(alpha, beta, "psst");
         assertThat(alpha.state(item)).isEqualTo(DirectState.QUEUED);
         beta.isMuted = true;
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         assertThat(alpha.state(item)).isEqualTo(DirectState.SENT);
         circle.part(alpha, beta);
         assertThat(alpha.state(item)).isEqualTo(DirectState.UNKNOWN);
         beta.isMuted = false;
         beta.restart();
         circle.rosters();
-        unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         assertThat(alpha.state(item)).isEqualTo(DirectState.DELIVERED);
         assertThat(beta.store.all(Scope.with(alpha.id()))).hasSize(1);
         assertThat(beta.counted("directs.repeated")).isEqualTo(1);
@@ -200,7 +200,7 @@ class ChatCoreTest {
     @Test
     void aLateReceiptTurnsExpiredIntoDelivered() {
         beta.isMuted = true;
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         ConversationItem.Direct item = circle.tell(alpha, beta, "psst");
         circle.part(alpha, beta);
         circle.pass(5_000);
@@ -208,14 +208,14 @@ class ChatCoreTest {
         circle.pass(10_000);
         assertThat(alpha.state(item)).isEqualTo(DirectState.EXPIRED);
         beta.isMuted = false;
-        unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         assertThat(alpha.state(item)).isEqualTo(DirectState.DELIVERED);
     }
 
     @Test
     void aReceiptOfSomebodyElseIsForged() throws Exception {
         beta.isMuted = true;
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         long other = circle.join(alpha, gamma);
         ConversationItem.Direct item = circle.tell(alpha, beta, "psst");
         DirectMessage message = DirectMessage.decode(item.message().wire());
@@ -263,18 +263,18 @@ class ChatCoreTest {
             beta.restart();
         }
         circle.rosters();
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.pass(3_000);
         circle.say(beta, "before");
         circle.part(alpha, beta);
         beta.store = backup;
         beta.restart();
         circle.rosters();
-        unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         assertThat(alpha.counted("connections.old-incarnation")).isEqualTo(1);
         assertThat(alpha.closings).extracting(ChatStep.Closing::reason).containsExactly("old-incarnation");
         circle.part(alpha, beta);
-        unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.pass(3_000);
         circle.say(beta, "after");
         assertThat(alpha.texts()).containsExactly("before", "after");

@@ -200,7 +200,7 @@ final class Circle {
 
     void say(Chat chat, String text) {
         try {
-            ConversationItem unused = chat.core.sendGroup(text, time());
+            chat.core.sendGroup(text, time());
         } catch (ChatRefusedException e) {
             throw new AssertionError(e);
         }

@@ -56,7 +56,7 @@ class FileSimulatorTest {
 
     private void join(Circle.Chat one, Circle.Chat two) {
         if (!one.equals(two) && !one.others.containsValue(two)) {
-            long unused = circle.join(one, two, !one.name.equals("former") && !two.name.equals("former"));
+            circle.join(one, two, !one.name.equals("former") && !two.name.equals("former"));
         }
     }
 
@@ -84,7 +84,7 @@ class FileSimulatorTest {
             case 3 -> {
                 Circle.Chat from = chats.get(random.nextInt(3));
                 if (sent.size() < 6 && from.core.view().isReady()) {
-                    FileLink unused = offer(from, random.nextInt(MAX_BYTES));
+                    offer(from, random.nextInt(MAX_BYTES));
                 }
             }
             default -> join(any(), any());
@@ -232,7 +232,7 @@ class FileSimulatorTest {
         disk(alpha).whole.put(file, secret);
         alpha.core.files().added(file, 3, circle.time());
         String link = new FileLink("key", file.hex(), 3).toString();
-        ConversationItem.Direct unused = circle.tell(alpha, beta, link);
+        circle.tell(alpha, beta, link);
         circle.say(gamma, "I guessed " + link);
         circle.pass(10_000);
         assertThat(disk(beta).whole).containsKey(file);

@@ -67,7 +67,7 @@ class MembershipTest {
                 "",
                 member(beta, MemberStatus.ALIVE).chat());
         tell(member(beta, MemberStatus.LEFT), again);
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         assertThat(alpha.state(circle.tell(alpha, beta, "welcome back"))).isEqualTo(DirectState.DELIVERED);
         assertThat(alpha.counted("peers.key-of-another")).isZero();
         // While the first one is there, a second one with its chat is a copy, and is not believed.
@@ -88,7 +88,7 @@ class MembershipTest {
 
         // It was only away after all.
         tell(member(beta, MemberStatus.ALIVE), other("beta", MemberStatus.ALIVE));
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         StoredDirect delivered = alpha.store.direct(id).orElseThrow();
         assertThat(delivered.state()).isEqualTo(DirectState.DELIVERED);
         assertThat(delivered.reason()).isEmpty();

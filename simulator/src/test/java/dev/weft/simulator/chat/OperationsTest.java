@@ -26,9 +26,9 @@ class OperationsTest {
 
     @BeforeEach
     void makeRoom() throws ChatRefusedException {
-        long unused = circle.join(alpha, beta);
-        unused = circle.join(alpha, gamma);
-        unused = circle.join(beta, gamma);
+        circle.join(alpha, beta);
+        circle.join(alpha, gamma);
+        circle.join(beta, gamma);
         room = done(alpha.core.rooms().make("vault", List.of(beta.id()), circle.time()))
                 .id();
     }
@@ -66,8 +66,8 @@ class OperationsTest {
         done(composer().edit(old, "vault password is swordfish2"));
         done(composer().edit(old, "vault password is swordfish3"));
         alpha.restart();
-        long unused = circle.join(alpha, beta);
-        unused = circle.join(alpha, gamma);
+        circle.join(alpha, beta);
+        circle.join(alpha, gamma);
         say("bye");
         circle.pass(140_000);
         assertThat(gamma.store.all(Scope.with(room)))

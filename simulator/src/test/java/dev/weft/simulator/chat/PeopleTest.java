@@ -91,7 +91,7 @@ class PeopleTest {
         link(laptop, desktop, "ann");
         link(desktop, laptop, "ann");
         everybodySees();
-        long unused = circle.join(laptop, mallory);
+        circle.join(laptop, mallory);
         everybodySees(person("ann", laptop, desktop));
         for (Circle.Chat chat : circle.chats.values()) {
             chat.restart();

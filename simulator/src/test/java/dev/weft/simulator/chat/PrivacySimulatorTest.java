@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.chat.conversation.ChatRefusedException;
 import dev.weft.chat.conversation.ConversationItem.Message;
-import dev.weft.chat.conversation.Room;
 import dev.weft.chat.conversation.Scope;
 import dev.weft.chat.core.Composer;
 import dev.weft.chat.text.Content;
@@ -156,10 +155,10 @@ class PrivacySimulatorTest {
                 join(chat, other);
             }
             case 5, 6 -> {
-                Room unused = chat.core.rooms().add(room, List.of(other.id()), circle.time());
+                chat.core.rooms().add(room, List.of(other.id()), circle.time());
             }
             case 7 -> {
-                Room unused = chat.core.rooms().remove(room, other.id(), circle.time());
+                chat.core.rooms().remove(room, other.id(), circle.time());
             }
             case 8 -> say(chat, other.id());
             case 9, 10, 11 -> say(chat, room);
@@ -216,7 +215,7 @@ class PrivacySimulatorTest {
 
     private void join(Circle.Chat one, Circle.Chat other) {
         if (!one.equals(other) && !one.others.containsValue(other)) {
-            long unused = circle.join(one, other);
+            circle.join(one, other);
         }
     }
 }

@@ -58,7 +58,7 @@ class RoomSimulatorTest {
 
     private void join(Circle.Chat one, Circle.Chat other) {
         if (!one.equals(other) && !one.others.containsValue(other)) {
-            long unused = circle.join(one, other);
+            circle.join(one, other);
         }
     }
 
@@ -72,10 +72,10 @@ class RoomSimulatorTest {
                 case 0, 1 -> join(chat, any());
                 case 2 -> circle.part(chat, any());
                 case 3 -> {
-                    Room unused = chat.core.rooms().make("room " + step, List.of(any().id()), circle.time());
+                    chat.core.rooms().make("room " + step, List.of(any().id()), circle.time());
                 }
                 case 4 -> {
-                    Room unused = chat.core.rooms().add(room, List.of(any().id()), circle.time());
+                    chat.core.rooms().add(room, List.of(any().id()), circle.time());
                 }
                 case 5 -> {
                     Room unused = switch (random.nextInt(6)) {
@@ -87,7 +87,7 @@ class RoomSimulatorTest {
                 case 6 -> restart(chat);
                 case 7 -> say(chat.core.people(), any(), step);
                 default -> {
-                    ConversationItem unused = chat.core.sendDirect(room, "text " + step, circle.time());
+                    chat.core.sendDirect(room, "text " + step, circle.time());
                 }
             }
         } catch (ChatRefusedException e) {

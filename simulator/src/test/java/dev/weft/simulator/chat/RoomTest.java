@@ -51,7 +51,7 @@ class RoomTest {
     }
 
     private void add(Circle.Chat by, Circle.Chat... added) throws ChatRefusedException {
-        Room unused = by.core.rooms().add(room, ids(added), circle.time());
+        by.core.rooms().add(room, ids(added), circle.time());
         circle.carryOut(by);
         circle.settle();
     }
@@ -106,7 +106,7 @@ class RoomTest {
     @Test
     void whoMakesRoomsWithoutEndLeavesOthersRoomForTheirs() throws ChatRefusedException {
         for (int number = 1; number < ChatLimits.MAX_ROOMS_OF_ONE_MAKER; number++) {
-            Room unused = alpha.core.rooms().make("room " + number, List.of(delta.id()), circle.time());
+            alpha.core.rooms().make("room " + number, List.of(delta.id()), circle.time());
         }
         circle.carryOut(alpha);
         circle.settle();
@@ -114,7 +114,7 @@ class RoomTest {
         assertThatThrownBy(() -> alpha.core.rooms().make("one more", List.of(), circle.time()))
                 .isInstanceOf(ChatRefusedException.class)
                 .hasMessageContaining("made 50 rooms already");
-        Room unused = delta.core.rooms().make("of delta", List.of(alpha.id()), circle.time());
+        delta.core.rooms().make("of delta", List.of(alpha.id()), circle.time());
     }
 
     @Test
@@ -143,7 +143,7 @@ class RoomTest {
         assertThat(seenBy(alpha).isMember(delta.id())).isFalse();
         circle.pass(1_000);
         // The only one that alpha meets again is the new one, of whom it knows nothing.
-        long unused = circle.join(alpha, delta);
+        circle.join(alpha, delta);
         circle.pass(10_000);
         assertThat(seenBy(alpha)).isEqualTo(seenBy(delta));
         assertThat(texts(alpha)).containsExactlyInAnyOrder("from one side", "from the other side");
@@ -161,13 +161,13 @@ class RoomTest {
         ConversationItem.Direct said = say(alpha, "while gamma was away");
         assertThat(storedBy(alpha, said)).containsExactly("beta");
         List.of(beta, delta).forEach(other -> circle.part(alpha, other));
-        long unused = circle.join(gamma, delta);
+        circle.join(gamma, delta);
         circle.pass(5_000);
         assertThat(texts(gamma)).as("delta has nothing to give").isEmpty();
-        unused = circle.join(gamma, beta);
+        circle.join(gamma, beta);
         circle.pass(5_000);
         assertThat(texts(gamma)).containsExactly("while gamma was away");
-        unused = circle.join(gamma, alpha);
+        circle.join(gamma, alpha);
         assertThat(storedBy(alpha, said)).containsExactly("beta", "gamma");
     }
 
@@ -226,7 +226,7 @@ class RoomTest {
 
     @Test
     void whoLeavesGetsNothingMoreAndTheRoomSaysSo() throws ChatRefusedException {
-        Room unused = gamma.core.rooms().leave(room, circle.time());
+        gamma.core.rooms().leave(room, circle.time());
         circle.carryOut(gamma);
         circle.settle();
         say(alpha, "gamma is gone");
@@ -245,7 +245,7 @@ class RoomTest {
     @Test
     void whoIsRemovedKeepsWhatWasAndGetsNothingMore() throws ChatRefusedException {
         say(alpha, "before");
-        Room unused = alpha.core.rooms().remove(room, gamma.id(), circle.time());
+        alpha.core.rooms().remove(room, gamma.id(), circle.time());
         circle.carryOut(alpha);
         circle.settle();
         say(beta, "after");
@@ -297,7 +297,7 @@ class RoomTest {
         assertThatThrownBy(() -> alpha.core.rooms().remove(room, beta.id(), circle.time()))
                 .isInstanceOf(ChatRefusedException.class)
                 .hasMessageContaining("the chat of gamma is too old to know");
-        Room unused = alpha.core.rooms().remove(room, gamma.id(), circle.time());
+        alpha.core.rooms().remove(room, gamma.id(), circle.time());
         circle.carryOut(alpha);
         circle.settle();
         assertThatThrownBy(() -> add(alpha, gamma)).hasMessageContaining("gamma cannot be in this room");

@@ -26,7 +26,7 @@ class StoreOraclesTest {
     private final Circle.Chat beta = circle.get("beta");
 
     StoreOraclesTest() {
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.say(alpha, "one");
         circle.say(alpha, "two");
         circle.say(beta, "an answer");

@@ -34,7 +34,7 @@ class TimesTest {
                         new Frame.Live(
                                 Circle.entry(beta, 2, ChatLimits.MAX_TIME + 1).wire())));
         assertThat(alpha.counted("entries.malformed")).isEqualTo(1);
-        long unused = circle.join(alpha, gamma);
+        circle.join(alpha, gamma);
         circle.say(alpha, "still here");
         assertThat(gamma.texts()).contains("still here");
     }
@@ -56,12 +56,12 @@ class TimesTest {
         alpha.store.write(List.of(new StoreWrite.FeedDropped(gamma.id(), 2)));
         alpha.restart();
         circle.rosters();
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.pass(3_000);
         circle.say(beta, "answer");
         beta.restart();
         circle.rosters();
-        unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.pass(3_000);
         circle.say(beta, "another answer");
         assertThat(beta.texts())
@@ -95,7 +95,7 @@ class TimesTest {
 
     @Test
     void aClockADayAheadKeepsTheOrderAndIsMarked() {
-        long unused = circle.join(alpha, beta);
+        circle.join(alpha, beta);
         circle.now += 86_400_000;
         ConversationItem item = say(alpha, "from tomorrow");
         circle.now -= 86_400_000;

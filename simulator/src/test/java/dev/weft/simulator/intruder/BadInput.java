@@ -25,7 +25,6 @@ import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.nodeplane.core.Phase;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.DropReason;
-import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Message;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
 import dev.weft.controlplane.time.Moment;
@@ -81,7 +80,7 @@ abstract class BadInput {
         anna.author.join(token.invite(), token.key());
         core.receive(anna.introduce(self, controlKey), anna.address, now());
         core.receive(seal(new Gossip(0), anna.author.announce("anna")), anna.address, now());
-        Step unused = core.takeStep();
+        core.takeStep();
         assertThat(core.ledgerView().member(anna.author.id).orElseThrow().name())
                 .isEqualTo("anna");
         assertThat(core.ledgerView().count(MemberStatus.ALIVE)).isEqualTo(2);
@@ -104,7 +103,7 @@ abstract class BadInput {
     void assertTaken(byte[] datagram) {
         Map<String, Long> before = drops();
         core.receive(datagram, anna.address, now());
-        Step unused = core.takeStep();
+        core.takeStep();
         assertThat(drops()).isEqualTo(before);
     }
 
@@ -118,7 +117,7 @@ abstract class BadInput {
 
     InviteToken invite(int uses) throws MalformedException {
         String text = core.invite(new InviteRequest(Duration.ofHours(1), uses, false), now());
-        Step unused = core.takeStep();
+        core.takeStep();
         return InviteToken.parse(text, crypto);
     }
 

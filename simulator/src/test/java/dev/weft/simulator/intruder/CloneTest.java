@@ -13,7 +13,6 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.nodeplane.replication.CloneWarning;
 import dev.weft.controlplane.nodeplane.replication.OwnFeed;
 import dev.weft.controlplane.nodeplane.replication.RepeatSchedule;
-import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.step.ThrottledLog;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
 import dev.weft.simulator.mesh.SimulatedNode;
@@ -53,7 +52,7 @@ class CloneTest extends BadInput {
 
     private void hear(Entry... entries) {
         core.receive(seal(new Gossip(0), entries), anna.address, now());
-        Step unused = core.takeStep();
+        core.takeStep();
     }
 
     private MemberStatus own() {
@@ -64,7 +63,7 @@ class CloneTest extends BadInput {
         while (millis < end) {
             millis = Math.min(end, Math.max(millis + 1, core.nextWakeMillis()));
             core.wake(now());
-            Step unused = core.takeStep();
+            core.takeStep();
         }
     }
 

@@ -51,7 +51,7 @@ class ExpulsionProofTest extends BadInput {
     }
 
     private void assertIsToldThatItIsOut(Puppet last) throws MalformedException {
-        Step unused = core.takeStep();
+        core.takeStep();
         Ledger ignorant = new Ledger(network, crypto, last.author.id);
         Entry admission = last.author.feed.get(0);
         ignorant.offer(admission);
@@ -112,7 +112,7 @@ class ExpulsionProofTest extends BadInput {
             invite = next.author.invite(network, key, true, token.invite().expiresAtMillis(), 1);
             chain.add(next);
         }
-        Step unused = core.takeStep();
+        core.takeStep();
         return chain;
     }
 }

@@ -32,7 +32,7 @@ class ForkedInviterTest extends BadInput {
             anna.author.feed.remove(one);
             core.receive(seal(new Gossip(0), anna.author.announce("bad")), anna.address, now());
         }
-        Step unused = core.takeStep();
+        core.takeStep();
         assertThat(core.ledger().feeds().isFullOfForks(anna.author.id)).isTrue();
         assertThat(core.ledger().overruledBy(anna.author.id)).isPresent();
     }
@@ -60,7 +60,7 @@ class ForkedInviterTest extends BadInput {
             for (byte[] wire : packet.entries()) {
                 Entry entry = decoded(wire);
                 told.add(entry);
-                Verdict unused = ignorant.offer(entry);
+                ignorant.offer(entry);
             }
         }
         assertThat(told).containsAll(core.ledger().contradictions(anna.author.id));

@@ -8,7 +8,6 @@ import dev.weft.controlplane.identity.StandInCrypto;
 import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
-import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
 import java.util.List;
 import java.util.function.Supplier;
@@ -37,7 +36,7 @@ class HoarderTest extends BadInput {
             Entry entry = i % withoutCheckpoint == 0 ? anna.author.write(new Checkpoint(List.of())) : next.get();
             core.receive(seal(new Gossip(0), entry), anna.address, now());
             millis++;
-            Step unused = core.takeStep();
+            core.takeStep();
         }
     }
 

@@ -39,7 +39,7 @@ class ManyDeadTest extends BadInput {
             assertThat(ledger.offer(guest.head())).matches(verdict -> verdict.isTaken());
             OwnFeed own = new OwnFeed(crypto, keys, ledger);
             Entry suspicion = own.write(new Suspected(life, Evidence.SILENT), now().wallMillis());
-            Entry unused = own.write(new Dead(life, List.of(suspicion.ref())), now().wallMillis());
+            own.write(new Dead(life, List.of(suspicion.ref())), now().wallMillis());
             if (i % 100 == 0) {
                 millis += CoreConfig.DEFAULT.retention().periodMillis();
                 core.wake(now());

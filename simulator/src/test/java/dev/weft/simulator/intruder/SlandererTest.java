@@ -11,7 +11,6 @@ import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.nodeplane.core.Phase;
-import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,7 +38,7 @@ class SlandererTest extends BadInput {
             if (core.nextWakeMillis() <= millis) {
                 core.wake(now());
             }
-            Step unused = core.takeStep();
+            core.takeStep();
         }
         assertThat(core.phase()).isEqualTo(Phase.RUNNING);
         millis += 1_000;

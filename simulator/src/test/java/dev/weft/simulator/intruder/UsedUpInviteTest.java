@@ -41,7 +41,7 @@ class UsedUpInviteTest extends BadInput {
         Puppet second = guest(token, 100_000);
         core.receive(mallory.seal(self, controlKey, new Gossip(0), second.author.head()), mallory.address, now());
         assertThat(core.ledger().record(second.author.id)).isEmpty();
-        Step unused = core.takeStep();
+        core.takeStep();
 
         Entry accusation = second.author.suspect(
                 core.ledger().record(anna.author.id).orElseThrow().incarnation());
@@ -61,7 +61,7 @@ class UsedUpInviteTest extends BadInput {
             core.receive(seal(new Gossip(0), guest(token, 100 + i).author.head()), anna.address, now());
         }
         assertThat(core.ledger().record(late.author.id)).isEmpty();
-        Step unused = core.takeStep();
+        core.takeStep();
 
         Ledger own = new Ledger(network, crypto, late.author.id);
         assertThat(own.offer(late.author.head()).isTaken()).isTrue();

@@ -11,7 +11,7 @@ public final class GovernedSeedRunner {
     /** Returns the failure message of any failing seed, or null if all pass. */
     public static @Nullable String anyFinding(long first, int seeds) {
         return ManySeeds.anyFinding(first, seeds, number -> {
-            SimulationReport unused = Simulation.run(World.governedSeed(number), new StandInCrypto());
+            Simulation.run(World.governedSeed(number), new StandInCrypto());
         });
     }
 }

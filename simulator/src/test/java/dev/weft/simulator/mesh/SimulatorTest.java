@@ -30,7 +30,7 @@ class SimulatorTest {
     @Test
     @Tag("slow")
     void whatWasFoundOnceIsNotFoundAgain() throws Exception {
-        SimulationReport unused = run(SEEDS_THAT_FAILED_ONCE);
+        run(SEEDS_THAT_FAILED_ONCE);
     }
 
     @Test
@@ -42,7 +42,7 @@ class SimulatorTest {
     @Test
     @Tag("soak")
     void soak() throws Exception {
-        SimulationReport unused = run(ManySeeds.ofASoak());
+        run(ManySeeds.ofASoak());
     }
 
     private static SimulationReport run(long[] seeds) throws InterruptedException {

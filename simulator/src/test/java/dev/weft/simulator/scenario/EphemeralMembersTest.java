@@ -167,7 +167,7 @@ class EphemeralMembersTest {
                 runners.add(runner(TERMS));
             }
             for (int count = 0; count < 8; count++) {
-                SimulatedNode unused = runner(JoinTerms.NONE);
+                runner(JoinTerms.NONE);
             }
             node(1).core().ledgerView().members().forEach(member -> first.putIfAbsent(member.id(), member.meshIp4()));
             runners.forEach(mesh::leave);

@@ -66,7 +66,7 @@ class RevokedAdminTest {
 
     private void withdraw(SimulatedNode by, InviteToken token) {
         mesh.command(by, (core, at) -> {
-            int unused = core.withdrawInvite(token.invite().name(), at);
+            core.withdrawInvite(token.invite().name(), at);
         });
         mesh.run(2_000);
     }
@@ -190,7 +190,7 @@ class RevokedAdminTest {
         revoke(admin, lost, OptionalLong.empty());
         switchOff(admin);
         for (int i = 0; i < 20; i++) {
-            InviteToken unused = mesh.invite(clone, LONG, false);
+            mesh.invite(clone, LONG, false);
         }
         List<Entry> branch = clone.core().ledger().feeds().range(admin.id, 1, Long.MAX_VALUE);
         switchOff(clone);

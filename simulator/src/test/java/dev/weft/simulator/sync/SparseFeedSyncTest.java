@@ -36,7 +36,7 @@ class SparseFeedSyncTest {
         held.add(author.write(4_711, new byte[100]));
         for (int i = 0; i < Checkpoint.MAX_KEPT; i++) {
             for (int j = 0; j < apart; j++) {
-                Entry unused = author.write(4_711, new byte[100]);
+                author.write(4_711, new byte[100]);
             }
             held.add(author.head());
             kept.add(author.head().sequence());

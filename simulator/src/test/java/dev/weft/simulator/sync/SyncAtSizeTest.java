@@ -139,13 +139,13 @@ class SyncAtSizeTest {
         SyncStage stage = new SyncStage(random, 5, 0);
         Author author = new Author(crypto, random);
         for (int i = 0; i < 200; i++) {
-            Entry unused = author.write(4_711, new byte[40]);
+            author.write(4_711, new byte[40]);
         }
         List<Entry> shared = feeds(300, 2);
         SyncStage.Node one = stage.node().holds(shared).holds(author.feed);
         author.feed.subList(partsAt, 200).clear();
         for (int i = 0; i < 30; i++) {
-            Entry unused = author.write(4_711, new byte[50]);
+            author.write(4_711, new byte[50]);
         }
         SyncStage.Node other = stage.node().holds(shared).holds(author.feed);
         long millis = stage.runUntilEqual(60_000, 500);

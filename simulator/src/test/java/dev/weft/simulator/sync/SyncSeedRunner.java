@@ -32,13 +32,13 @@ public final class SyncSeedRunner {
                 new SyncStage(random, random.nextLong(1, 60), random.nextBoolean() ? 0 : 0.3 * random.nextDouble());
         int nodes = random.nextInt(2, 5);
         for (int i = 0; i < nodes; i++) {
-            SyncStage.Node unused = stage.node();
+            stage.node();
         }
         int authors = random.nextInt(1, 400);
         for (int i = 0; i < authors; i++) {
             Author author = new Author(CRYPTO, random);
             for (int j = random.nextInt(1, 8); j > 0; j--) {
-                Entry unused = author.write(4_711, new byte[random.nextInt(300)]);
+                author.write(4_711, new byte[random.nextInt(300)]);
             }
             if (random.nextInt(20) == 0) {
                 forked(author, stage, random);
@@ -48,10 +48,10 @@ public final class SyncSeedRunner {
             for (SyncStage.Node node : stage.nodes) {
                 List<Entry> held =
                         author.feed.subList(0, differs ? random.nextInt(author.feed.size() + 1) : author.feed.size());
-                SyncStage.Node unused = node.holds(held);
+                node.holds(held);
             }
         }
-        long unused = stage.runUntilEqual(MAX_MILLIS, 200);
+        stage.runUntilEqual(MAX_MILLIS, 200);
     }
 
     /** Simulates a cloned machine: both copies keep writing, and each node holds the feed of one of them. */
@@ -61,10 +61,10 @@ public final class SyncSeedRunner {
                 .subList(random.nextInt(author.feed.size()), author.feed.size())
                 .clear();
         for (int j = random.nextInt(1, 8); j > 0; j--) {
-            Entry unused = author.write(4_711, new byte[random.nextInt(300)]);
+            author.write(4_711, new byte[random.nextInt(300)]);
         }
         for (SyncStage.Node node : stage.nodes) {
-            SyncStage.Node unused = node.holds(random.nextBoolean() ? one : author.feed);
+            node.holds(random.nextBoolean() ? one : author.feed);
         }
     }
 }

@@ -53,7 +53,7 @@ public final class FormerMembership {
         }
         // An agent that still runs holds the folder, and opening it says so.
         if (running.isPresent()) {
-            var unused = lastKnown(paths);
+            lastKnown(paths);
         }
         return stage(paths) == Stage.OVER ? Optional.of(move(state)) : Optional.empty();
     }
@@ -100,7 +100,7 @@ public final class FormerMembership {
         Enrolment.requireUnexpired(Enrolment.read(token));
         // The interface has the key that is given up, so the next agent would not accept it as its own.
         if (ask(paths).isPresent()) {
-            var unused = new AgentClient(paths.whereToAsk()).post("/v1/down", Map.of(), StatusJson.class);
+            new AgentClient(paths.whereToAsk()).post("/v1/down", Map.of(), StatusJson.class);
             service.ifPresent(Service::stop);
             Startup.awaitEnd(() -> Enrolment.isInUse(paths.stateFolder()), Clock.system());
         } else {
@@ -113,7 +113,7 @@ public final class FormerMembership {
     private static void takeDownIfPossible(AgentPaths paths, AgentConfig config) {
         try {
             if (Machine.local().link(config.interfaceName()).isPresent()) {
-                boolean unused = AgentLauncher.takeDown(paths, config);
+                AgentLauncher.takeDown(paths, config);
             }
         } catch (MachineException e) {
             // The interface is not this network's, or this user cannot have made one.

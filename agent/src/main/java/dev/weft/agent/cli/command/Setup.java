@@ -29,12 +29,12 @@ public final class Setup {
     }
 
     public static Enrolled found(AgentPaths paths, String networkName, Ipv4Range range, RecoveryPhrase recovery) {
-        var unused = Enrolment.found(paths.stateFolder(), networkName, range, recovery);
+        Enrolment.found(paths.stateFolder(), networkName, range, recovery);
         return describe(paths);
     }
 
     public static Enrolled join(AgentPaths paths, String token) {
-        var unused = InvitedPlane.join(paths.stateFolder(), token);
+        InvitedPlane.join(paths.stateFolder(), token);
         return describe(paths);
     }
 

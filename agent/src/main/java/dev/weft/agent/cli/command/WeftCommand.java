@@ -126,7 +126,7 @@ public abstract class WeftCommand implements Callable<Integer> {
         Path socket = UserSpaceWireGuard.socket(config().interfaceName());
         if (!service.state().isReady()
                 && FolderOwner.find().filter(weft -> weft.misses(socket)).isPresent()) {
-            boolean unused = AgentLauncher.takeDown(paths, config());
+            AgentLauncher.takeDown(paths, config());
         }
         new Startup(service, paths.socket(), config().hostsFile(), Clock.system(), progress).run();
     }

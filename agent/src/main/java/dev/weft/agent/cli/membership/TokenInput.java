@@ -83,7 +83,7 @@ final class TokenInput {
 
     private static String whatIsWrong(String text) {
         try {
-            var unused = InviteToken.parse(text, CRYPTO);
+            InviteToken.parse(text, CRYPTO);
             return "this is not an invite token";
         } catch (MalformedException e) {
             return String.valueOf(e.getMessage());

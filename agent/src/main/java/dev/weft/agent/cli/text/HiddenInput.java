@@ -40,7 +40,7 @@ public final class HiddenInput {
         } finally {
             prompts.println();
             show(true);
-            boolean unused = Runtime.getRuntime().removeShutdownHook(restore);
+            Runtime.getRuntime().removeShutdownHook(restore);
         }
     }
 
@@ -58,7 +58,7 @@ public final class HiddenInput {
 
     private void show(boolean typed) {
         try {
-            String unused = runner.run(List.of("stty", "-F", "/dev/tty", typed ? "echo" : "-echo"));
+            runner.run(List.of("stty", "-F", "/dev/tty", typed ? "echo" : "-echo"));
         } catch (MachineException e) {
             // Echo stays on, which the user will notice.
         }

@@ -30,7 +30,7 @@ final class OpenSocketConnector extends UnixDomainServerConnector {
 
     @Override
     protected void doStart() throws Exception {
-        boolean unused = Files.deleteIfExists(getUnixDomainPath());
+        Files.deleteIfExists(getUnixDomainPath());
         super.doStart();
         Files.delete(getUnixDomainPath());
         accept();

@@ -48,7 +48,7 @@ public final class SocketActivation implements AutoCloseable {
     private void wakeUp() {
         Selector current = selector;
         if (current != null) {
-            Selector unused = current.wakeup();
+            current.wakeup();
         }
     }
 
@@ -74,7 +74,7 @@ public final class SocketActivation implements AutoCloseable {
             while (!closed && ready == 0) {
                 for (ServerSocketChannel socket : sockets) {
                     socket.configureBlocking(false);
-                    SelectionKey unused = socket.register(current, SelectionKey.OP_ACCEPT);
+                    socket.register(current, SelectionKey.OP_ACCEPT);
                 }
                 ready = current.select();
             }

@@ -92,7 +92,7 @@ public final class SocketFile {
     /** Opens the socket, whose initial mode follows the umask, to anyone who may enter the folder that protects it. */
     private static void open(Path socket) {
         try {
-            Path unused = Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString(SOCKET_MODE));
+            Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString(SOCKET_MODE));
         } catch (IOException e) {
             throw new SocketException("cannot set the mode of the socket " + socket + ": " + e, e);
         }

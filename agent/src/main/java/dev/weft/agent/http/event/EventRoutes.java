@@ -51,7 +51,7 @@ public final class EventRoutes {
             request.getAsyncContext().setTimeout(0);
             AsyncResponse asyncResponse = new AsyncResponse(out, MAX_QUEUED);
             EventStream stream = new Stream(asyncResponse, request);
-            var unused = asyncResponse.done().whenComplete((nothing, failure) -> hub.leave(stream));
+            asyncResponse.done().whenComplete((nothing, failure) -> hub.leave(stream));
             hub.join(stream, lastEventId);
             out.setWriteListener(asyncResponse);
             return asyncResponse.done();

@@ -45,7 +45,7 @@ final class InviteMetrics {
         if (!newest.equals(digest) && now >= notBeforeMillis) {
             digest = newest;
             notBeforeMillis = now + REFRESH_MILLIS;
-            var unused = controlPlane.ledger().thenAccept(this::read);
+            controlPlane.ledger().thenAccept(this::read);
         }
     }
 

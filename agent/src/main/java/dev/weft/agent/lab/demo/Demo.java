@@ -75,7 +75,7 @@ public final class Demo {
         });
         story.step("Its machine stays in the network all the same", () -> {
             Deadline absence = Deadline.of(ABSENCE);
-            boolean unused = absence.until(absence::isOver);
+            absence.until(absence::isOver);
             List<RunningPing.Result> results = List.of(to.stop(), from.stop());
             check(
                     results.stream().allMatch(result -> result.answered() > 0 && result.lost() == 0),

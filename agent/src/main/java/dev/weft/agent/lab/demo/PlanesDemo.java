@@ -37,7 +37,7 @@ public final class PlanesDemo {
     public void tell() {
         story.step("Three nodes with a chat, led by a coordinator", () -> {
             Deadline clock = Deadline.unlimited();
-            Lab unused = LabUp.run(folder, ALL.size(), true, true, story::note);
+            LabUp.run(folder, ALL.size(), true, true, story::note);
             story.fact("three nodes, chats and a coordinator up", clock.elapsedMillis());
             return "the coordinator tells the nodes about each other; their tunnels do not go through it";
         });

@@ -129,6 +129,6 @@ final class Crashes {
                 .filter(process -> process != null)
                 .forEach(process -> ProcessTable.end(process, true));
         // The kill may have aborted the start.
-        boolean unused = starting.handle((done, cutShort) -> cutShort == null).join();
+        starting.handle((done, cutShort) -> cutShort == null).join();
     }
 }

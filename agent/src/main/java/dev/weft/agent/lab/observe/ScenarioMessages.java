@@ -68,7 +68,7 @@ final class ScenarioMessages {
      * Sends many messages at once, so that a node that missed them needs a moment to catch up. The report omits them.
      */
     void writeMuch(int author) {
-        String unused = chat.send(author, "much to catch up with\n".repeat(2_500));
+        chat.send(author, "much to catch up with\n".repeat(2_500));
     }
 
     /** Notes that the direct messages sent to this node so far will be lost with its disk. */

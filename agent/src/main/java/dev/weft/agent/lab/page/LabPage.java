@@ -47,8 +47,7 @@ public record LabPage(String url, ProcessMark server) {
                 List.of("setsid", Launcher.find().program().toString(), "lab", "page", SERVE, "--name", folder.name()),
                 Map.of(LabFolder.MARKER_VARIABLE, folder.path().toString()),
                 log);
-        boolean unused =
-                Deadline.of(START_LIMIT).until(() -> running(folder).isPresent() || !ProcessTable.runs(process));
+        Deadline.of(START_LIMIT).until(() -> running(folder).isPresent() || !ProcessTable.runs(process));
         return running(folder)
                 .orElseThrow(() -> new LabException("the lab's page does not start:\n" + LogTail.of(log)));
     }

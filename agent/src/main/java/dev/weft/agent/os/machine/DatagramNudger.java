@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends one datagram of one byte to the discard port of every address. */
-public final class DatagramNudger implements Nudger {
+final class DatagramNudger implements Nudger {
     private static final Logger LOG = LoggerFactory.getLogger(DatagramNudger.class);
     private static final int DISCARD_PORT = 9;
 

@@ -62,7 +62,7 @@ final class UserSpaceConnection implements Closeable {
     }
 
     private boolean waitFor(int operation) throws IOException {
-        SelectionKey unused = key.interestOps(operation);
+        key.interestOps(operation);
         boolean isReady = selector.select(WAIT_MILLIS) > 0;
         selector.selectedKeys().clear();
         return isReady;

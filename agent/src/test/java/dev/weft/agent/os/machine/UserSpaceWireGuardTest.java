@@ -55,7 +55,7 @@ class UserSpaceWireGuardTest {
     private static Answerer says(String... parts) {
         return channel -> {
             for (String part : parts) {
-                int unused = channel.write(ByteBuffer.wrap(part.getBytes(StandardCharsets.US_ASCII)));
+                channel.write(ByteBuffer.wrap(part.getBytes(StandardCharsets.US_ASCII)));
             }
         };
     }
@@ -74,7 +74,7 @@ class UserSpaceWireGuardTest {
         assertThat(question.join()).isEqualTo(QUESTION);
         // The room that it was read into is used again.
         Files.delete(folder.resolve("wg0.sock"));
-        var unused = serve(says(ANSWER));
+        serve(says(ANSWER));
         assertThat(asked.read("wg0")).contains(ANSWER);
     }
 
@@ -83,11 +83,11 @@ class UserSpaceWireGuardTest {
         String peers = "public_key=00\nallowed_ip=10.86.0.17/32\n".repeat(20_000);
         String all = "set=1\n" + peers + "\n";
         ByteBuffer heard = ByteBuffer.allocate(all.length());
-        var unused = serve(channel -> {
+        serve(channel -> {
             while (heard.position() < 2
                     || heard.get(heard.position() - 2) != '\n'
                     || heard.get(heard.position() - 1) != '\n') {
-                int unusedCount = channel.read(heard);
+                channel.read(heard);
             }
             says("errno=0\n\n").answer(channel);
         });
@@ -101,7 +101,7 @@ class UserSpaceWireGuardTest {
 
     @Test
     void oneConnectionServesManyQuestionsUntilTheOtherSideEnds() throws IOException {
-        var unused = serve(channel -> {
+        serve(channel -> {
             says(ANSWER).answer(channel);
             int asked = channel.read(ByteBuffer.allocate(64));
             says("listen_port=2\nerrno=0\n\n").answer(channel);
@@ -135,20 +135,20 @@ class UserSpaceWireGuardTest {
 
     @Test
     void anInterfaceWithoutAnySettingsIsAnAnswer() throws IOException {
-        var unused = serve(says("errno=0\n\n"));
+        serve(says("errno=0\n\n"));
         assertThat(asked().read("wg0")).contains("errno=0\n\n");
     }
 
     @Test
     void whoeverFailsOrEndsOrIsNotThereIsNoAnswer() throws IOException {
         assertThat(asked().read("wg0")).isEmpty();
-        var unused = serve(says("listen_port=1\nerrno=-5\n\n"));
+        serve(says("listen_port=1\nerrno=-5\n\n"));
         assertThat(asked().read("wg0")).isEmpty();
     }
 
     @Test
     void anAnswerThatBreaksOffIsNone() throws IOException {
-        var unused = serve(channel -> {
+        serve(channel -> {
             says("listen_port=1\n").answer(channel);
             channel.close();
         });
@@ -160,7 +160,7 @@ class UserSpaceWireGuardTest {
 
     @Test
     void whoeverDoesNotAnswerIsNotWaitedForLong() throws IOException {
-        var unused = serve(channel -> {});
+        serve(channel -> {});
         assertThat(asked().read("wg0")).isEmpty();
     }
 }

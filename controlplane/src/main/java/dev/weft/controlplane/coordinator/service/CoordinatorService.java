@@ -98,7 +98,7 @@ public final class CoordinatorService implements AutoCloseable {
 
     private static Ledger ledger(NetworkId network, Crypto crypto, List<Entry> entries) {
         Ledger ledger = new Ledger(network, crypto, NOBODY);
-        var unused = Replay.fill(ledger, entries);
+        Replay.fill(ledger, entries);
         return ledger;
     }
 

@@ -192,7 +192,7 @@ final class ServiceLoop implements AutoCloseable {
         for (Effects.Send send : step.sends()) {
             try {
                 if (!addresses.send(send.datagram(), send.to(), SystemTime.now().millis())) {
-                    int unused = channel.send(ByteBuffer.wrap(send.datagram()), send.to());
+                    channel.send(ByteBuffer.wrap(send.datagram()), send.to());
                 }
             } catch (IOException | RuntimeException e) {
                 // For example, no route back. Treat it as a lost datagram.

@@ -42,7 +42,7 @@ public final class EntryTimes {
             return false;
         }
         long written = HybridTime.wallMillis(entry.time()) - event.aheadMillis();
-        Correction unused = byAuthor.computeIfAbsent(entry.author(), author -> new TreeMap<>())
+        byAuthor.computeIfAbsent(entry.author(), author -> new TreeMap<>())
                 .put(entry.sequence(), new Correction(event.aheadMillis(), written));
         return true;
     }

@@ -163,7 +163,7 @@ public final class Trust {
      */
     public Trust supposing(Map<NodeId, Cut> cuts) {
         Trust then = new Trust(this, cuts);
-        Set<NodeId> unused = then.settle();
+        then.settle();
         inviteUses.forgetWhoCounts();
         return then;
     }

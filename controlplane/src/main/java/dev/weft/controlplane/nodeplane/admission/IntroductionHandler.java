@@ -136,7 +136,7 @@ public final class IntroductionHandler {
         if (isNews
                 && AdmissionCheck.refusal(ledger, voucher, clock.wallMillis()).isEmpty()) {
             outbox.count("introductions.vouched");
-            Verdict unused = intake.take(voucher, node, from);
+            intake.take(voucher, node, from);
         }
     }
 

@@ -36,7 +36,7 @@ public final class RulesWriter {
             throw new ControlPlaneException(
                     "a trial can last at most " + AccessRules.MAX_TRIAL_MILLIS / 86_400_000 + " days");
         }
-        RuleFile unused = RuleFile.parseSigned(text);
+        RuleFile.parseSigned(text);
         Owners owners = ledger.view().owners();
         if (self.equals(owners.founder()) && (onlyOwn || !owners.contains(self))) {
             throw new ControlPlaneException(

@@ -44,7 +44,7 @@ public final class LruMap<K, V> {
     }
 
     public void retain(Predicate<K> wanted) {
-        boolean unused = values.keySet().removeIf(wanted.negate());
+        values.keySet().removeIf(wanted.negate());
     }
 
     public void clear() {

@@ -314,7 +314,7 @@ public final class SealedDatagrams {
 
     /** Drops the sessions with all other peers, which would otherwise take the places of new ones for ever. */
     public void retain(Predicate<NodeId> isKnown) {
-        boolean unused = incoming.keySet().removeIf(isKnown.negate());
+        incoming.keySet().removeIf(isKnown.negate());
         outgoing.retain(isKnown);
     }
 

@@ -42,6 +42,6 @@ public final class SourceLimits {
 
     /** Records that a member's datagram from this address was opened. */
     public void isMember(InetSocketAddress from) {
-        TokenBucket unused = members.getOrMake(from, source -> new TokenBucket(MEMBER_PER_SECOND, MEMBER_AT_ONCE));
+        members.getOrMake(from, source -> new TokenBucket(MEMBER_PER_SECOND, MEMBER_AT_ONCE));
     }
 }

@@ -53,7 +53,7 @@ public final class SimulatedCoordinator {
     /** Starts the coordinator from its stored state. */
     public void start(Moment now) {
         Ledger ledger = new Ledger(network, crypto, NOBODY);
-        var unused = Replay.fill(ledger, stored);
+        Replay.fill(ledger, stored);
         core = new CoordinatorCore(
                 HeartbeatTimes.DEFAULT, crypto, ledger, secret, TLS_KEY, READER, registrations, random, now);
         routes = new Routes(core, HeartbeatTimes.DEFAULT);

@@ -93,7 +93,7 @@ class StartupTest {
         long now = 1_000;
         int wakes = 0;
         while (!startup.isDone(7, now)) {
-            boolean unused = startup.shouldAsk(now);
+            startup.shouldAsk(now);
             long next = startup.nextWakeMillis();
             assertThat(next).as("at %s", now).isGreaterThan(now);
             now = next;

@@ -191,7 +191,7 @@ class SyncEngineTest {
     void aFeedWhoseTimesGoBackIsSentInItsOrder() {
         Author author = new Author(CRYPTO, random);
         for (int i = 0; i < 20; i++) {
-            Entry unused = author.at(Author.START_MILLIS - i * 1_000L).write(4_711, new byte[200]);
+            author.at(Author.START_MILLIS - i * 1_000L).write(4_711, new byte[200]);
         }
         Heads nothing = (Heads) new SyncEngine(CONFIG, new FeedSet()).question();
         List<Entry> sent = decode(new SyncEngine(CONFIG, feeds(author.feed, author(5))).beyond(nothing, 16));
@@ -202,7 +202,7 @@ class SyncEngineTest {
     private List<Entry> author(int entries) {
         Author author = new Author(CRYPTO, random);
         for (int i = 0; i < entries; i++) {
-            Entry unused = author.write(4_711, new byte[random.nextInt(400)]);
+            author.write(4_711, new byte[random.nextInt(400)]);
         }
         return author.feed;
     }

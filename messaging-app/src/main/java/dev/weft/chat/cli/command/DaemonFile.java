@@ -67,7 +67,7 @@ public final class DaemonFile {
 
     public void delete() {
         try {
-            boolean unused = Files.deleteIfExists(folder.resolve(FILE));
+            Files.deleteIfExists(folder.resolve(FILE));
         } catch (IOException e) {
             throw new CliException("cannot remove " + folder.resolve(FILE) + ": " + e, e);
         }

@@ -230,8 +230,8 @@ public final class DirectOutbox {
                 connection.id,
                 "stored there at " + java.time.Instant.ofEpochMilli(receipt.storedAtMillis()) + " by its clock");
         tell(message.id(), DirectState.DELIVERED, "", wire);
-        Open unused = open.remove(message.id());
-        StoredDirect unusedToo = expired.remove(message.id());
+        open.remove(message.id());
+        expired.remove(message.id());
         send(connection, now);
     }
 

@@ -72,7 +72,7 @@ final class Holders {
     void saidGone(Connection from, List<FileId> files, Moment now) {
         for (FileId file : files) {
             Offers.Offered offered = offers.get(file);
-            boolean unused = from.files.remove(file);
+            from.files.remove(file);
             if (offered != null) {
                 offered.all().stream()
                         .filter(message -> isHolder(message, file, from))

@@ -248,7 +248,7 @@ public final class Rooms {
      */
     public ConversationItem.Direct write(NodeId id, String text, OptionalLong asOf, Moment now)
             throws ChatRefusedException {
-        Room unused = own(id);
+        own(id);
         long time = asOf.orElseGet(() -> context.nextTime(now));
         RoomLog.Author written = log.author(id, context.self);
         RoomMessage message = new RoomMessage(

@@ -41,7 +41,7 @@ final class DirectTable {
         if (isGone(message.id())) {
             throw new SQLException("direct message " + message.id() + " is stored already");
         }
-        int unused = sql.update(
+        sql.update(
                 "INSERT INTO direct (arrival, unread, position, peer, " + KEPT
                         + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 item.arrival(),
@@ -70,7 +70,7 @@ final class DirectTable {
 
     void move(StoreWrite.DirectMoved moved) throws SQLException {
         // An outgoing message becomes unread only on expiry; normal progress needs no attention from its author.
-        int unused = sql.update(
+        sql.update(
                 "UPDATE direct SET state = ?, reason = ?, receipt = COALESCE(?, receipt),"
                         + " unread = CASE outgoing WHEN 1 THEN ? ELSE unread END WHERE id = ?",
                 Columns.word(moved.state()),

@@ -45,7 +45,7 @@ final class EvidenceTable {
             List<Evidence> some = lines.subList(first, Math.min(lines.size(), first + MAX_AT_ONCE));
             List<@Nullable Object> values = new ArrayList<>();
             some.forEach(line -> values.addAll(values(line)));
-            int unused = sql.update(
+            sql.update(
                     "INSERT INTO evidence (author, sequence, direct, what, at, peer, connection, detail) VALUES "
                             + String.join(", ", Collections.nCopies(some.size(), "(?, ?, ?, ?, ?, ?, ?, ?)")),
                     values.toArray());
@@ -90,7 +90,7 @@ final class EvidenceTable {
 
     void add(HeldElsewhere held) throws SQLException {
         highestHeld = Math.max(highestHeld, held.last());
-        int unused = sql.update(
+        sql.update(
                 "INSERT OR IGNORE INTO held (peer, first, last, at, connection) VALUES (?, ?, ?, ?, ?)",
                 held.peer().toBytes(),
                 held.first(),

@@ -18,7 +18,7 @@ final class MembershipTable {
     }
 
     void add(Membership item) throws SQLException {
-        int unused = sql.update(
+        sql.update(
                 "INSERT INTO membership VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
                 item.arrival(),
                 Columns.position(item.position()),

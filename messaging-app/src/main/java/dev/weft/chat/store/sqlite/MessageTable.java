@@ -32,7 +32,7 @@ final class MessageTable {
 
     void add(Group item) throws SQLException {
         Entry entry = item.entry();
-        int unused = sql.update(
+        sql.update(
                 "INSERT INTO message (arrival, position, author, sequence, wire, text, written_at, stored_at, origin,"
                         + " from_peer, connection, unread) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 item.arrival(),

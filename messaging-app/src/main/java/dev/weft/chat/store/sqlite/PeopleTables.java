@@ -20,7 +20,7 @@ final class PeopleTables {
     }
 
     void put(PeerKnown peer) throws SQLException {
-        int unused = sql.update(
+        sql.update(
                 "INSERT OR REPLACE INTO peer VALUES (?, ?, ?, ?, ?, ?, ?)",
                 peer.chatId().toBytes(),
                 peer.key().toBytes(),
@@ -45,7 +45,7 @@ final class PeopleTables {
     }
 
     void put(MemberKnown member) throws SQLException {
-        int unused = sql.update(
+        sql.update(
                 "INSERT OR REPLACE INTO member VALUES (?, ?, ?, ?, ?, ?)",
                 member.member().toBytes(),
                 member.name(),
@@ -69,7 +69,7 @@ final class PeopleTables {
 
     /** Stores the claim in the {@code meta} table, so that earlier versions can still open the file. */
     void put(PersonClaimed claim) throws SQLException {
-        int unused = sql.update(
+        sql.update(
                 "INSERT OR REPLACE INTO meta VALUES (?, ?)",
                 CLAIM + claim.chatId(),
                 Base64.getEncoder().encodeToString(claim.wire()));

@@ -27,7 +27,7 @@ final class RoomTable implements RoomStore {
     }
 
     void add(StoreWrite.RoomChanged change) throws SQLException {
-        int unused = sql.update(
+        sql.update(
                 "INSERT INTO room_change (room, wire) VALUES (?, ?)",
                 change.room().toBytes(),
                 change.wire());

@@ -99,7 +99,7 @@ final class Schema {
             for (String table : TABLES) {
                 sql.execute(table);
             }
-            int unused = sql.update("INSERT INTO meta VALUES ('network', ?), ('self', ?)", network, self);
+            sql.update("INSERT INTO meta VALUES ('network', ?), ('self', ?)", network, self);
             sql.execute("PRAGMA application_id = " + APPLICATION_ID);
             sql.execute("PRAGMA user_version = " + VERSION);
         });
@@ -160,7 +160,7 @@ final class Schema {
     }
 
     static void metaNumber(Sql sql, String key, long value) throws SQLException {
-        int unused = sql.update("INSERT OR REPLACE INTO meta VALUES (?, ?)", key, Long.toString(value));
+        sql.update("INSERT OR REPLACE INTO meta VALUES (?, ?)", key, Long.toString(value));
     }
 
     static Preferences preferences(Sql sql) throws SQLException {
@@ -170,7 +170,7 @@ final class Schema {
 
     static void preferences(Sql sql, Preferences preferences) throws SQLException {
         String muted = preferences.muted().stream().sorted().collect(Collectors.joining(","));
-        int unused = sql.update("INSERT OR REPLACE INTO meta VALUES (?, ?)", MUTED, muted);
+        sql.update("INSERT OR REPLACE INTO meta VALUES (?, ?)", MUTED, muted);
         metaNumber(sql, QUIET_UNTIL, preferences.quietUntilMillis());
     }
 }

@@ -37,8 +37,8 @@ final class SearchIndexMigration {
                 last = each.arrival();
                 String words = SearchWords.ofMessage(each.text());
                 if (!words.equals(each.text())) {
-                    int unused = sql.update("DELETE FROM words WHERE rowid = ?", each.arrival());
-                    unused = sql.update("INSERT INTO words (rowid, text) VALUES (?, ?)", each.arrival(), words);
+                    sql.update("DELETE FROM words WHERE rowid = ?", each.arrival());
+                    sql.update("INSERT INTO words (rowid, text) VALUES (?, ?)", each.arrival(), words);
                 }
             }
         } while (some.size() == AT_ONCE);

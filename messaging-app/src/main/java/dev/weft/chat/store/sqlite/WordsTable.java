@@ -59,13 +59,13 @@ final class WordsTable {
 
     /** Must be called before a query that uses {@link #MATCHING}. Writes nothing to the disk, which may be full. */
     void prepareSearch() throws SQLException {
-        int unused = sql.update("DELETE FROM temp.newest_words");
+        sql.update("DELETE FROM temp.newest_words");
         insert("temp.newest_words");
     }
 
     private void insert(String table) throws SQLException {
         for (Text each : waiting) {
-            int unused = sql.update(
+            sql.update(
                     "INSERT INTO " + table + " (rowid, text) VALUES (?, ?)",
                     each.arrival(),
                     SearchWords.ofMessage(each.text()));

@@ -55,7 +55,7 @@ public final class Tally {
             falselySuspected.add(((long) target << 32) + life);
         } else {
             // A suspicion is enough for the crash to count as noticed.
-            Crash unused = crash(target);
+            crash(target);
         }
     }
 

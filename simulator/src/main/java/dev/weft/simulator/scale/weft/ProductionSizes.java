@@ -34,7 +34,7 @@ import java.util.SplittableRandom;
  * The real limits and the sizes of real messages and entries. Sizes are measured from the production encoders, so that
  * a simulation that encodes nothing still counts bytes as the current code would.
  */
-public final class ProductionSizes {
+final class ProductionSizes {
     /** A number of typical encoded length for feeds and probes. */
     private static final long SOME_NUMBER = 200;
 

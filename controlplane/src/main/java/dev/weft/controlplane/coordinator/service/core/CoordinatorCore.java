@@ -200,7 +200,7 @@ public final class CoordinatorCore {
             changed(machine, Heard.ALIVE);
         }
         if (!report.own().isEmpty() && trouble.isEmpty()) {
-            var unused = receiver.take(report.own());
+            receiver.take(report.own());
         }
         updateSender.arrived(machine, report, now.millis());
         Notice notice = trouble.isEmpty() ? Notice.NONE : Notice.CANNOT_STORE;
