@@ -194,7 +194,7 @@ public final class ReconcilePass {
     synchronized boolean isNews(Snapshot snapshot) {
         return !Desired.isUnknown(snapshot)
                 && (!desired(snapshot).equals(applied)
-                        || !Objects.equals(routed, routing.state().routing())
+                        || !routing.isCurrent(Objects.requireNonNull(routed))
                         || !enforcement.isUpToDate(snapshot.view())
                         || !snapshot.reach().silent().isEmpty());
     }

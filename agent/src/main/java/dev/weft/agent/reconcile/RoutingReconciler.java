@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -87,7 +86,6 @@ public final class RoutingReconciler {
 
     private boolean hasStandby;
     private long retryAtMillis = Long.MIN_VALUE;
-    private @Nullable RoutingBuilder failed;
 
     RoutingReconciler(
             Machine machine, InterfaceConfig config, AccessControl access, Underlay underlay, SteadyTime clock) {
@@ -262,8 +260,13 @@ public final class RoutingReconciler {
                         && (routing.topology().isExit() || !before.topology().isExit()));
     }
 
+    /** Whether the last update was for the same. */
+    boolean isCurrent(RoutingBuilder routing) {
+        return Optional.of(routing).equals(Optional.ofNullable(state.routing()));
+    }
+
     synchronized void update(RoutingBuilder routing) {
-        if (Objects.equals(failed, routing) && clock.monotonicMillis() < retryAtMillis) {
+        if (!state.trouble().isEmpty() && isCurrent(routing) && clock.monotonicMillis() < retryAtMillis) {
             return;
         }
         // Each part is tried whatever becomes of the others: the rules of an exit matter most when something is broken.
@@ -282,7 +285,7 @@ public final class RoutingReconciler {
                     .filter(step -> !step.contains(" rule "))
                     .forEach(step -> LOG.atInfo().addKeyValue("step", step).log("routing.applied"));
         }
-        failed = trouble.isEmpty() ? null : routing;
+
         retryAtMillis = clock.monotonicMillis() + Reconciler.MAX_RETRY_MILLIS;
         state = new State(
                 routing,
