@@ -83,7 +83,7 @@ part_relay() {
 }
 
 part_tcp() {
-    # As in docs/tcp.md.
+    # As in docs/3-how-to/tcp.md.
     feed node1 "mkdir -p /etc/systemd/system/weft@.service.d && cat >/etc/systemd/system/weft@.service.d/override.conf" <<'TEXT'
 [Service]
 AmbientCapabilities=CAP_NET_BIND_SERVICE

@@ -1,4 +1,4 @@
-# Alerts for Prometheus, which reads the members as the job "weft" with the label "node": docs/interface.md has its settings.
+# Alerts for Prometheus, which reads the members as the job "weft" with the label "node": docs/3-how-to/monitoring.md has its settings.
 # Name this file there under rule_files.
 groups:
   - name: weft

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DocumentationTest {
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
-    private static final Path ARCHITECTURE = REPOSITORY.resolve("docs/architecture.md");
+    private static final Path ARCHITECTURE = REPOSITORY.resolve("docs/6-understand/architecture.md");
 
     private static final Pattern CODE_BLOCK = Pattern.compile("```.*?```", Pattern.DOTALL);
     /** A link to a file or heading of this repository; those with a scheme lead elsewhere. */
@@ -69,7 +69,7 @@ class DocumentationTest {
         assertThat(packages)
                 .hasSizeGreaterThan(20)
                 .allSatisfy(name -> assertThat(page)
-                        .as("docs/architecture.md says what to look for in %s", name)
+                        .as("docs/6-understand/architecture.md says what to look for in %s", name)
                         .contains("`" + name + "`"));
         assertThat(CLASS_NAME.matcher(page).results().map(found -> found.group(1)))
                 .isNotEmpty()

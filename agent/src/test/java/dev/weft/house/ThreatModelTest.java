@@ -20,7 +20,7 @@ class ThreatModelTest {
 
     @Test
     void everyLineNamesTestsThatExist() throws IOException {
-        List<String> page = Files.readAllLines(REPOSITORY.resolve("docs/threat-model.md"));
+        List<String> page = Files.readAllLines(REPOSITORY.resolve("docs/6-understand/threat-model.md"));
 
         assertThat(linesWithoutTest(page)).isEmpty();
         assertThat(missingTests(page)).isEmpty();

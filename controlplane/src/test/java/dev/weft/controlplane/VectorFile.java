@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A file in {@code docs/vectors}: bytes that every later version must write and read identically.
+ * A file in {@code docs/6-understand/vectors}: bytes that every later version must write and read identically.
  * {@code -Dvectors.write=true} regenerates the files.
  *
  * @param <T> the type of its content
@@ -18,7 +18,7 @@ public record VectorFile<T>(String name, Class<T> type) {
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
     private Path path() {
-        return Path.of("..", "docs", "vectors", name);
+        return Path.of("..", "docs", "6-understand", "vectors", name);
     }
 
     public T read() throws IOException {

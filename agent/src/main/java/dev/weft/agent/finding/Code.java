@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Every kind of finding, with its symptom, severity, cause and remedy. Programs rely on the {@linkplain #word words},
- * so a constant is never renamed. {@code docs/troubleshooting.md} is generated from this list.
+ * so a constant is never renamed. {@code docs/4-troubleshoot/troubleshooting.md} is generated from this list.
  */
 public enum Code {
     AGENT_STOPPED(

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The curl session of the manual, as somebody would type it, against a coordinator with one machine. */
 class CoordinatorSessionTest {
-    private static final Path PAGE = Path.of("..", "docs", "coordinator.md");
+    private static final Path PAGE = Path.of("..", "docs", "6-understand", "coordinator-protocol.md");
     private static final Pattern SHELL = Pattern.compile("```sh\\n(.*?)```", Pattern.DOTALL);
 
     @TempDir

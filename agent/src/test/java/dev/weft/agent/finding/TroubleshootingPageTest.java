@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Holds the manual and the codes together. With {@code -Dmanual.write=true}, it rewrites the page. */
 class TroubleshootingPageTest {
-    private static final Path PAGE = Path.of("../docs/troubleshooting.md");
+    private static final Path PAGE = Path.of("../docs/4-troubleshoot/troubleshooting.md");
     private static final String MARK = "<!-- The rest is generated from Code.java by TroubleshootingPageTest. -->\n";
 
     @Test

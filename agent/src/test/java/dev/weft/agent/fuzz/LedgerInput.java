@@ -188,7 +188,8 @@ final class LedgerInput {
     private static JsonNode vectors(String name) {
         try {
             return new ObjectMapper()
-                    .readTree(Path.of("..", "docs", "vectors", name + ".json").toFile());
+                    .readTree(Path.of("..", "docs", "6-understand", "vectors", name + ".json")
+                            .toFile());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

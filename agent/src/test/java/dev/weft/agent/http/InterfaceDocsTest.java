@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("slow")
 class InterfaceDocsTest {
-    private static final Path PAGE = Path.of("../docs/interface.md");
+    private static final Path PAGE = Path.of("../docs/5-reference/interface.md");
 
     private final FakeAgentNode agent = new FakeAgentNode();
     private final Path folder;

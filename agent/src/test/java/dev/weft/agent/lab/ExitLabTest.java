@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The commands of docs/exit.md on real agents. node1 is a laptop and node2 its exit. A third host is the default route
- * of both, and the whole internet; it counts what the laptop sends it directly.
+ * The commands of docs/3-how-to/exit.md on real agents. node1 is a laptop and node2 its exit. A third host is the
+ * default route of both, and the whole internet; it counts what the laptop sends it directly.
  */
 @Tag("lab")
 @Timeout(600)

@@ -20,7 +20,7 @@ final class HowTo {
     HowTo(LivingNetwork network, String page) throws IOException {
         this.network = network;
         boolean isCode = false;
-        for (String line : Files.readAllLines(Path.of("../docs", page))) {
+        for (String line : Files.readAllLines(Path.of("../docs/3-how-to", page))) {
             isCode ^= line.startsWith("```");
             if (isCode && line.startsWith("weft ")) {
                 shown.add(line.replaceFirst("\\s+#.*", ""));

@@ -81,7 +81,7 @@ final class LabPrometheus {
     /** The example configuration from the manual. */
     private static String example() throws IOException {
         return Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/interface.md")))
+                .matcher(Files.readString(Path.of("../docs/3-how-to/monitoring.md")))
                 .results()
                 .map(block -> block.group(1))
                 .findFirst()

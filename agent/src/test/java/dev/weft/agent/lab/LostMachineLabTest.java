@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The commands of docs/lost-machine.md on real agents. node1 is the founder, and the network's rules leave only port
- * 7001 of node3 open.
+ * The commands of docs/3-how-to/lost-machine.md on real agents. node1 is the founder, and the network's rules leave
+ * only port 7001 of node3 open.
  */
 @Tag("lab")
 @Timeout(420)
@@ -106,7 +106,7 @@ class LostMachineLabTest {
 
     @Test
     void thePageHasTheCommandsThatAreRunHereAndNoOthers() throws IOException {
-        assertThat(BLOCK.matcher(Files.readString(Path.of("../docs/lost-machine.md")))
+        assertThat(BLOCK.matcher(Files.readString(Path.of("../docs/3-how-to/lost-machine.md")))
                         .results()
                         .flatMap(block -> block.group(1).lines()))
                 .containsExactlyElementsOf(Stream.of(Documented.values())

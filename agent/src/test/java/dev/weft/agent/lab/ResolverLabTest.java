@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** The commands of docs/names.md, with the real dig, ssh and sshd. The server is node2; node1 is the owner. */
+/** The commands of docs/3-how-to/names.md, with the real dig, ssh and sshd. The server is node2; node1 is the owner. */
 @WithLab(nodes = 2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ResolverLabTest {
@@ -155,7 +155,7 @@ class ResolverLabTest {
     /** The manual's block of commands that begins like this. */
     private static String example(String beginning) throws IOException {
         return Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/names.md")))
+                .matcher(Files.readString(Path.of("../docs/3-how-to/names.md")))
                 .results()
                 .map(block -> block.group(1).replace("server.weft", "node2.weft"))
                 .filter(block -> block.startsWith(beginning))

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of docs/short-lived-members.md on real agents: node2 is the cache, and node3 a runner. */
+/** The example of docs/3-how-to/short-lived-members.md on real agents: node2 is the cache, and node3 a runner. */
 @Tag("lab")
 @Timeout(420)
 class ShortLivedLabTest {

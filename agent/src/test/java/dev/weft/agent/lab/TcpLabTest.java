@@ -111,7 +111,7 @@ class TcpLabTest {
 
     /** With the {@code location} of the manual. */
     private void startNginx(Path folder) throws IOException {
-        String manual = Files.readString(Path.of("..", "docs", "tcp.md"));
+        String manual = Files.readString(Path.of("..", "docs", "3-how-to", "tcp.md"));
         int location = manual.indexOf("location /weft");
         nat.run(
                 OPEN,

@@ -71,7 +71,7 @@ class DetectorConfigTest {
     @Test
     void thePageHasTheDefaults() throws IOException, ReflectiveOperationException {
         List<String> told = new ArrayList<>();
-        for (String line : Files.readAllLines(Path.of("../docs/membership.md"))) {
+        for (String line : Files.readAllLines(Path.of("../docs/6-understand/membership.md"))) {
             Matcher row = ROW.matcher(line);
             for (int knob = 1; row.matches() && knob <= 2 && row.group(knob) != null; knob++) {
                 Object value =

@@ -47,8 +47,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The wire format, nailed down: {@code docs/vectors/entries.json} is what this version writes from fixed keys, and
- * every later version must write and read the same.
+ * The wire format, nailed down: {@code docs/6-understand/vectors/entries.json} is what this version writes from fixed
+ * keys, and every later version must write and read the same.
  */
 class WireVectorsTest {
     private static final VectorFile<Vectors> FILE = new VectorFile<>("entries.json", Vectors.class);

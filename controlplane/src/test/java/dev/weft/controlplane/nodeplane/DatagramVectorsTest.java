@@ -37,8 +37,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
 /**
- * What sealed packets look like: {@code docs/vectors/datagrams.json} is what this version writes from fixed keys, and
- * reads.
+ * What sealed packets look like: {@code docs/6-understand/vectors/datagrams.json} is what this version writes from
+ * fixed keys, and reads.
  */
 class DatagramVectorsTest {
     private static final VectorFile<Vectors> FILE = new VectorFile<>("datagrams.json", Vectors.class);
@@ -130,7 +130,7 @@ class DatagramVectorsTest {
         }
     }
 
-    /** With the JDK's own cryptography and what stands in {@code docs/ledger.md}, nothing else. */
+    /** With the JDK's own cryptography and what stands in {@code docs/6-understand/ledger.md}, nothing else. */
     @Test
     void whoFollowsThePageOpensThem() throws IOException, GeneralSecurityException {
         Vectors kept = FILE.read();

@@ -40,8 +40,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * What packets look like before they are sealed: {@code docs/vectors/packets.json} is what this version writes, and
- * reads.
+ * What packets look like before they are sealed: {@code docs/6-understand/vectors/packets.json} is what this version
+ * writes, and reads.
  */
 class PacketVectorsTest {
     private static final VectorFile<Vectors> FILE = new VectorFile<>("packets.json", Vectors.class);

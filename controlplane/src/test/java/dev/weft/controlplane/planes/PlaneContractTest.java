@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What every control plane promises, whichever leads: docs/interface.md says the same in words. */
+/** What every control plane promises, whichever leads: docs/5-reference/interface.md says the same in words. */
 @Tag("slow")
 class PlaneContractTest {
     @TempDir

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The recipes of the manual do what it says of them. */
 class RecipesTest {
-    private static final Path PAGE = Path.of("..", "docs", "rules.md");
+    private static final Path PAGE = Path.of("..", "docs", "3-how-to", "rules.md");
     private static final Pattern RECIPE = Pattern.compile("```rules\n(.*?)```", Pattern.DOTALL);
 
     /** What each comes to: from, to, ports. */

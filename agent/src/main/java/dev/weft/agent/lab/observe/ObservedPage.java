@@ -8,7 +8,7 @@ import dev.weft.agent.lab.observe.Observation.StepReport;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Renders an observation as {@code docs/observed.md}, with text, tables and diagrams. */
+/** Renders an observation as {@code docs/1-decide/observed.md}, with text, tables and diagrams. */
 public final class ObservedPage {
     private static final Pattern LOG = Pattern.compile("<details>.*?</details>\n", Pattern.DOTALL);
     private static final Pattern ORIGIN = Pattern.compile("^`.*` wrote this page .*\n(.+\n)*", Pattern.MULTILINE);

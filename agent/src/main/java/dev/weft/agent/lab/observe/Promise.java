@@ -1,6 +1,6 @@
 package dev.weft.agent.lab.observe;
 
-/** The guarantees that the scenarios can demonstrate, quoted from {@code docs/guarantees.md}. */
+/** The guarantees that the scenarios can demonstrate, quoted from {@code docs/1-decide/guarantees.md}. */
 enum Promise {
     ANY_MEMBER_ADMITS("Any member is enough to join through"),
     ONE_VIEW("All machines come to the same view"),

@@ -175,7 +175,7 @@ class ObservedStoryTest {
 
     @Test
     void promisesAreThoseOfTheManual() throws IOException {
-        String manual = Files.readString(Path.of("../docs/guarantees.md"))
+        String manual = Files.readString(Path.of("../docs/1-decide/guarantees.md"))
                 .replaceAll("\\]\\([^)]*\\)|[\\[`*]", "")
                 .replaceAll("\\s+", " ");
 
@@ -185,7 +185,7 @@ class ObservedStoryTest {
     /** Whoever commits a page with a difference should also mend Weft or the promise. */
     @Test
     void theCommittedPageKnowsOfNoDifference() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/observed.md")))
+        assertThat(Files.readString(Path.of("../docs/1-decide/observed.md")))
                 .contains("## An agent is killed", "comparisons agree")
                 .doesNotContain("**differs:**");
     }

@@ -85,7 +85,9 @@ final class Routes {
             }
             default ->
                 throw new RefusedException(
-                        Reason.NOT_FOUND, "there is no " + request.method() + " of this path: see docs/coordinator.md");
+                        Reason.NOT_FOUND,
+                        "there is no " + request.method()
+                                + " of this path: see docs/6-understand/coordinator-protocol.md");
         };
     }
 

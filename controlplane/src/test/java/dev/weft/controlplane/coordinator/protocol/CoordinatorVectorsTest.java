@@ -19,8 +19,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * What machines and their coordinator send each other: {@code docs/vectors/coordinator.json} is what this version
- * writes from fixed keys, and reads.
+ * What machines and their coordinator send each other: {@code docs/6-understand/vectors/coordinator.json} is what this
+ * version writes from fixed keys, and reads.
  */
 class CoordinatorVectorsTest {
     private static final VectorFile<Vectors> FILE = new VectorFile<>("coordinator.json", Vectors.class);
