@@ -11,13 +11,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/guests.md, with hosts that have only wg-quick. node2 is the gateway, and node1 routes a NAS. */
+/**
+ * The commands of docs/3-how-to/guests.md, with hosts that have only wg-quick. node2 is the gateway, and node1 routes a
+ * NAS.
+ */
 @Tag("lab")
 @Timeout(600)
 class GuestsLabTest {
@@ -68,6 +72,7 @@ class GuestsLabTest {
             sites.sh(2, "ip route replace default via 192.168.1.20");
             sites.serve(NAS, "nas", 80);
 
+            String founder = Objects.requireNonNull(network.identity(1).meshIp4());
             String untouched = sites.settings(2);
             network.install(2, 1, false);
             for (int node : List.of(1, 2, PHONE)) {
@@ -87,7 +92,7 @@ class GuestsLabTest {
                     .addresses()
                     .get(0);
             sites.awaitPage(PHONE, "node1.weft", "node1 sees");
-            sites.awaitPage(PHONE, network.identity(1).meshIp4(), "node1 sees " + phone);
+            sites.awaitPage(PHONE, founder, "node1 sees " + phone);
             assertThat(sites.refused(
                             PHONE,
                             "curl -sS --noproxy '*' -m 20 '["
@@ -151,7 +156,7 @@ class GuestsLabTest {
             List.of(1, 2).forEach(sites::awaitCalm);
 
             page.run(1, "weft guest remove phone");
-            sites.awaitClosed(PHONE, network.identity(1).meshIp4());
+            sites.awaitClosed(PHONE, founder);
             sites.sh(PHONE, "ip link delete weft");
             assertThat(sites.refused(1, "weft guest add brief --via node2 --exit"))
                     .contains("no approved exit");
@@ -164,7 +169,7 @@ class GuestsLabTest {
             network.stop(2);
             sites.awaitClosed(PHONE, "203.0.113.9");
             assertThat(network.weft(1, "guest")).containsPattern("brief +expired");
-            sites.awaitPage(ANNA, network.identity(1).meshIp4(), "node1");
+            sites.awaitPage(ANNA, founder, "node1");
 
             network.weft(2, "down");
             sites.sh(2, "echo 0 >/proc/sys/net/ipv6/conf/all/forwarding");

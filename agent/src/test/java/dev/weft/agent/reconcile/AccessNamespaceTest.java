@@ -170,10 +170,6 @@ class AccessNamespaceTest extends NamespaceMesh {
         assertThat(pings(3, 1)).isFalse();
     }
 
-    private String table() {
-        return node(1).run("nft", "list", "table", "inet", "weft_wg0");
-    }
-
     @Test
     void rulesOutliveTheAgentAndEndWithoutIt() {
         rule("deny " + SECOND + " to all");
