@@ -65,7 +65,7 @@ public record AgentConfig(
     public static final int DEFAULT_LISTEN_PORT = 51820;
     public static final int DEFAULT_CONTROL_PORT = 51821;
     /** How far above its port for members a gateway receives guests, unless the settings say otherwise. */
-    static final int GUEST_PORT_OFFSET = 5;
+    static final int GUEST_PORT_OFFSET = 6;
 
     /** Every 25 s, and only where a NAT mapping would otherwise expire. */
     public static final int KEEPALIVE_WHERE_NEEDED = -1;

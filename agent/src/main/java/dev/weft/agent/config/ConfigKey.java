@@ -11,7 +11,7 @@ public enum ConfigKey {
     CONTROL_PORT("controlPort", "UDP port on which the agents talk to each other: 1 to 65535"),
     GUEST_PORT(
             "guestPort",
-            "UDP port on which guests connect, if this machine is a gateway: 1 to 65535 (default: listenPort + 5)"),
+            "UDP port on which guests connect, if this machine is a gateway: 1 to 65535 (default: listenPort + 6)"),
     MTU("mtu", "largest packet inside the mesh in bytes: 1280 to 9000, or 0 to let the agent choose"),
     KEEPALIVE_SECONDS(
             "keepaliveSeconds",
