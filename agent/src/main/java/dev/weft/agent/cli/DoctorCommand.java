@@ -55,7 +55,7 @@ import picocli.CommandLine.Parameters;
 final class DoctorCommand extends WeftCommand {
     /** Follows findings, each of which ends with its code. */
     static final String CODES_HELP =
-            "'weft doctor CODE' explains a [code], and so does docs/4-troubleshoot/troubleshooting.md";
+            "'weft doctor CODE' explains a [code], and so does the manual's page Troubleshooting";
 
     @Parameters(
             arity = "0..1",

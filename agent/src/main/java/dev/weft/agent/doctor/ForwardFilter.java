@@ -4,6 +4,7 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.machine.FilterTable;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -11,6 +12,10 @@ import java.util.stream.Collectors;
 final class ForwardFilter {
     private static final String TOPIC = "forwarding";
     private static final Pattern DROPS = Pattern.compile("(?m)hook forward [^;]*; policy drop|^-P FORWARD DROP$");
+
+    private static final Pattern DROPPING_CHAIN =
+            Pattern.compile("chain ([\\w.-]+) \\{[^{}]*?hook forward [^;]*; policy drop");
+    private static final Pattern TABLE = Pattern.compile("(?m)^table (\\w+ [\\w.-]+) \\{");
 
     private ForwardFilter() {}
 
@@ -40,13 +45,28 @@ final class ForwardFilter {
             String forwarded = ufw.lines().filter(line -> line.contains("FWD")).collect(Collectors.joining("\n"));
             return judge(interfaces, forwarded, "ufw", "ufw route allow in on %1$s; ufw route allow out on %1$s");
         }
-        return rules.contains("DOCKER-USER")
-                ? judge(
-                        interfaces,
-                        rules,
-                        "Docker",
-                        "iptables -I DOCKER-USER -i %1$s -j ACCEPT; iptables -I DOCKER-USER -o %1$s -j ACCEPT")
-                : judge(interfaces, rules, "the packet filter", "accept packets from and to %1$s in its forward chain");
+        if (rules.contains("DOCKER-USER")) {
+            return judge(
+                    interfaces,
+                    rules,
+                    "Docker",
+                    "iptables -I DOCKER-USER -i %1$s -j ACCEPT; iptables -I DOCKER-USER -o %1$s -j ACCEPT");
+        }
+        Matcher chain = DROPPING_CHAIN.matcher(rules);
+        if (rules.contains("-P FORWARD DROP") || !chain.find()) {
+            return judge(
+                    interfaces,
+                    rules,
+                    "iptables",
+                    "iptables -I FORWARD -i %1$s -j ACCEPT; iptables -I FORWARD -o %1$s -j ACCEPT");
+        }
+        String table = TABLE.matcher(rules.substring(0, chain.start()))
+                .results()
+                .map(found -> found.group(1))
+                .reduce("inet filter", (earlier, later) -> later);
+        String insert = "nft insert rule " + table + " " + chain.group(1);
+        return judge(
+                interfaces, rules, "nftables", insert + " iifname %1$s accept; " + insert + " oifname %1$s accept");
     }
 
     private static Check judge(List<String> interfaces, String rules, String filter, String remedy) {

@@ -242,8 +242,8 @@ public enum Code {
     FORWARDING_BLOCKED(
             Symptom.ROUTES,
             Severity.WARNING,
-            "This machine forwards for the members, but Docker, ufw, firewalld or another packet filter drops forwarded packets by default.",
-            "Let packets from and to Weft's interfaces pass, with the command in the message. Weft's own tables still limit where they go."),
+            "This machine forwards for the members, but Docker, ufw, firewalld or another packet filter drops forwarded packets by default. Only 'weft doctor' on the router itself finds this.",
+            "Let packets from and to Weft's interfaces pass, with the command in the message; Weft's own tables still limit where they go. A rule of nftables or iptables lasts until a reboot, so add it to the saved firewall too."),
     IPV6_NOT_FORWARDED(
             Symptom.ROUTES,
             Severity.WARNING,

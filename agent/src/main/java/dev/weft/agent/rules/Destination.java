@@ -1,5 +1,7 @@
 package dev.weft.agent.rules;
 
+import dev.weft.agent.hosts.GivenNames;
+import dev.weft.agent.hosts.NamedHost;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
@@ -19,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What somebody asks to reach: a member, a guest, or an address behind a router or an exit.
+ * What somebody asks to reach: a member, a guest, or a host behind a router or an exit, by address or by given name.
  *
  * @param name as a rule would name it
  * @param enforcer the member that applies the rules: the receiver itself, or its router or gateway
@@ -32,6 +34,14 @@ record Destination(String name, NodeId enforcer, Incoming incoming, List<String>
      */
     static Destination of(String word, NodeId sender, View view, Rulebook rulebook, Map<IpPrefix, NodeId> carriers) {
         if (!word.matches("[0-9.]+\\.[0-9]+|.*:.*")) {
+            String label = MemberFinder.withoutDomain(word);
+            boolean isTaken = Guest.withMembers(view).stream()
+                    .anyMatch(member -> MemberNames.isCurrent(member) && MemberFinder.couldMean(label, member));
+            for (Fact<NamedHost> given : view.facts().of(GivenNames.TOPIC)) {
+                if (!isTaken && given.key().equals(label)) {
+                    return of(given.value().addresses().get(0).getHostAddress(), sender, view, rulebook, carriers);
+                }
+            }
             return named(MemberFinder.in(view).find(word), view, rulebook);
         }
         IpPrefix host = Ranges.parse(word);
@@ -100,7 +110,10 @@ record Destination(String name, NodeId enforcer, Incoming incoming, List<String>
                 rulebook.behind(route.router(), offer, host),
                 List.of(
                         "Path: through " + router
-                                + (offer.isExit() ? ", if " + names.label(sender) + " uses that exit" : "")
+                                + (offer.isExit()
+                                        ? ", if " + names.label(sender)
+                                                + " uses that exit, and unless the address is in one of the exit's own networks"
+                                        : "")
                                 + (offer.range().equals(offer.lan())
                                         ? ""
                                         : ", which translates it into " + Ranges.text(offer.lan()))

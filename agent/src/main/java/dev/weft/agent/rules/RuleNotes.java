@@ -5,6 +5,8 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.OfferedRoute;
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.MemberNames;
@@ -103,6 +105,15 @@ final class RuleNotes {
             if (rule.allows() && rule.to() instanceof Party.Offering service && !rule.isPinned()) {
                 notes.add("line " + rule.line() + " opens whichever port a member announces for the service '"
                         + service.service() + "', even 22; to pin it, add 'port " + portsOf(service) + "'");
+            }
+            if (rule.to() instanceof Party.Range to
+                    && OfferedRoute.in(view).stream()
+                            .map(OfferedRoute::offer)
+                            .noneMatch(offer -> offer.isExit()
+                                    ? !Ranges.isPrivate(to.range())
+                                    : offer.range().overlaps(to.range()))) {
+                notes.add("line " + rule.line() + " has no effect yet, because no member offers a route to "
+                        + Ranges.text(to.range()) + "; a network with '--as' is named by that range");
             }
         }
         List<Member> bound = view.members().stream()

@@ -34,6 +34,12 @@ class ForwardFilterTest {
 
     @Test
     void eachFirewallGetsItsOwnCommand() {
+        String ruleset =
+                "table ip nat {\n}\ntable inet office {\n\tchain through {\n\t\ttype filter hook forward priority filter; policy drop;\n\t}\n}\n";
+        assertThat(look(Map.of("nft list ruleset", ruleset + OWN)).text())
+                .contains("nft insert rule inet office through iifname wg0 accept;");
+        assertThat(look(Map.of("iptables -S", "-P FORWARD DROP\n")).text())
+                .contains("iptables -I FORWARD -i wg0 -j ACCEPT;");
         assertThat(look(Map.of(
                                 "iptables -S",
                                 "-P FORWARD DROP\n",

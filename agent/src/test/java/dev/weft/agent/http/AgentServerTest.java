@@ -108,7 +108,7 @@ class AgentServerTest {
                                 + "\",\"wireguardKey\":\"" + Samples.key(2) + "\",\"endpoints\":[\"198.18.0.2:51820\"],"
                                 + "\"services\":[{\"name\":\"chat\",\"port\":51900,\"attributes\":{\"key\":\"value\"}}],"
                                 + "\"admin\":false,\"role\":\"member\",\"forked\":false,\"self\":false,\"tunnel\":{\"state\":\"up\",\"relay\":null,\"relayCanRead\":null,\"endpoint\":null,\"packetBytes\":null,"
-                                + "\"lastHandshake\":\"2026-01-02T03:04:06Z\",\"roundTripMillis\":3,\"receivedBytes\":10,\"sentBytes\":20}}");
+                                + "\"lastHandshake\":\"2026-01-02T03:04:06Z\",\"roundTripMillis\":3,\"receivedBytes\":10,\"sentBytes\":20,\"overTcp\":false}}");
         assertThat(members.get("members").get(0).get("self").asBoolean()).isTrue();
         assertThat(members.get("members").get(0).get("tunnel").isNull()).isTrue();
         assertThat(members.get("members").get(2).get("tunnel").get("state").asText())

@@ -156,6 +156,8 @@ class RoutesLabTest {
                         "node1 approved it",
                         "line 1, allow node1 to 192.168.1.20 port 445");
 
+        assertThat(network.weft(1, "explain", "node1", "--to", "nas.weft:80")).contains("may not reach 192.168.1.20");
+
         List<String> doors = LabDoors.doors(List.of(network.identity(1).meshIp4()), 7001);
         sites.sh(PRINTER, "ip route add 10.86.0.0/16 via 192.168.4.4");
         sites.sh(NAS, "ip route replace 10.86.0.0/16 via 192.168.2.2");

@@ -180,7 +180,8 @@ class RoutedAccessTest {
             allow node3 to 192.168.1.5/24  | did you mean 192.168.1.0/24?
             allow node3 to 192.168.1/24    | not an address or a range
             allow node3 to 192.168.1.0/33  | not an address or a range
-            allow node3 to 0.0.0.0/0       | route:exit
+            deny node3 to 10.86.0.18       | rules name by name or tag
+            allow node3 to 0.0.0.0/0        | route:exit
             allow 192.168.1.0/24 to node3  | name the router
             """)
     void aMistakenRangeIsExplained(String rule, String message) {

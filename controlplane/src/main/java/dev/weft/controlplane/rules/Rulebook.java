@@ -9,6 +9,7 @@ import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.Ranges;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -147,8 +148,23 @@ public final class Rulebook {
                 .flatMap(above -> of(above).stream())
                 .forEach(ruleSet -> tags.addAll(ruleSet.file().tags().keySet()));
         RuleFile file = RuleFile.parse(text, MemberFinder.in(view).orIdOf(known), tags);
+        requireRoutable(file, view);
         requireBound(file, author, new MemberNames(view)::of);
         return file;
+    }
+
+    /** Only routers enforce a line about a range, so one about a member's address would protect nothing. */
+    private static void requireRoutable(RuleFile file, View view) {
+        for (Rule rule : file.rules()) {
+            if (rule.to() instanceof Party.Range to
+                    && Stream.concat(Ranges.mesh(view).stream(), Ranges.guests(view).stream())
+                            .anyMatch(own -> own.contains(to.range()))) {
+                throw new RuleException(
+                        rule.line(),
+                        Ranges.text(to.range())
+                                + " belongs to members or guests, which rules name by name or tag; 'weft members' lists them");
+            }
+        }
     }
 
     private void requireBound(RuleFile file, NodeId author, Function<NodeId, String> names) {

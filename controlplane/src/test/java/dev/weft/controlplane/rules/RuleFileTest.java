@@ -82,7 +82,7 @@ class RuleFileTest {
                 "permit laptop to server|a line begins with allow, deny or tag, not with 'permit'",
                 "allow laptop server|a rule names one sender and one receiver",
                 "allow laptop to sever|no member is called 'sever'; did you mean 'server'?",
-                "allow laptop to 10.1.2.3|no member is called '10.1.2.3'; 'weft members' lists them",
+                "allow laptop to 10.1.2|'10.1.2' is not an address or a range",
                 "allow laptop to server 22|after the receiver comes 'port' or nothing, not '22'",
                 "allow laptop to server port|say which port",
                 "allow laptop to server port 70000|'70000' is not a port: use numbers from 1 to 65535",
