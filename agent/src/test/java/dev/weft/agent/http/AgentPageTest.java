@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.agent.cli.CommandRun;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.testing.MadeUpMesh;
+import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
+import dev.weft.agent.wireguard.PeerState;
 import dev.weft.chat.browser.Browser;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
@@ -16,6 +18,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +61,33 @@ class AgentPageTest extends PageInBrowser {
                         MembershipEvent.Kind.RECOVERED, Samples.member(4, "build-2", MemberStatus.ALIVE))));
         browser.awaitText("#headline", "No problems");
         browser.picture("agent-well");
+        assertThat(browser.console()).isEmpty();
+    }
+
+    @Test
+    void guestsAreListedWithTheirLastHandshake() throws Exception {
+        show(office(), TUNNELS);
+        open("");
+        browser.awaitText("#members tbody", "camera");
+        assertThat(browser.run("return document.getElementById('guests').hidden")
+                        .asBoolean())
+                .isTrue();
+
+        agent.controlPlane.snapshot = SampleFacts.withExitAndGuest(agent.controlPlane.snapshot, "wiki");
+        agent.routing.guestPeers = Map.of(
+                Samples.key(9),
+                new PeerState(
+                        Samples.key(9),
+                        Optional.empty(),
+                        new TreeSet<>(),
+                        Instant.now().getEpochSecond(),
+                        1,
+                        1,
+                        0));
+        open("");
+        browser.awaitText("#guests", "phone");
+        assertThat(browser.text("#guests tbody")).contains("Valid", "10.254.").containsPattern("\\d:\\d\\d");
+        browser.picture("agent-guests");
         assertThat(browser.console()).isEmpty();
     }
 
