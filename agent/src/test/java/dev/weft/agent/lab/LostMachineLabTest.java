@@ -32,9 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lab")
 @Timeout(420)
 class LostMachineLabTest {
-    private static final Path VERSION_02 = Path.of("../target/version-0.2/agent/src/main/dist/weft")
-            .toAbsolutePath()
-            .normalize();
     private static final String RULE = "allow all to node3 port 7001";
     private static final String[] ONLY_7001 = {"7001/tcp", "7001/udp"};
     private static final String[] EVERY_PORT = {"7001/tcp", "7001/udp", "7002/tcp", "7002/udp"};
@@ -244,8 +241,8 @@ class LostMachineLabTest {
 
     @Test
     void aNetworkOfVersion02IsUpgradedAndThenLosesAllItsOwners() throws IOException {
-        Assumptions.assumeTrue(Files.isExecutable(VERSION_02), "./run test builds version 0.2");
-        try (LivingNetwork network = new LivingNetwork("heirs", 4, scratch, new Launcher(VERSION_02))) {
+        Assumptions.assumeTrue(Files.isExecutable(TestLabs.VERSION_02), "./run test builds version 0.2");
+        try (LivingNetwork network = new LivingNetwork("heirs", 4, scratch, new Launcher(TestLabs.VERSION_02))) {
             network.install(2, 1, true);
             network.install(3, 1, false);
             network.install(4, 1, false);

@@ -30,10 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MixedTrustLabTest {
-    private static final Path VERSION_02 = Path.of(
-                    "..", "target", "version-0.2", "agent", "src", "main", "dist", "weft")
-            .toAbsolutePath()
-            .normalize();
     private static final int FOUNDER = 1;
     private static final int BYSTANDER = 2;
     private static final int ADMIN = 3;
@@ -49,10 +45,10 @@ class MixedTrustLabTest {
     @BeforeAll
     static void up() {
         assumeTrue(
-                Files.isExecutable(VERSION_02),
+                Files.isExecutable(TestLabs.VERSION_02),
                 "version 0.2 is not built: './run test' does that, except in a clone without its history");
         today = LabUp.bareHosts(FOLDER, LOST, line -> {});
-        before = new Lab(FOLDER, new Launcher(VERSION_02));
+        before = new Lab(FOLDER, new Launcher(TestLabs.VERSION_02));
         mesh = new Mesh(today);
         run(today, FOUNDER, "weft", "init", "--network", "lab");
         today.start(List.of(FOUNDER));

@@ -15,16 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lab")
 @Timeout(240)
 class MixedVersionsRulesLabTest {
-    private static final Path VERSION_02 = Path.of("../target/version-0.2/agent/src/main/dist/weft")
-            .toAbsolutePath()
-            .normalize();
 
     @Test
     void oldRulesStayInForceAndNewOnesOpenNothingOnAnOldAgent(@TempDir Path scratch) {
         assumeTrue(
-                Files.isExecutable(VERSION_02),
+                Files.isExecutable(TestLabs.VERSION_02),
                 "version 0.2 is not built: './run test' does that, except in a clone without its history");
-        try (LivingNetwork network = new LivingNetwork("mixed-rules", 3, scratch, new Launcher(VERSION_02))) {
+        try (LivingNetwork network = new LivingNetwork("mixed-rules", 3, scratch, new Launcher(TestLabs.VERSION_02))) {
             network.install(2, 1, false);
             network.install(3, 1, false);
             network.weft(

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.weft.agent.lab.process.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -24,10 +23,6 @@ import org.junit.jupiter.api.Timeout;
 @Tag("lab")
 @Timeout(240)
 class NestedRelayLabTest {
-    private static final Path VERSION_02 = Path.of(
-                    "..", "target", "version-0.2", "agent", "src", "main", "dist", "weft")
-            .toAbsolutePath()
-            .normalize();
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String RELAY = "relay = true\n";
     private static final long BYTES = 10_000_000;
@@ -121,9 +116,9 @@ class NestedRelayLabTest {
 
     private void useVersion02On(int node) {
         assumeTrue(
-                Files.isExecutable(VERSION_02),
+                Files.isExecutable(TestLabs.VERSION_02),
                 "version 0.2 is not built: './run test' does that, except in a clone without its history");
-        nat.use(node, VERSION_02);
+        nat.use(node, TestLabs.VERSION_02);
     }
 
     private void connectWithVersion02On(int node) throws IOException {

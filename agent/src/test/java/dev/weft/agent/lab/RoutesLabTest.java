@@ -3,13 +3,16 @@ package dev.weft.agent.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.agent.lab.process.Launcher;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -92,6 +95,37 @@ class RoutesLabTest {
             network.weft(4, "down");
             assertThat(sites.settings(4)).isEqualTo(untouched);
             page.assertAllRun();
+        }
+    }
+
+    @Test
+    void anAgentOfVersion02GoesOnAsBeforeAndIsNamed() {
+        Assumptions.assumeTrue(Files.isExecutable(TestLabs.VERSION_02), "./run test builds version 0.2");
+        try (LivingNetwork network = new LivingNetwork("oldroutes", 2, scratch);
+                Sites sites = new Sites(network)) {
+            network.runFromNowOn(new Launcher(TestLabs.VERSION_02));
+            network.install(2, 1, false);
+            network.runFromNowOn(Launcher.find());
+            network.awaitOpen(1, 2, "7001/tcp", "7001/udp", "7002/tcp", "7002/udp");
+            String show = "ip rule; ip -4 route show table all; wg show wg0 allowed-ips";
+            String before = sites.sh(2, show);
+
+            assertThat(List.of(
+                            network.weft(1, "route", "add", "192.168.1.0/24"),
+                            network.weft(1, "exit", "offer"),
+                            network.weft(1, "guest", "add", "phone")))
+                    .allMatch(answer -> answer.contains("too old to take part in routes, exits and guests: node2"));
+            assertThat(sites.refused(1, "weft guest add anna --via node2")).contains("node2 is too old");
+            network.weft(
+                    1,
+                    "rules",
+                    "apply",
+                    network.file(
+                            "allow phone to 192.168.1.20", "deny all to route:exit", "allow node1 to node2 port 7001"));
+
+            network.settle(List.of(1, 2));
+            network.awaitOpen(1, 2, "7001/tcp", "7001/udp");
+            assertThat(sites.sh(2, show)).isEqualTo(before);
         }
     }
 

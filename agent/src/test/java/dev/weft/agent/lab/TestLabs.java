@@ -1,9 +1,15 @@
 package dev.weft.agent.lab;
 
 import dev.weft.agent.lab.process.LabFolder;
+import java.nio.file.Path;
 
 /** Gives test labs unique names, so that several checkouts can be tested concurrently. */
 final class TestLabs {
+    /** The launcher of version 0.2, which {@code ./run test} builds. */
+    static final Path VERSION_02 = Path.of("../target/version-0.2/agent/src/main/dist/weft")
+            .toAbsolutePath()
+            .normalize();
+
     private TestLabs() {}
 
     static LabFolder folder(String name) {
