@@ -53,8 +53,8 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "an accusation of another life takes back an earlier one",
                         "ledger/Accusations.java",
-                        "boolean unused = words.add(charge);",
-                        "lives.values().removeIf(other -> other != words); boolean unused = words.add(charge);"),
+                        "words.add(charge);",
+                        "lives.values().removeIf(other -> other != words); words.add(charge);"),
                 bug(
                         "own entries are sent before they are synced",
                         "nodeplane/replication/EntryIntake.java",
