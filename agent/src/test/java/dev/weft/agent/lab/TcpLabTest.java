@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,7 +49,13 @@ class TcpLabTest {
             }
             """;
 
-    private final NatLab nat = NatLab.up("tcp", NatLab.Kind.ENDPOINT_INDEPENDENT);
+    private NatLab nat;
+
+    /** Not in the constructor, which JUnit also calls for a disabled test, and then never takes the lab down. */
+    @BeforeEach
+    void up() {
+        nat = NatLab.up("tcp", NatLab.Kind.ENDPOINT_INDEPENDENT);
+    }
 
     @AfterEach
     void down() {
