@@ -8,6 +8,8 @@ far_host=203.0.113.9
 answers() { on "$1" "${3:-} ping -n -q -c 1 -W 2 $2" >/dev/null 2>&1; } # node, address, prefix of the command
 is_silent() { on "$1" "! ping -n -q -c 2 -W 2 $2" >/dev/null 2>&1; }
 
+add_guest() { on node1 "weft guest add phone --via node2 --output -" >"$work/phone.conf"; }
+
 part_beyond() {
     on node2 "ip netns add lan; ip link add lan0 type veth peer name eth0 netns lan
         ip addr add 192.168.77.2/24 dev lan0; ip link set lan0 up; ip route add 203.0.113.0/24 via $plain_host
@@ -17,7 +19,8 @@ part_beyond() {
     check "node1 reaches the host behind node2" within "$settle_seconds" answers node1 "$plain_host"
     router_throughput
 
-    check "node1 adds a guest" eval 'on node1 "weft guest add phone --via node2 --output - 2>/dev/null" >"$work/phone.conf"'
+    # A starved gateway may miss the command's 20 s, which then adds nothing.
+    check "node1 adds a guest" within "$settle_seconds" add_guest
     feed node3 "cat >/run/phone.conf" <"$work/phone.conf"
     # The interface keeps its socket in the namespace in which it was made.
     on node3 "ip netns add phone; ip link add phone0 type wireguard; wg-quick strip /run/phone.conf 2>/dev/null | wg setconf phone0 /dev/stdin
