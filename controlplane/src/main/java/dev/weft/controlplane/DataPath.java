@@ -2,6 +2,7 @@ package dev.weft.controlplane;
 
 import dev.weft.controlplane.identity.NodeId;
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -14,9 +15,14 @@ import java.util.TreeSet;
  * @param unreached members to which no direct path was found in time
  * @param quiet members with a session that were sent traffic but have sent nothing back for a few seconds
  * @param mtu that of the mesh interface; 0 if it is not known
+ * @param onDemand members whose tunnel has a session only while it is used; a packet to one of them begins it
  */
 public record DataPath(
-        SortedMap<NodeId, Endpoint> sessions, SortedSet<NodeId> unreached, SortedSet<NodeId> quiet, int mtu) {
+        SortedMap<NodeId, Endpoint> sessions,
+        SortedSet<NodeId> unreached,
+        SortedSet<NodeId> quiet,
+        int mtu,
+        Set<NodeId> onDemand) {
     /**
      * The largest packet that a data plane sends into a tunnel that is nested in another; the least that IPv6 allows.
      */
@@ -29,6 +35,13 @@ public record DataPath(
         sessions = Collections.unmodifiableSortedMap(new TreeMap<>(sessions));
         unreached = Collections.unmodifiableSortedSet(new TreeSet<>(unreached));
         quiet = Collections.unmodifiableSortedSet(new TreeSet<>(quiet));
+        onDemand = Set.copyOf(onDemand);
+    }
+
+    /** Creates an instance in which all tunnels are standing. */
+    public DataPath(
+            SortedMap<NodeId, Endpoint> sessions, SortedSet<NodeId> unreached, SortedSet<NodeId> quiet, int mtu) {
+        this(sessions, unreached, quiet, mtu, Set.of());
     }
 
     /** Creates an instance with an unknown MTU. */

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,10 +68,11 @@ public record Service(String name, int port, Map<String, String> attributes) {
     public static final int MAX_KEY_LENGTH = 32;
     public static final int MAX_VALUE_LENGTH = 128;
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?");
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
     /** Parses another node's attribute as a number of milliseconds; returns 0 if it is not a valid number. */
     public static long number(@Nullable String value) {
-        return value != null && value.matches("[0-9]{1,9}") ? Long.parseLong(value) : 0;
+        return value != null && NUMBER.matcher(value).matches() ? Long.parseLong(value) : 0;
     }
 
     /** Whether a node with these services has IPv6 on its mesh interface, as nearly all have. */
@@ -98,10 +98,13 @@ public record Service(String name, int port, Map<String, String> attributes) {
 
     /** An attribute of {@link #MESH} among these services. */
     public static Optional<String> meshAttribute(List<Service> services, String name) {
-        return services.stream()
-                .filter(service -> service.name().equals(MESH))
-                .flatMap(service -> Stream.ofNullable(service.attributes().get(name)))
-                .findFirst();
+        for (Service service : services) {
+            String value = service.name().equals(MESH) ? service.attributes().get(name) : null;
+            if (value != null) {
+                return Optional.of(value);
+            }
+        }
+        return Optional.empty();
     }
 
     public Service {

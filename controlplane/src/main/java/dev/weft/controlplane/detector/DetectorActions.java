@@ -27,4 +27,7 @@ public interface DetectorActions {
 
     /** Reports that this node has confirmed a verdict; the target is shown as dead from now on. */
     void confirmedDead(NodeId target);
+
+    /** Also pings by a path that costs a handshake. */
+    default void pingThroughIdleTunnel(NodeId target, long probeId) {}
 }

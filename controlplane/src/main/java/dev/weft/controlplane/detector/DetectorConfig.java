@@ -100,6 +100,9 @@ public record DetectorConfig(
     /** The limit on a node's concurrent probes. A suspicion over the limit is left to the next regular round. */
     static final int MAX_PROBES = 64;
 
+    /** This many failures at once have a common cause, such as a partition. */
+    static final int MANY_FAILURES = 12;
+
     /** The round trips allowed for a response through a helper: two, plus the delay before the helper is asked. */
     static final double HELPED_ROUND_TRIPS = 2.5;
 

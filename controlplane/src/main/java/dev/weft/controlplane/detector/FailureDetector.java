@@ -1,10 +1,10 @@
 package dev.weft.controlplane.detector;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
-import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -46,6 +46,8 @@ import java.util.random.RandomGenerator;
  * </pre>
  */
 public final class FailureDetector {
+    private static final int MAX_ROUNDS_PER_PROBE = 4;
+
     private final NodeId self;
     private final DetectorConfig config;
     private final Membership members;
@@ -53,6 +55,7 @@ public final class FailureDetector {
     private final RandomGenerator random;
     private final Rounds rounds;
     private final LocalHealth health = new LocalHealth();
+    private final Strain strain = new Strain();
     private final Suspicions suspicions;
     private final DeathChecks deaths = new DeathChecks();
     private final Probes probes;
@@ -61,6 +64,7 @@ public final class FailureDetector {
     private final MemberStatusQueries opinions;
     private final DeadContacts contacts;
     private boolean running;
+    private int roundsSkipped;
     /** The wall clock's offset from the monotonic clock when the detector last ran. */
     private long wallAhead;
 
@@ -72,11 +76,11 @@ public final class FailureDetector {
         this.actions = actions;
         this.random = random;
         this.rounds = new Rounds(self, config, members);
-        this.probes = new Probes(config, members, actions, random, health);
-        this.suspicions = new Suspicions(self, config, members);
-        this.isolation = new Isolation(config);
         this.startQuiet = new StartupGrace(config, members);
-        this.opinions = new MemberStatusQueries(self, config, members);
+        this.probes = new Probes(config, members, actions, random, health, strain, startQuiet);
+        this.suspicions = new Suspicions(self, config, members, strain);
+        this.isolation = new Isolation(config);
+        this.opinions = new MemberStatusQueries(self, config, members, suspicions);
         this.contacts = new DeadContacts(config, random);
     }
 
@@ -110,6 +114,11 @@ public final class FailureDetector {
         return health.score();
     }
 
+    /** Whether the mesh or this machine seems overloaded; see {@link Strain}. */
+    public boolean isStrained(long now) {
+        return strain.patience(now) > 1;
+    }
+
     /** The time at which {@link #wake} is next due; {@link Long#MAX_VALUE} if never. */
     public long nextWakeMillis() {
         if (!running) {
@@ -129,7 +138,9 @@ public final class FailureDetector {
         expireSuspicions(now);
         checkDeaths(now);
         for (NodeId node : rounds.due(now, wallMillis)) {
-            if (opinions.isPresent(node)) {
+            // On a machine that is short of CPU, probes and their answers are much of the load.
+            if (opinions.isPresent(node) && ++roundsSkipped >= Math.min(MAX_ROUNDS_PER_PROBE, strain.slowness())) {
+                roundsSkipped = 0;
                 probes.begin(node, now);
             }
         }
@@ -142,13 +153,18 @@ public final class FailureDetector {
         // most the duration of one suspicion.
         long asleepMillis = Math.min(wallMillis - now - wallAhead, config.suspicionMaxMillis());
         wallAhead = wallMillis - now;
-        long lateMillis = Math.max(now - nextWakeMillis(), asleepMillis);
+        long overdueMillis = now - nextWakeMillis();
+        if (overdueMillis >= 0) {
+            // A small mesh cannot overload its machines, and should stay quick on a busy one.
+            strain.woke(members.present().size() >= MeshSize.SMALL ? overdueMillis : 0);
+        }
+        long lateMillis = Math.max(overdueMillis, asleepMillis);
         if (lateMillis < config.stallMillis()) {
             return;
         }
         health.worse(1);
         suspicions.postpone(lateMillis, now);
-        probes.resume(now);
+        probes.resumeAfterStall(now);
     }
 
     /** Records a ping from another member. */
@@ -223,6 +239,7 @@ public final class FailureDetector {
         MemberStatus status = members.status(node).orElse(MemberStatus.LEFT);
         Incarnation life = members.incarnation(node).orElse(null);
         boolean wasHeard = suspicions.wasHeard(node);
+        startQuiet.review(node, now);
         if (status != MemberStatus.SUSPECT) {
             suspicions.forget(node);
         }
@@ -237,11 +254,14 @@ public final class FailureDetector {
         }
         if (status == MemberStatus.SUSPECT || status == MemberStatus.DEAD) {
             deaths.doubt(node, life, now);
+            strain.accused(node, members.refusals(node) > 0, now);
+        } else if (status == MemberStatus.ALIVE) {
+            strain.cleared(node, now);
         }
         switch (status) {
             case SUSPECT -> {
                 boolean isNews = suspicions.hear(node, life, now);
-                if (isNews && !opinions.isAccuser(node)) {
+                if (isNews && !opinions.isAccuser(node) && !suspicions.areMany()) {
                     checkSuspicion(node, now);
                 }
                 if (!opinions.isAccuser(node) && opinions.enoughAccuse(node)) {
@@ -267,10 +287,12 @@ public final class FailureDetector {
      * own evidence when a verdict arrives.
      */
     private void checkSuspicion(NodeId node, long now) {
-        if (isEagerConfirmer(node)) {
+        if (opinions.isEagerConfirmer(node)) {
             probes.begin(node, now);
         } else {
-            long spread = config.suspicionMinMillis(members.present().size() + 1) / DetectorConfig.CHECK_SHARE;
+            long spread = strain.patience(now)
+                    * config.suspicionMinMillis(members.present().size() + 1)
+                    / DetectorConfig.CHECK_SHARE;
             suspicions.checkAt(node, now + 2 * spread + random.nextLong(spread + 1));
         }
     }
@@ -297,15 +319,6 @@ public final class FailureDetector {
         } else {
             probes.begin(target, now);
         }
-    }
-
-    /**
-     * Whether this node is among the members nearest to the suspect by hash, which each member can determine locally.
-     */
-    private boolean isEagerConfirmer(NodeId suspect) {
-        List<NodeId> present = members.present();
-        return present.size() <= config.eagerConfirmers()
-                || Nearest.includes(present, self, suspect, config.eagerConfirmers());
     }
 
     private void expireProbes(long now) {

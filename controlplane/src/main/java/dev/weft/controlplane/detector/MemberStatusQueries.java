@@ -1,6 +1,7 @@
 package dev.weft.controlplane.detector;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 
@@ -9,8 +10,10 @@ final class MemberStatusQueries {
     private final NodeId self;
     private final DetectorConfig config;
     private final Membership members;
+    private final Suspicions suspicions;
 
-    MemberStatusQueries(NodeId self, DetectorConfig config, Membership members) {
+    MemberStatusQueries(NodeId self, DetectorConfig config, Membership members, Suspicions suspicions) {
+        this.suspicions = suspicions;
         this.self = self;
         this.config = config;
         this.members = members;
@@ -33,11 +36,29 @@ final class MemberStatusQueries {
         return members.accusers(target).contains(self);
     }
 
-    /** Whether another accuser would change nothing, and at least one accuser is still present to issue the verdict. */
+    /**
+     * Whether another accuser would change nothing or cost too much, and at least one accuser is still present to issue
+     * the verdict.
+     */
     boolean enoughAccuse(NodeId target) {
         List<NodeId> accusers = members.accusers(target);
-        boolean enough =
-                accusers.size() > config.confirmers() || members.refusals(target) >= DetectorConfig.REFUSALS_NEEDED;
-        return enough && accusers.stream().anyMatch(this::isPresent);
+        boolean enough = accusers.size() > config.confirmers()
+                || suspicions.areMany()
+                || members.refusals(target) >= DetectorConfig.REFUSALS_NEEDED;
+        return accusers.stream().anyMatch(this::isPresent) && (enough || leavesItToTheNearest(target));
+    }
+
+    /** If news is slow, all members of a large mesh would otherwise accuse before they hear that others have. */
+    private boolean leavesItToTheNearest(NodeId target) {
+        return members.present().size() >= MeshSize.SMALL && !isEagerConfirmer(target);
+    }
+
+    /**
+     * Whether this node is among the members nearest to the suspect by hash, which each member can determine locally.
+     */
+    boolean isEagerConfirmer(NodeId suspect) {
+        List<NodeId> present = members.present();
+        return present.size() <= config.eagerConfirmers()
+                || Nearest.includes(present, self, suspect, config.eagerConfirmers());
     }
 }

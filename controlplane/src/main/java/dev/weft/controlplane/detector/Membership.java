@@ -35,4 +35,9 @@ public interface Membership {
     default long standstillMillis(NodeId node) {
         return 0;
     }
+
+    /** Whether the node is still fetching the ledger, which keeps it busy. */
+    default boolean isJoining(NodeId node) {
+        return false;
+    }
 }

@@ -22,6 +22,9 @@ final class Probe {
 
     boolean refused;
     boolean heard;
+
+    /** Whether a stall of this node has already caused another ping. */
+    boolean wasResumed;
     /** When helpers were asked. */
     long askedAt = NOT_ASKED;
     /** Whether the probe is only a check, which leads to no accusation; see {@link Probes#check}. */

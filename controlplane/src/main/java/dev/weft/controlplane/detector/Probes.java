@@ -17,6 +17,8 @@ final class Probes {
     private final DetectorActions actions;
     private final RandomGenerator random;
     private final LocalHealth health;
+    private final Strain strain;
+    private final StartupGrace grace;
     private final RoundTripTimes roundTrips;
     private final Map<NodeId, Probe> open = new TreeMap<>();
     /** Recent probes that ended without a direct response, which may still arrive. */
@@ -34,12 +36,16 @@ final class Probes {
             Membership members,
             DetectorActions actions,
             RandomGenerator random,
-            LocalHealth health) {
+            LocalHealth health,
+            Strain strain,
+            StartupGrace grace) {
         this.config = config;
         this.members = members;
         this.actions = actions;
         this.random = random;
         this.health = health;
+        this.strain = strain;
+        this.grace = grace;
         this.roundTrips = new RoundTripTimes(config);
     }
 
@@ -68,7 +74,7 @@ final class Probes {
             return;
         }
         Probe probe = new Probe(random.nextLong() >>> Integer.SIZE, now, lifeOf(target), check);
-        probe.deadline = now + directMillis(target, probe);
+        probe.deadline = now + directMillis(target, probe, now);
         open.put(target, probe);
         actions.ping(target, probe.id, false);
     }
@@ -83,8 +89,8 @@ final class Probes {
         }
         probe.isCheck = true;
         if (!probe.indirect) {
-            probe.deadline = Math.min(probe.deadline, now + directMillis(target, probe));
-        } else if (probe.deadline > now + indirectMillis(target, probe)) {
+            probe.deadline = Math.min(probe.deadline, now + directMillis(target, probe, now));
+        } else if (probe.deadline > now + indirectMillis(target, probe, now)) {
             goIndirect(target, probe, now);
         }
     }
@@ -93,14 +99,16 @@ final class Probes {
         return members.incarnation(target).orElse(null);
     }
 
-    private long directMillis(NodeId target, Probe probe) {
-        long millis = roundTrips.timeoutMillis(target);
-        return probe.isCheck ? millis : health.scale(millis);
+    private long directMillis(NodeId target, Probe probe, long now) {
+        return stretched(roundTrips.timeoutMillis(target), probe, now);
     }
 
-    private long indirectMillis(NodeId target, Probe probe) {
-        long millis = roundTrips.indirectTimeoutMillis(target);
-        return probe.isCheck ? millis : health.scale(millis);
+    private long indirectMillis(NodeId target, Probe probe, long now) {
+        return stretched(roundTrips.indirectTimeoutMillis(target), probe, now);
+    }
+
+    private long stretched(long millis, Probe probe, long now) {
+        return probe.isCheck ? millis : Math.max(health.scale(millis), millis * strain.patience(now));
     }
 
     boolean isOpen(NodeId target, long probeId) {
@@ -175,11 +183,20 @@ final class Probes {
         probe.deadline = Math.min(probe.deadline, now + roundTrips.refusedTimeoutMillis(target));
     }
 
-    /** After this node has stalled, gives every open probe a fresh direct timeout. */
+    /** After this node was cut off, gives every open probe a new ping and a fresh direct timeout. */
     void resume(long now) {
+        open.values().forEach(probe -> probe.wasResumed = false);
+        resumeAfterStall(now);
+    }
+
+    /** The same after a stall, but with one such ping for each probe: an overloaded node stalls again and again. */
+    void resumeAfterStall(long now) {
         open.forEach((target, probe) -> {
-            probe.resume(now, directMillis(target, probe));
-            actions.ping(target, probe.id, false);
+            probe.resume(now, directMillis(target, probe, now));
+            if (!probe.wasResumed) {
+                probe.wasResumed = true;
+                actions.ping(target, probe.id, false);
+            }
         });
     }
 
@@ -202,6 +219,9 @@ final class Probes {
                 probe.repeated(now);
                 boolean second = askHelpers(target, probe, now);
                 actions.ping(target, probe.id, second);
+                if (second && !probe.heard && isWorthAHandshake(target, now)) {
+                    actions.pingThroughIdleTunnel(target, probe.id);
+                }
             }
         }
         open.keySet().removeAll(failed.keySet());
@@ -209,8 +229,16 @@ final class Probes {
         return failed;
     }
 
+    /** Not for a newcomer, nor under load for a target that has merely been slow so far. */
+    private boolean isWorthAHandshake(NodeId target, long now) {
+        boolean isCalm = health.score() == 0 && strain.patience(now) == 1;
+        return !grace.isNewcomer(target, now) && (isCalm || unanswered.containsKey(target));
+    }
+
     private void goIndirect(NodeId target, Probe probe, long now) {
-        probe.goIndirect(now, indirectMillis(target, probe), config.pingRepeats());
+        // Many checks at once mean a partition, where repeats are futile, and a mistaken check harms no other member.
+        boolean isOneOfMany = probe.isCheck && open.size() >= DetectorConfig.MANY_FAILURES;
+        probe.goIndirect(now, indirectMillis(target, probe, now), isOneOfMany ? 0 : config.pingRepeats());
         boolean last = config.pingRepeats() == 0;
         actions.ping(target, probe.id, last);
         if (last) {

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.detector;
 
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import java.util.HashSet;
@@ -11,7 +12,8 @@ import java.util.Set;
  * Suppresses accusations while a node is starting. A newly started node accuses no member for a while: others may be
  * about to start too, and running ones may not know it yet. Neither reason explains a refusal from the host of a member
  * that it has already heard from, so that case is exempt. A newly admitted member that has not announced itself gets
- * the same grace period, because usually no member knows yet where to ping it.
+ * the same grace period, because usually no member knows yet where to ping it, and one that is fetching the ledger gets
+ * a longer one, because it cannot answer members that it does not know yet.
  */
 final class StartupGrace {
     /**
@@ -20,24 +22,52 @@ final class StartupGrace {
      */
     private static final int MAX_NODES = 1_024;
 
+    static final long JOINING_MILLIS = 30_000;
+
     private final DetectorConfig config;
     private final Membership members;
     private final Set<NodeId> heard = new HashSet<>();
     /** Newcomers, and when they were first missed. */
-    private final Map<NodeId, Long> missedAt = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
+    private final Map<NodeId, Long> missedAt = bounded();
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<NodeId, Long> eldest) {
-            return size() > MAX_NODES;
-        }
-    };
+    /** Members of a large mesh that were seen joining, and when they finished; {@link Long#MAX_VALUE} until then. */
+    private final Map<NodeId, Long> joinedAt = bounded();
 
     private long until;
 
     StartupGrace(DetectorConfig config, Membership members) {
         this.config = config;
         this.members = members;
+    }
+
+    private static Map<NodeId, Long> bounded() {
+        return new LinkedHashMap<>() {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<NodeId, Long> eldest) {
+                return size() > MAX_NODES;
+            }
+        };
+    }
+
+    /** Called when the ledger's information about the member has changed. */
+    void review(NodeId node, long now) {
+        if (members.isJoining(node) && members.present().size() >= MeshSize.SMALL) {
+            joinedAt.put(node, Long.MAX_VALUE);
+        } else {
+            joinedAt.computeIfPresent(node, (same, at) -> Math.min(at, now));
+        }
+    }
+
+    /** Whether it has just joined a large mesh, and is busy setting up a peer and a key for every member. */
+    private boolean isSettlingIn(NodeId node, long now) {
+        Long at = joinedAt.get(node);
+        return at != null && at <= now && now - at < JOINING_MILLIS;
+    }
+
+    boolean isNewcomer(NodeId node, long now) {
+        return !members.hasAnnounced(node) || members.isJoining(node) || isSettlingIn(node, now);
     }
 
     void start(long now) {
@@ -58,10 +88,14 @@ final class StartupGrace {
         if (now < until && (evidence != Evidence.REFUSED || !heard.contains(node))) {
             return false;
         }
-        if (members.hasAnnounced(node)) {
+        if (evidence != Evidence.REFUSED && isSettlingIn(node, now)) {
+            return false;
+        }
+        if (members.hasAnnounced(node) && (evidence == Evidence.REFUSED || !members.isJoining(node))) {
             missedAt.remove(node);
             return true;
         }
-        return now - missedAt.computeIfAbsent(node, missed -> now) >= config.startQuietMillis();
+        long graceMillis = members.isJoining(node) ? JOINING_MILLIS : config.startQuietMillis();
+        return now - missedAt.computeIfAbsent(node, missed -> now) >= graceMillis;
     }
 }

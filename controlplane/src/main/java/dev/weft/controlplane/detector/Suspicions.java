@@ -12,6 +12,7 @@ final class Suspicions {
     private final NodeId self;
     private final DetectorConfig config;
     private final Membership members;
+    private final Strain strain;
     private final Map<NodeId, Suspicion> suspicions = new TreeMap<>();
     private int presentWhenPlanned;
 
@@ -29,10 +30,11 @@ final class Suspicions {
         }
     }
 
-    Suspicions(NodeId self, DetectorConfig config, Membership members) {
+    Suspicions(NodeId self, DetectorConfig config, Membership members, Strain strain) {
         this.self = self;
         this.config = config;
         this.members = members;
+        this.strain = strain;
     }
 
     /** Records a suspicion and returns whether it is new. */
@@ -67,7 +69,7 @@ final class Suspicions {
      * just become due.
      */
     private void plan(NodeId target, Suspicion suspicion, long now) {
-        suspicion.plannedAt = Math.max(overAt(target, suspicion), Math.min(suspicion.plannedAt, now));
+        suspicion.plannedAt = Math.max(overAt(target, suspicion, now), Math.min(suspicion.plannedAt, now));
     }
 
     /** Records a message from the target, which is therefore alive even if its responses were lost. */
@@ -108,6 +110,11 @@ final class Suspicions {
         return due;
     }
 
+    /** Whether so many are suspected that confirming each would swamp the mesh with entries. */
+    boolean areMany() {
+        return suspicions.size() >= DetectorConfig.MANY_FAILURES;
+    }
+
     void forget(NodeId target) {
         suspicions.remove(target);
     }
@@ -142,6 +149,14 @@ final class Suspicions {
         if (suspicions.isEmpty()) {
             return List.of();
         }
+        if (strain.patience(now) > 1) {
+            // The strain may have grown since they were planned, not least through these suspicions.
+            suspicions.forEach((target, suspicion) -> {
+                if (now >= suspicion.plannedAt) {
+                    plan(target, suspicion, now);
+                }
+            });
+        }
         return suspicions.entrySet().stream()
                 .filter(entry -> now >= entry.getValue().plannedAt)
                 .map(Map.Entry::getKey)
@@ -156,12 +171,13 @@ final class Suspicions {
         return next;
     }
 
-    private long overAt(NodeId target, Suspicion suspicion) {
+    private long overAt(NodeId target, Suspicion suspicion, long now) {
         List<NodeId> accusers = members.accusers(target);
         int confirmations = Math.max(0, accusers.size() - 1);
         long duration = config.suspicionMillis(
                 confirmations, members.refusals(target), members.present().size() + 1);
         if (members.refusals(target) < DetectorConfig.REFUSALS_NEEDED) {
+            duration *= strain.patience(now);
             duration += Math.min(DetectorConfig.MAX_STANDSTILL_MILLIS, members.standstillMillis(target));
         }
         long stagger = Math.max(0, accusers.indexOf(self)) * config.verdictStaggerMillis();

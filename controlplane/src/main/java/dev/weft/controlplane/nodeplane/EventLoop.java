@@ -2,6 +2,8 @@ package dev.weft.controlplane.nodeplane;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.MeshSize;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.feed.FeedStore;
 import dev.weft.controlplane.feed.StoreException;
 import dev.weft.controlplane.nodeplane.core.NodeCore;
@@ -60,6 +62,11 @@ final class EventLoop {
     private long statusFrom;
     private boolean statusNews;
     private boolean storeTroubled;
+    private final PublishPace pace = new PublishPace();
+
+    /** Whether the view has changed since the last snapshot. */
+    private boolean viewNews;
+
     /** Whether the last view could not be published. */
     private boolean unpublished;
 
@@ -110,7 +117,11 @@ final class EventLoop {
                     try {
                         T value = command.run(SystemTime.now());
                         // Store and send what the command wrote before reporting completion.
-                        carryOut(core.takeStep());
+                        Step step = core.takeStep();
+                        carryOut(step);
+                        if (step.viewChanged()) {
+                            publish();
+                        }
                         result.complete(value);
                     } catch (ControlPlaneException | IllegalArgumentException e) {
                         result.completeExceptionally(e);
@@ -201,7 +212,9 @@ final class EventLoop {
         long statusAlone = statusNews ? statusAt() : statusFrom + STATUS_ALONE_MILLIS;
         // Timers made due by this turn's input run in the next turn, which then does not wait.
         long timersAt = guard.nextWakeMillis();
-        long wait = Math.min(timersAt, statusAlone) - SystemTime.now().millis();
+        long publishAt = viewNews ? pace.nextMillis() : Long.MAX_VALUE;
+        long wait = Math.min(timersAt, Math.min(statusAlone, publishAt))
+                - SystemTime.now().millis();
         sockets.await(commands.isEmpty() ? wait : 0);
         Runnable command;
         for (int done = 0; done < MAX_COMMANDS_PER_TURN && !stopping && (command = commands.poll()) != null; done++) {
@@ -212,7 +225,11 @@ final class EventLoop {
         if (now.millis() >= timersAt) {
             guard.wake(now);
         }
-        carryOut(core.takeStep());
+        Step step = core.takeStep();
+        carryOut(step);
+        if (viewNews && (now.millis() >= pace.nextMillis() || mayClose(step))) {
+            publish();
+        }
         if (core.phase() == Phase.GONE) {
             gone.complete(null);
         }
@@ -274,13 +291,23 @@ final class EventLoop {
             line.log();
         }
         statusNews |= step.viewChanged() || !step.store().isEmpty();
-        if (step.viewChanged()) {
-            publish();
-        }
+        viewNews |= step.viewChanged();
+    }
+
+    /**
+     * Whether the step may forbid traffic: it changes this node's standing, or stores an entry durably, as for a
+     * revocation.
+     */
+    private boolean mayClose(Step step) {
+        Snapshot.Standing standing = core.standing();
+        return standing != publisher.snapshot().standing() || (step.sync() && standing == Snapshot.Standing.MEMBER);
     }
 
     private void publish() {
+        viewNews = false;
         unpublished = !guard.survives("view", publisher::publish);
+        pace.published(
+                MeshSize.of(publisher.snapshot().view()), SystemTime.now().millis());
     }
 
     /** If a step cannot be stored, for any reason, neither it nor anything that builds on it may be sent. */

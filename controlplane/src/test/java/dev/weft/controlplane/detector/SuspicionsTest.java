@@ -15,7 +15,7 @@ class SuspicionsTest {
     private static final long MAX = CONFIG.suspicionMaxMillis();
 
     private final FakeMembership members = new FakeMembership(id(0));
-    private final Suspicions suspicions = new Suspicions(id(0), CONFIG, members);
+    private final Suspicions suspicions = new Suspicions(id(0), CONFIG, members, new Strain());
     private final NodeId target = id(5);
     private final Incarnation life = new Incarnation(target, 1, 0);
 
@@ -50,7 +50,7 @@ class SuspicionsTest {
         members.accuse(target, id(1), Evidence.SILENT);
         suspicions.plan(target, 1_500);
         assertThat(suspicions.nextMillis()).isEqualTo(1_000 + CONFIG.suspicionMillis(1, 0, 10));
-        Suspicions ofThird = new Suspicions(id(3), CONFIG, members);
+        Suspicions ofThird = new Suspicions(id(3), CONFIG, members, new Strain());
         ofThird.hear(target, life, 1_000);
         assertThat(ofThird.nextMillis())
                 .isEqualTo(1_000 + CONFIG.suspicionMillis(1, 0, 10) + CONFIG.verdictStaggerMillis());

@@ -31,8 +31,8 @@ class ForkedInviterTest extends BadInput {
             core.receive(seal(new Gossip(0), one), anna.address, now());
             anna.author.feed.remove(one);
             core.receive(seal(new Gossip(0), anna.author.announce("bad")), anna.address, now());
+            core.takeStep();
         }
-        core.takeStep();
         assertThat(core.ledger().feeds().isFullOfForks(anna.author.id)).isTrue();
         assertThat(core.ledger().overruledBy(anna.author.id)).isPresent();
     }

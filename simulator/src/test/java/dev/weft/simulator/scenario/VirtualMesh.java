@@ -25,12 +25,14 @@ import dev.weft.controlplane.time.Moment;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
@@ -46,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class VirtualMesh {
     static final long DELAY_MILLIS = 1;
+    private static final int DATAGRAMS_PER_TURN = 64;
+    private static final int SOCKET_DATAGRAMS = 400;
     private static final long START_WALL_MILLIS = 1_790_000_000_000L;
 
     final List<SimulatedNode> nodes = new ArrayList<>();
@@ -59,6 +63,8 @@ final class VirtualMesh {
     private final Set<Set<Integer>> broken = new HashSet<>();
     private final SimulatedNats nats = new SimulatedNats();
     private final SimulatedTunnels tunnels = new SimulatedTunnels();
+    private final Map<Integer, Queue<Runnable>> sockets = new HashMap<>();
+    private @Nullable SharedProcessors processors;
     private double now;
     private long planned;
     private long skippedMillis;
@@ -324,8 +330,44 @@ final class VirtualMesh {
         queue.add(new Planned(time, planned++, action));
     }
 
+    /** From now on, work takes time on these processors, and nodes handle their input in turns as the runtime does. */
+    void runOn(SharedProcessors shared) {
+        processors = shared;
+        nodes.stream().filter(SimulatedNode::isRunning).forEach(shared::admit);
+    }
+
+    private void turn(SimulatedNode node) {
+        Queue<Runnable> socket = socket(node);
+        for (int read = 0; read < DATAGRAMS_PER_TURN && !socket.isEmpty(); read++) {
+            socket.remove().run();
+        }
+        if (now >= node.core().nextWakeMillis()) {
+            node.core().wake(clock(node));
+        }
+        carryOut(node);
+    }
+
+    private Queue<Runnable> socket(SimulatedNode node) {
+        return sockets.computeIfAbsent(node.index, index -> new ArrayDeque<>());
+    }
+
     private void carryOut(SimulatedNode node) {
         Step step = node.core().takeStep();
+        if (processors == null) {
+            carryOut(node, step);
+        } else {
+            double end = Math.max(busyUntil(node), processors.charge(node, step, now));
+            busyUntil.put(node.index, end);
+            at(end, () -> {
+                if (node.isRunning()) {
+                    carryOut(node, step);
+                }
+            });
+            node.wakeToken++;
+        }
+    }
+
+    private void carryOut(SimulatedNode node, Step step) {
         node.disk.write(step.store(), step.prunings(), step.sync());
         for (Step.Send send : step.sends()) {
             if (tunnels.isInside(node, send.address().getAddress())) {
@@ -360,7 +402,12 @@ final class VirtualMesh {
         if (now < suspendedUntil.getOrDefault(to.index, 0.0)) {
             return;
         }
-        if (to.isRunning()) {
+        if (to.isRunning() && processors != null) {
+            if (socket(to).size() < SOCKET_DATAGRAMS) {
+                socket(to).add(() -> to.core().receive(datagram, seenAt, clock(to)));
+            }
+            planWake(to);
+        } else if (to.isRunning()) {
             double begin = Math.max(now, busyUntil(to));
             busyUntil.put(to.index, begin + millisPerDatagram);
             at(begin + millisPerDatagram, () -> {
@@ -381,10 +428,14 @@ final class VirtualMesh {
 
     private void planWake(SimulatedNode node) {
         long token = ++node.wakeToken;
-        long wakeAt = node.core().nextWakeMillis();
+        long wakeAt = socket(node).isEmpty() ? node.core().nextWakeMillis() : 0;
         if (wakeAt != Long.MAX_VALUE) {
             at(Math.max(Math.max((double) wakeAt, now), busyUntil(node)), () -> {
-                if (node.isRunning() && node.wakeToken == token) {
+                if (node.isRunning() && node.wakeToken == token && processors != null) {
+                    double begin = now + processors.waitMillis(now);
+                    busyUntil.put(node.index, begin);
+                    at(begin, () -> turn(node));
+                } else if (node.isRunning() && node.wakeToken == token) {
                     node.core().wake(clock(node));
                     carryOut(node);
                 }

@@ -161,7 +161,7 @@ class SyncAtSizeTest {
         SyncStage.Node here = stage.node().holds(entries);
         SyncStage.Node there = stage.node().holds(entries.subList(0, 40));
         there.at(stage.now);
-        there.dialogue.ledgerChanged();
+        there.dialogue.ledgerChanged(false);
         stage.tell(here, there);
         assertThat(stage.datagrams).as("news that gossip may carry").isZero();
         there.dead.add(here.id);

@@ -26,6 +26,11 @@ public final class Joining {
     /** The first retry delay; it then doubles up to the regular introduction interval. */
     private static final long FIRST_MILLIS = 125;
 
+    /** After a long wait, the delay is this fraction of it, up to a maximum. */
+    private static final int GAPS_PER_WAIT = 5;
+
+    private static final long MAX_GAP_MILLIS = 5_000;
+
     /** How often contacts not known here as members are tried while other members are present. */
     static final long STRANGERS_MILLIS = 60_000;
 
@@ -43,6 +48,7 @@ public final class Joining {
     private final Outbox outbox;
     private final ThrottledLog refusals;
     private long nextAt = Long.MAX_VALUE;
+    private long startedAt;
     private long gapMillis;
     private long strangersAt;
     /** Whether {@link #nextWakeMillis} has skipped checks. */
@@ -85,6 +91,7 @@ public final class Joining {
         if (contacts.isEmpty()) {
             return;
         }
+        startedAt = clock.millis();
         boolean founded = ledger.isFounded();
         gapMillis = founded ? config.introductionMillis() : FIRST_MILLIS;
         // A newcomer that has already received a few entries still lacks nearly everything.
@@ -145,6 +152,8 @@ public final class Joining {
             seek(now);
             return;
         }
+        // Many newcomers may be waiting for one busy member, and each introduction costs it a key agreement.
+        nextAt = Math.max(nextAt, now + Math.min(MAX_GAP_MILLIS, (now - startedAt) / GAPS_PER_WAIT));
         strangersAt = now + STRANGERS_MILLIS;
         if (note.isEmpty()) {
             note = "joining: no member has answered yet";

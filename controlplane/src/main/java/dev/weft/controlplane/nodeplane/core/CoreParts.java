@@ -228,6 +228,7 @@ final class CoreParts {
 
     /** Stops those parts, so that the node goes silent. */
     void end() {
+        inbox.stop();
         joining.stop();
         retention.stop();
         ownTimes.stop();
@@ -236,7 +237,8 @@ final class CoreParts {
 
     void ledgerChanged() {
         members.changed();
-        dialogue.ledgerChanged();
+        gossip.membersChanged();
+        dialogue.ledgerChanged(news.isFrugal() && members.isSynced());
         reachability.ledgerChanged();
     }
 

@@ -41,15 +41,38 @@ import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import dev.weft.controlplane.nodeplane.wire.ShortDatagrams;
 import dev.weft.controlplane.nodeplane.wire.SourceLimits;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens incoming datagrams and dispatches each message to the responsible part. Dropped datagrams are counted by
  * reason.
+ *
+ * <p>Probes pass before bulk work: once a step has accepted its share of entries, other packets wait for the next,
+ * while probes and their answers are still handled at once.
  */
 final class Inbox {
+    /** Checking this many signatures takes a cold or starved JVM about as long as a probe may wait. */
+    private static final int ENTRIES_PER_STEP = 8;
+
+    private static final int MAX_BACKLOG = 256;
+
+    /** More than an answer to a sync; one member must not crowd out the others. */
+    private static final int MAX_BACKLOG_OF_ONE = 128;
+
+    private static final Set<Message.Kind> PROBE_KINDS = EnumSet.of(
+            Message.Kind.PING,
+            Message.Kind.ACK,
+            Message.Kind.PING_REQUEST,
+            Message.Kind.RELAYED_ACK,
+            Message.Kind.NACK);
+
     private final CoreClock clock;
     private final Ledger ledger;
     private final SealedDatagrams sealed;
@@ -65,6 +88,15 @@ final class Inbox {
     private final RandomGenerator random;
     private final IndirectPings relays = new IndirectPings();
     private final SourceLimits sources = new SourceLimits();
+    private final Queue<Waiting> backlog = new ArrayDeque<>();
+    private long acceptedLimit = ENTRIES_PER_STEP;
+
+    /** @param message null if it was a probe's, and has been handled */
+    private record Waiting(
+            NodeId sender,
+            InetSocketAddress from,
+            List<byte[]> entries,
+            @Nullable Message message) {}
 
     /** Receives peers' responses to this node's introductions and digests. */
     interface Answers {
@@ -217,9 +249,57 @@ final class Inbox {
         dialogue.heardFrom(sender);
         reachability.heardFrom(sender, from);
         detector.heardFrom(sender, clock.millis());
-        intake.take(packet.entries(), sender, from);
-        handle(sender, from, packet.message());
-        dialogue.wake(clock.millis());
+        if (backlog.isEmpty() && intake.accepted() < acceptedLimit) {
+            work(new Waiting(sender, from, packet.entries(), packet.message()));
+            return;
+        }
+        boolean isProbe = PROBE_KINDS.contains(packet.message().kind());
+        if (!isProbe || !packet.entries().isEmpty()) {
+            if (hasRoomFor(sender)) {
+                backlog.add(new Waiting(sender, from, packet.entries(), isProbe ? null : packet.message()));
+            } else {
+                drop(DropReason.BACKLOG);
+            }
+        }
+        if (isProbe) {
+            handle(sender, from, packet.message());
+        }
+    }
+
+    private boolean hasRoomFor(NodeId sender) {
+        return backlog.size() < MAX_BACKLOG_OF_ONE
+                || (backlog.size() < MAX_BACKLOG
+                        && backlog.stream()
+                                        .filter(waiting -> waiting.sender.equals(sender))
+                                        .count()
+                                < MAX_BACKLOG_OF_ONE);
+    }
+
+    private void work(Waiting waiting) {
+        intake.take(waiting.entries, waiting.sender, waiting.from);
+        if (waiting.message != null) {
+            handle(waiting.sender, waiting.from, waiting.message);
+        }
+        if (backlog.isEmpty()) {
+            dialogue.wake(clock.millis());
+        }
+    }
+
+    /** A difference means little while entries are waiting here. */
+    private void compare(NodeId peer, InetSocketAddress from, long digest) {
+        if (backlog.isEmpty()) {
+            dialogue.compare(peer, from, digest);
+        }
+    }
+
+    /** Called when a step has been taken, and so its answers have been sent. */
+    void stepTaken() {
+        acceptedLimit = intake.accepted() + ENTRIES_PER_STEP;
+    }
+
+    /** Drops the packets that are waiting. */
+    void stop() {
+        backlog.clear();
     }
 
     /**
@@ -260,12 +340,12 @@ final class Inbox {
             answers.holdsAllOf(sender);
         }
         switch (message.kind()) {
-            case GOSSIP -> dialogue.compare(sender, from, ((Gossip) message).digest());
+            case GOSSIP -> compare(sender, from, ((Gossip) message).digest());
             case PING -> {
                 Ping ping = (Ping) message;
                 detector.pinged(sender, millis);
                 // Compare before sending the ack, which also carries a digest; otherwise both sides would start a sync.
-                dialogue.compare(sender, from, ping.digest());
+                compare(sender, from, ping.digest());
                 transmitter.acknowledge(sender, from, ping);
             }
             case ACK -> acknowledged(sender, from, (Ack) message, millis);
@@ -301,7 +381,7 @@ final class Inbox {
         relays.answered(sender, ack.probeId())
                 .ifPresent(relay ->
                         transmitter.send(relay.requester, new RelayedAck(relay.probeId, relay.target), millis));
-        dialogue.compare(sender, from, ack.digest());
+        compare(sender, from, ack.digest());
     }
 
     /** Whether the sender holds exactly the same entries as this node. */
@@ -328,12 +408,25 @@ final class Inbox {
     }
 
     long nextWakeMillis() {
-        return Math.min(relays.nextWakeMillis(), dialogue.nextWakeMillis());
+        return backlog.isEmpty() ? Math.min(relays.nextWakeMillis(), dialogue.nextWakeMillis()) : clock.millis();
     }
 
-    /** Sends nacks for unanswered indirect pings, and continues pending pulls. */
+    /** Goes on with the backlog or with pending pulls, and sends nacks for unanswered indirect pings. */
     void wake(long now) {
-        dialogue.wake(now);
+        if (backlog.isEmpty()) {
+            dialogue.wake(now);
+        }
+        while (!backlog.isEmpty()) {
+            Waiting next = backlog.remove();
+            if (ledger.overruledBy(next.sender).isPresent()) {
+                drop(DropReason.REVOKED_SENDER);
+            } else {
+                work(next);
+            }
+            if (intake.accepted() >= acceptedLimit) {
+                break;
+            }
+        }
         relays.dueForNack(now)
                 .forEach(relay -> transmitter.send(relay.requester, new Nack(relay.probeId, relay.target), now));
     }

@@ -136,6 +136,7 @@ public final class NodeCore {
 
     /** Returns the effects accumulated since the last call. */
     public Step takeStep() {
+        parts.inbox.stepTaken();
         return outbox.take();
     }
 
@@ -432,6 +433,9 @@ public final class NodeCore {
                 sayThatItHadLeft();
             } else if (phase == Phase.RUNNING) {
                 parts.announcer.refuteIfAccused();
+                if (detector.isStrained(clock.millis())) {
+                    gossip.stopInsisting();
+                }
                 govern();
             }
             if (phase == Phase.RUNNING || phase == Phase.LEAVING) {

@@ -68,6 +68,11 @@ final class ProbeActions implements DetectorActions {
     }
 
     @Override
+    public void pingThroughIdleTunnel(NodeId target, long probeId) {
+        transmitter.probeThroughIdleTunnel(target, new Ping(probeId, ledger.digest()));
+    }
+
+    @Override
     public void askToPing(NodeId helper, NodeId target, long probeId) {
         outbox.count("probes.indirect");
         transmitter.send(helper, new PingRequest(probeId, target), clock.millis());

@@ -102,6 +102,11 @@ public final class AddressBook {
         return new ArrayList<>(further);
     }
 
+    /** See {@link TunnelPaths#toIdle}. */
+    Optional<InetSocketAddress> behindIdleTunnel(NodeId peer) {
+        return tunnels.toIdle(peer);
+    }
+
     /** The peer's announced addresses. */
     List<InetSocketAddress> announcedBy(NodeId peer) {
         return announcedBy(peer, Set.of());

@@ -2,6 +2,7 @@ package dev.weft.controlplane.nodeplane.delivery;
 
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.nodeplane.wire.PacketCodec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +27,12 @@ public final class GossipQueue {
     /** Added to each entry's send count when a peer already holds everything. */
     private static final int SATED = 2;
 
+    /** How often a routine entry rides on other packets. */
+    private static final int ROUTINE_SENDS = 1;
+
+    /** With more entries than this waiting, all are routine. */
+    private static final int CROWD = 8;
+
     private final Map<EntryRef, Item> items = new LinkedHashMap<>();
 
     private static final Comparator<Item> ORDER =
@@ -33,19 +40,45 @@ public final class GossipQueue {
 
     private static final class Item {
         final Entry entry;
+        final boolean isRoutine;
         int sent;
 
-        Item(Entry entry) {
+        Item(Entry entry, boolean isRoutine) {
             this.entry = entry;
+            this.isRoutine = isRoutine;
         }
     }
 
     private List<Entry> own = new ArrayList<>();
     private boolean urgent;
+    private boolean isFrugal;
+
+    /**
+     * Sets whether the mesh is large, but still so small that every author tells all members. Then announcements, which
+     * are most entries, are routine: they get no rounds of their own, and those who missed one fetch it by sync.
+     */
+    public void setFrugal(boolean frugal) {
+        isFrugal = frugal;
+    }
+
+    public boolean isFrugal() {
+        return isFrugal;
+    }
+
+    /** Queues a newcomer's first announcement, which its author has sent to this node and cannot send to all. */
+    public void addForNewcomer(Entry entry) {
+        if (isFrugal) {
+            put(entry, true);
+            own.add(entry);
+        } else {
+            add(entry, false);
+        }
+    }
 
     /** Queues one of this node's entries, which it sends to all members. */
     public void addOwn(Entry entry) {
-        add(entry, true);
+        // Never routine: a refutation must ride on the answers to probes, which can overtake its broadcast.
+        put(entry, false);
         own.add(entry);
     }
 
@@ -62,15 +95,29 @@ public final class GossipQueue {
      * @param told whether its author has sent it to all members, so that only those that missed it need it
      */
     public void add(Entry entry, boolean told) {
-        urgent |= !told;
+        boolean isRoutine = isRoutine(entry);
+        urgent |= !told && !isRoutine;
+        put(entry, isRoutine);
+    }
+
+    private boolean isRoutine(Entry entry) {
+        return isFrugal && (entry.kind() == EventCodec.ANNOUNCED || entry.kind() == EventCodec.ADMISSION);
+    }
+
+    private void put(Entry entry, boolean isRoutine) {
         if (items.size() >= MAX_ENTRIES) {
             items.values().stream().max(ORDER).ifPresent(item -> items.remove(item.entry.ref()));
         }
-        items.put(entry.ref(), new Item(entry));
+        items.put(entry.ref(), new Item(entry, isRoutine));
     }
 
     public boolean isEmpty() {
         return items.isEmpty();
+    }
+
+    /** Whether an entry is waiting that is worth a round. */
+    public boolean needsRound() {
+        return items.values().stream().anyMatch(item -> !isRoutine(item.entry));
     }
 
     /** Whether any entry that peers may be waiting for was added since the last call. */
@@ -95,7 +142,14 @@ public final class GossipQueue {
 
     /** Drops the entries whose count has reached the limit, through sends or feedback. */
     public void forget(int sendLimit) {
-        items.values().removeIf(item -> item.sent >= sendLimit);
+        items.values().stream()
+                .filter(item -> item.sent >= limit(item, sendLimit))
+                .toList()
+                .forEach(item -> items.remove(item.entry.ref()));
+    }
+
+    private int limit(Item item, int sendLimit) {
+        return item.isRoutine || (isFrugal && items.size() > CROWD) ? ROUTINE_SENDS : sendLimit;
     }
 
     /**
@@ -116,7 +170,7 @@ public final class GossipQueue {
             }
             left -= needed;
             taken.add(item.entry);
-            if (++item.sent >= sendLimit) {
+            if (++item.sent >= limit(item, sendLimit)) {
                 items.remove(item.entry.ref());
             }
         }

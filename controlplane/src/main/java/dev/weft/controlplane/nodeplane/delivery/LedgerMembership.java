@@ -122,8 +122,12 @@ public final class LedgerMembership implements Membership {
     }
 
     private boolean isNewcomer(NodeId node) {
-        return !hasAnnounced(node)
-                || meshAttribute(node, Service.MESH_APPLIED).orElse("").startsWith(Service.APPLIED_JOINING);
+        return !hasAnnounced(node) || isJoining(node);
+    }
+
+    @Override
+    public boolean isJoining(NodeId node) {
+        return meshAttribute(node, Service.MESH_APPLIED).orElse("").startsWith(Service.APPLIED_JOINING);
     }
 
     public boolean isPresent(NodeId node) {

@@ -105,27 +105,30 @@ public final class Transmitter {
      * @param again whether an earlier ping went unanswered; if so, fallback addresses are tried too
      */
     public void probeAgain(NodeId peer, Ping ping, boolean again, long now) {
-        send(peer, ping, new Step.Probe(peer, ping.probeId()), now);
+        // News would be wasted on a peer that is probably gone, and would burden one that is merely slow.
+        Packet packet = Packet.of(ping, accusationsOf(peer));
+        send(peer, () -> packet, Transmitter::noShortForm, new Step.Probe(peer, ping.probeId()), now);
         if (again) {
             List<InetSocketAddress> further = addresses.furtherAddressesOf(peer, addresses.addressesOf(peer, now));
             if (!further.isEmpty()) {
-                sendPacket(peer, further, withNews(peer, ping), Transmitter::noShortForm, null);
+                sendPacket(peer, further, packet, Transmitter::noShortForm, null);
             }
         }
     }
 
+    /** Sends a ping into the peer's tunnel if that is idle. */
+    public void probeThroughIdleTunnel(NodeId peer, Ping ping) {
+        addresses.behindIdleTunnel(peer).ifPresent(inside -> reply(peer, inside, ping));
+    }
+
     /** Sends to wherever the peer is thought to be. */
     public void send(NodeId peer, Message message, long now) {
-        send(peer, message, null, now);
+        send(peer, () -> withNews(peer, message), Transmitter::noShortForm, null, now);
     }
 
     /** Sends exactly this packet to wherever the peer is thought to be. */
     public void send(NodeId peer, Packet packet, long now) {
         send(peer, () -> packet, Transmitter::noShortForm, null, now);
-    }
-
-    private void send(NodeId peer, Message message, Step.@Nullable Probe probe, long now) {
-        send(peer, () -> withNews(peer, message), Transmitter::noShortForm, probe, now);
     }
 
     private void send(
@@ -134,7 +137,7 @@ public final class Transmitter {
             Function<PublicKey32, Optional<byte[]>> shortForm,
             Step.@Nullable Probe probe,
             long now) {
-        if (!isKnown && now >= welcomeUntil && !addresses.wasHeard(peer)) {
+        if (!isKnown && !isLeftToOthers(now) && !addresses.wasHeard(peer)) {
             introduce(peer, now);
         }
         List<InetSocketAddress> to = addresses.addressesOf(peer, now);
@@ -148,6 +151,14 @@ public final class Transmitter {
                     isKnownPlace ? shortForm : Transmitter::noShortForm,
                     isKnownPlace ? probe : null);
         }
+    }
+
+    /**
+     * Whether this node can count on being known without an introduction. In a large mesh, one for every member would
+     * take seconds, and a member that does not know it gets one when a probe goes unanswered.
+     */
+    private boolean isLeftToOthers(long now) {
+        return now < welcomeUntil || news.isFrugal();
     }
 
     /** Sends an ack to the ping's source address. */

@@ -24,6 +24,7 @@ public final class TunnelPaths {
     private final Ipv6Range ipv6Range;
     private DataPath path = DataPath.NONE;
     private Set<NodeId> relayed = Set.of();
+    private Set<NodeId> reliedOn = Set.of();
 
     public TunnelPaths(Ledger ledger) {
         this.ledger = ledger;
@@ -43,6 +44,18 @@ public final class TunnelPaths {
         relayed = now;
     }
 
+    /** Sets the peers whose agent is reached only inside the tunnel, and returns whether they have changed. */
+    public boolean reliesOn(Set<NodeId> now) {
+        boolean changed = !now.equals(reliedOn);
+        reliedOn = now;
+        return changed;
+    }
+
+    /** Whether the tunnel's session may lapse, so that no periodic probe should keep it alive. */
+    public boolean mayLapse(NodeId peer) {
+        return path.onDemand().contains(peer) && !reliedOn.contains(peer);
+    }
+
     public boolean hasTunnel(NodeId peer) {
         return path.sessions().containsKey(peer) || relayed.contains(peer);
     }
@@ -59,11 +72,18 @@ public final class TunnelPaths {
 
     /** Where the peer's agent listens inside the tunnel; empty when there is no tunnel, or its port is not known. */
     public Optional<InetSocketAddress> to(NodeId peer) {
-        return hasTunnel(peer)
-                ? ledger.view()
-                        .member(peer)
-                        .flatMap(member -> port(peer).map(port -> new InetSocketAddress(address(member), port)))
-                : Optional.empty();
+        return hasTunnel(peer) ? inside(peer) : Optional.empty();
+    }
+
+    /** Like {@link #to}, but for a tunnel that is idle, and which a datagram to that address wakes. */
+    Optional<InetSocketAddress> toIdle(NodeId peer) {
+        return path.onDemand().contains(peer) && !hasTunnel(peer) ? inside(peer) : Optional.empty();
+    }
+
+    private Optional<InetSocketAddress> inside(NodeId peer) {
+        return ledger.view()
+                .member(peer)
+                .flatMap(member -> port(peer).map(port -> new InetSocketAddress(address(member), port)));
     }
 
     /** Like {@link #to}, but always over IPv6. */

@@ -39,6 +39,9 @@ final class PacketSizes {
 
     static final long PERIOD_MILLIS = 120_000;
 
+    /** Much longer than a session lasts, so that the checks alone do not keep it alive. */
+    private static final long LAPSING_PERIOD_MILLIS = 900_000;
+
     /** In a large mesh each tunnel is checked less often, so that an idle node sends one such ping in this time. */
     private static final long SPREAD_MILLIS = 20_000;
 
@@ -178,7 +181,8 @@ final class PacketSizes {
             }
         }
         boolean isKnown = state.passing.isPresent();
-        state.nextAt = now + (isKnown ? Math.max(PERIOD_MILLIS, states.size() * SPREAD_MILLIS) : SPREAD_MILLIS);
+        long period = tunnels.mayLapse(peer) ? LAPSING_PERIOD_MILLIS : PERIOD_MILLIS;
+        state.nextAt = now + (isKnown ? Math.max(period, states.size() * SPREAD_MILLIS) : SPREAD_MILLIS);
         state.sent.clear();
         state.round = 0;
         state.largestAnswered = 0;

@@ -239,6 +239,9 @@ public final class Reachability {
         relayed(relays.wake(probes, now));
         probes.wake(now);
         firewalls.wake(now);
+        if (tunnels.reliesOn(firewalls.closedPorts())) {
+            probeTunnels();
+        }
         tellProbed();
     }
 

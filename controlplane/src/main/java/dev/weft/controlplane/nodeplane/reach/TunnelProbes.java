@@ -24,7 +24,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * Probes each tunnel periodically, for its round-trip time and to see whether it works at all. This also renews the
- * tunnel's session, so an idle tunnel needs no keepalive for that.
+ * tunnel's session, so an idle tunnel needs no keepalive for that. A tunnel whose session may lapse is probed only when
+ * it comes up and when traffic goes unanswered.
  */
 public final class TunnelProbes {
     /** Less than the two minutes after which WireGuard renews a session that is in use. */
@@ -49,6 +50,7 @@ public final class TunnelProbes {
     public static final long LOOK_MILLIS = 250;
 
     private static final int MAX_COUNTED = 1_000;
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final Ledger ledger;
     private final TunnelPaths tunnels;
@@ -137,6 +139,11 @@ public final class TunnelProbes {
             }
         }
         states.keySet().removeIf(peer -> !tunnels.hasTunnel(peer));
+        states.forEach((peer, state) -> {
+            if (state.nextAt == NEVER && !tunnels.mayLapse(peer)) {
+                state.nextAt = now;
+            }
+        });
         silent.retainAll(states.keySet());
         plan(now);
     }
@@ -190,7 +197,7 @@ public final class TunnelProbes {
         state.probeId = 0;
         state.unanswered = 0;
         state.roundTripMillis = OptionalLong.of(Math.max(1, now - state.sentAt));
-        state.nextAt = now + PERIOD_MILLIS - random.nextLong(PERIOD_MILLIS / 5);
+        state.nextAt = tunnels.mayLapse(peer) ? NEVER : now + PERIOD_MILLIS - random.nextLong(PERIOD_MILLIS / 5);
         silent.remove(peer);
     }
 

@@ -49,6 +49,7 @@ public final class EntryIntake {
     private final Listener listener;
     private final Set<NodeId> touched = new LinkedHashSet<>();
     private long rebuilds;
+    private long accepted;
 
     /** Tracks missing entries that other entries build on. */
     interface Needs {
@@ -92,6 +93,11 @@ public final class EntryIntake {
         this.outbox = outbox;
         this.listener = listener;
         this.rebuilds = ledger.rebuilds();
+    }
+
+    /** How many entries of others have been accepted so far. */
+    public long accepted() {
+        return accepted;
     }
 
     /** See {@link OwnFeed#hasRoom}. */
@@ -210,11 +216,18 @@ public final class EntryIntake {
             news.heardAgain(entry.ref());
         }
         if (verdict.isTaken()) {
+            accepted++;
             ledger.takeProofs().forEach(this::keep);
             keep(entry);
             dropForgotten();
             // A new author does not know all members yet; an established one does.
-            news.add(entry, knowsAuthor);
+            if (!knowsAuthor
+                    && entry.kind() == EventCodec.ANNOUNCED
+                    && entry.author().equals(sender)) {
+                news.addForNewcomer(entry);
+            } else {
+                news.add(entry, knowsAuthor);
+            }
             if (verdict == Verdict.JUMPED) {
                 // Fetch the older entries that it keeps.
                 missing(entry.author(), entry.sequence(), sender, from);

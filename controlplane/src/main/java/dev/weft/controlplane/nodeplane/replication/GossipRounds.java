@@ -1,9 +1,11 @@
 package dev.weft.controlplane.nodeplane.replication;
 
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.detector.Shuffle;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
 import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
@@ -12,8 +14,10 @@ import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
 import dev.weft.controlplane.nodeplane.wire.Packet;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.random.RandomGenerator;
 
 /**
@@ -26,7 +30,23 @@ public final class GossipRounds {
     private static final long GAP_MILLIS = 20;
 
     /** Maximum members that get this node's entry directly; in a larger mesh it spreads through rounds. */
-    public static final int MAX_TOLD = 128;
+    public static final int MAX_TOLD = 256;
+
+    /**
+     * In a large mesh, rounds only repair what a broadcast has lost. That is worth it for a rare verdict, but in a
+     * storm of entries the rounds would be most of the load, and sync repairs as well.
+     */
+    private static final int ROUNDS_AT_ONCE = 6;
+
+    private static final long ROUND_EARNED_MILLIS = 3_000;
+
+    /** A large broadcast lets probes pass between its parts. */
+    private static final int TOLD_PER_STEP = 64;
+
+    /** The announcement that begins a run also costs a key agreement for each peer. */
+    private static final int FIRST_TOLD_PER_STEP = 4;
+
+    private static final int MAX_UNTOLD = 128;
 
     /** The space left in a packet after the message. */
     private static final int TOLD_BYTES = SealedDatagrams.MAX_PACKET_BYTES - 48;
@@ -40,6 +60,13 @@ public final class GossipRounds {
     private final RandomGenerator random;
     private final RepeatSchedule<Entry> repeatSchedule = new RepeatSchedule<>();
     private final GrowthComparison growthComparison = new GrowthComparison();
+    private final Queue<Share> untold = new ArrayDeque<>();
+
+    /** A part of a broadcast. */
+    private record Share(Entry entry, List<NodeId> peers, long dueAt) {}
+
+    private boolean hasKeys;
+    private long roundsPaidAt = Long.MIN_VALUE / 2;
     private long nextAt = Long.MAX_VALUE;
     private long lastAt = Long.MIN_VALUE / 2;
 
@@ -66,20 +93,53 @@ public final class GossipRounds {
      */
     public void soon(long now) {
         for (Entry own : news.takeOwn()) {
-            tell(own, somePeers(MAX_TOLD), now);
+            broadcast(own, now);
         }
         if (!activeRole.isTaken()) {
             return;
         }
         growthComparison.members(members.present().size(), now);
+        if (news.isFrugal()) {
+            growthComparison.stop();
+            if (!news.needsRound()) {
+                return;
+            }
+        }
         boolean urgent = news.takeUrgency() || members.present().size() > MAX_TOLD;
         long at = urgent ? Math.max(now, lastAt + GAP_MILLIS) : now + config.gossipPeriodMillis();
         nextAt = Math.min(nextAt, at);
     }
 
+    private void broadcast(Entry own, long now) {
+        List<NodeId> peers = somePeers(MAX_TOLD);
+        if (!news.isFrugal() || untold.size() >= MAX_UNTOLD) {
+            tell(own, peers, now);
+            return;
+        }
+        int toldPerStep = hasKeys || own.kind() != EventCodec.ANNOUNCED ? TOLD_PER_STEP : FIRST_TOLD_PER_STEP;
+        hasKeys = true;
+        for (int from = 0; from < peers.size(); from += toldPerStep) {
+            untold.add(new Share(own, peers.subList(from, Math.min(peers.size(), from + toldPerStep)), now));
+        }
+    }
+
+    private void tellNext(long now) {
+        Share share = untold.poll();
+        if (share != null) {
+            tell(share.entry, share.peers, now);
+        }
+    }
+
+    /** Called when the number of members may have changed. */
+    public void membersChanged() {
+        int present = members.present().size();
+        news.setFrugal(present + members.dead().size() >= MeshSize.SMALL && present <= MAX_TOLD);
+    }
+
     public void stop() {
         pause();
         repeatSchedule.stop();
+        untold.clear();
     }
 
     /** Stops unsolicited gossip until there are new entries. */
@@ -94,7 +154,10 @@ public final class GossipRounds {
     }
 
     public long nextWakeMillis() {
-        return Math.min(nextAt, Math.min(repeatSchedule.nextWakeMillis(), growthComparison.nextWakeMillis()));
+        Share share = untold.peek();
+        return share != null
+                ? share.dueAt
+                : Math.min(nextAt, Math.min(repeatSchedule.nextWakeMillis(), growthComparison.nextWakeMillis()));
     }
 
     /** Schedules quick repeats of an entry that this node has just written and sent. */
@@ -102,8 +165,14 @@ public final class GossipRounds {
         repeatSchedule.on(own, now);
     }
 
+    /** Where refutations are no longer rare, repeating each to all members would be most of the load. */
+    public void stopInsisting() {
+        repeatSchedule.stop();
+    }
+
     public void wake(long now) {
-        repeatSchedule.due(now).ifPresent(own -> tell(own, somePeers(MAX_TOLD), now));
+        repeatSchedule.due(now).ifPresent(own -> broadcast(own, now));
+        tellNext(now);
         boolean compares = growthComparison.isDue(now);
         if (now < nextAt) {
             if (compares) {
@@ -113,6 +182,10 @@ public final class GossipRounds {
         }
         lastAt = now;
         news.forget(transmitter.sendLimit());
+        if (news.isFrugal() && !(news.needsRound() && takeRound(now))) {
+            nextAt = Long.MAX_VALUE;
+            return;
+        }
         for (NodeId peer : somePeers(config.gossipPeers())) {
             if (!news.isEmpty()) {
                 transmitter.send(peer, new Gossip(ledger.digest()), now);
@@ -120,6 +193,13 @@ public final class GossipRounds {
         }
         boolean done = news.isEmpty() || members.present().isEmpty();
         nextAt = done ? Long.MAX_VALUE : now + config.gossipPeriodMillis();
+    }
+
+    private boolean takeRound(long now) {
+        long paidAt = Math.max(roundsPaidAt, now) + ROUND_EARNED_MILLIS;
+        boolean isAffordable = paidAt - now <= ROUNDS_AT_ONCE * ROUND_EARNED_MILLIS;
+        roundsPaidAt = isAffordable ? paidAt : roundsPaidAt;
+        return isAffordable;
     }
 
     /** Sends this node's final entry, and keeps gossiping it until it reaches the send limit. */

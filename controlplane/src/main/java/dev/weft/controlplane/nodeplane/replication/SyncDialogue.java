@@ -66,7 +66,9 @@ public final class SyncDialogue implements EntryIntake.Needs {
         this.outbox = outbox;
     }
 
-    public void ledgerChanged() {
+    /** @param isPatient see {@link SyncStarts#setPatient} */
+    public void ledgerChanged(boolean isPatient) {
+        starts.setPatient(isPatient);
         starts.ledgerChanged(clock.millis());
     }
 

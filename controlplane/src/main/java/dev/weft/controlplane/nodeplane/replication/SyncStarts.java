@@ -35,7 +35,12 @@ public final class SyncStarts {
 
     static final long NEWCOMER_MILLIS = 1_000;
 
+    static final long PATIENT_ANSWER_MILLIS = 3_000;
+    static final long PATIENT_STILL_MILLIS = 5_000;
+    static final long PATIENT_DIFFERS_MILLIS = 3_000;
+
     private final CoreConfig config;
+    private boolean isPatient;
     private final LruMap<NodeId, Peer> peers = new LruMap<>(MAX_PEERS);
     private final TokenBucket allAnswers = new TokenBucket(PACKETS_PER_SECOND, PACKETS_AT_ONCE);
     private long newcomerUntil = Long.MIN_VALUE / 2;
@@ -59,6 +64,14 @@ public final class SyncStarts {
 
     SyncStarts(CoreConfig config) {
         this.config = config;
+    }
+
+    /**
+     * In a large mesh some entry is nearly always on its way to somebody. So a difference is worth a sync only if all
+     * peers have shown one for a while, or the ledger has long been still.
+     */
+    void setPatient(boolean patient) {
+        isPatient = patient;
     }
 
     void ledgerChanged(long now) {
@@ -89,7 +102,9 @@ public final class SyncStarts {
         differsSince = Math.min(differsSince, now);
         Peer state = peer(peer);
         long stillness = now < newcomerUntil ? config.syncQuietMillis() / NEWCOMERS_HASTE : config.syncQuietMillis();
-        boolean quiet = state.returned || now - lastChangeAt >= stillness || now - differsSince >= 2 * stillness;
+        boolean quiet = state.returned
+                || now - lastChangeAt >= (isPatient ? PATIENT_STILL_MILLIS : stillness)
+                || now - differsSince >= (isPatient ? PATIENT_DIFFERS_MILLIS : 2 * stillness);
         boolean stands = state.ownDigest == ownDigest && state.theirDigest == theirDigest;
         long gap = config.syncRetryMillis() << (stands ? state.doublings : 0);
         return quiet && !isAsking(now) && now - state.startedAt >= gap;
@@ -121,7 +136,8 @@ public final class SyncStarts {
 
     /** Whether a request is outstanding. */
     boolean isAsking(long now) {
-        return asked != null && now - askedAt < config.syncRetryMillis();
+        // Under load an answer takes seconds, and a second request would fetch everything twice.
+        return asked != null && now - askedAt < (isPatient ? PATIENT_ANSWER_MILLIS : config.syncRetryMillis());
     }
 
     boolean isAsking(NodeId peer, long now) {

@@ -30,6 +30,8 @@ public enum DropReason {
     RELAY_LIMIT("relay-limit"),
     /** Exceeds the peer's rate limit for sync. */
     SYNC_RATE("sync-rate"),
+    /** Too many packets are waiting for their entries to be checked. */
+    BACKLOG("backlog"),
     /** Carries an entry that cannot be decoded. */
     MALFORMED_ENTRY("malformed-entry");
 

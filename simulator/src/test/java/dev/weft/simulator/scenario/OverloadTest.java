@@ -1,0 +1,95 @@
+package dev.weft.simulator.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.simulator.mesh.SimulatedNode;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Load must never feed itself: a mesh that is short of CPU gets slower, but does not fall apart. */
+@Tag("slow")
+class OverloadTest {
+    private static final long SEED = Long.getLong("simulator.seed", 1);
+    private static final List<Service> JOINING =
+            List.of(new Service(Service.MESH, 51_820, Map.of(Service.MESH_APPLIED, Service.APPLIED_JOINING)));
+
+    /** As in a lab, each newcomer starts when at most one other is still joining. */
+    @Test
+    void aHundredJoinWithoutAFalseVerdict() {
+        VirtualMesh mesh = new VirtualMesh(SEED, 100, 0);
+        // Starting Java takes the other processor.
+        mesh.runOn(new SharedProcessors(1));
+        for (SimulatedNode node : mesh.nodes) {
+            node.services = node.index == 0 ? List.of() : JOINING;
+            mesh.boot(node);
+            mesh.run(1_000);
+            assertThat(mesh.runUntil(() -> stillJoining(mesh) < 2, 30_000))
+                    .as("seed %d, node %d", SEED, node.index)
+                    .isLessThan(30_000);
+        }
+
+        assertOneViewWithin(mesh, 10_000);
+        assertThat(mesh.counted("verdicts.written")).as("seed %d", SEED).isZero();
+    }
+
+    @Test
+    void aStarvedMeshPronouncesNobodyDead() {
+        SharedProcessors processors = new SharedProcessors(0.03);
+        VirtualMesh mesh = settled(30, processors);
+        mesh.run(120_000);
+        processors.leave(2);
+
+        assertOneViewWithin(mesh, 10_000);
+        assertThat(mesh.counted("verdicts.written")).as("seed %d", SEED).isZero();
+    }
+
+    @Test
+    void aSplitInHalvesIsNoticedAndHeals() {
+        int half = 30;
+        VirtualMesh mesh = settled(2 * half, new SharedProcessors(2));
+        for (SimulatedNode one : mesh.nodes.subList(0, half)) {
+            mesh.nodes.subList(half, 2 * half).forEach(other -> mesh.breakLink(one, other));
+        }
+        assertThat(mesh.runUntil(() -> mesh.allShowAlive(half), 30_000))
+                .as("seed %d", SEED)
+                .isLessThan(30_000);
+        mesh.run(30_000);
+        mesh.heal();
+
+        assertOneViewWithin(mesh, 45_000);
+    }
+
+    /** Announces the end of each finished join, as an agent does, and counts the others. */
+    private static int stillJoining(VirtualMesh mesh) {
+        int joining = 0;
+        for (SimulatedNode node : mesh.nodes) {
+            if (node.services.equals(JOINING) && node.core().standing() == Snapshot.Standing.MEMBER) {
+                node.services = List.of();
+                mesh.announce(node, node.facts());
+            } else if (node.services.equals(JOINING)) {
+                joining++;
+            }
+        }
+        return joining;
+    }
+
+    private static VirtualMesh settled(int size, SharedProcessors processors) {
+        VirtualMesh mesh = new VirtualMesh(SEED, size, 0);
+        mesh.bootAll();
+        mesh.run(10_000);
+        mesh.runOn(processors);
+        return mesh;
+    }
+
+    private static void assertOneViewWithin(VirtualMesh mesh, long limitMillis) {
+        long millis = mesh.runUntil(() -> mesh.allShowAlive(mesh.nodes.size()), limitMillis);
+        System.out.printf(
+                "measured: %d simulated nodes have one view after %d ms, with %d suspicions and %d verdicts%n",
+                mesh.nodes.size(), millis, mesh.counted("suspicions.written"), mesh.counted("verdicts.written"));
+        assertThat(millis).as("seed %d", SEED).isLessThan(limitMillis);
+    }
+}
