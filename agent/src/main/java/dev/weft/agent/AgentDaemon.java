@@ -19,11 +19,13 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.portmap.PortMapKeeper;
 import dev.weft.agent.portmap.PortMapping;
+import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.routing.GuestControl;
 import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -62,6 +64,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     static final int ADDRESSES_SETTLE_MILLIS = 300;
     static final int NAMES_SETTLE_MILLIS = 200;
+    static final int NAMES_REST_MILLIS = 5_000;
     static final int ANNOUNCE_SECONDS = 5;
     static final int INTERFACE_LOOK_MILLIS = 200;
 
@@ -126,8 +129,9 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     private final DelayedTask routesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::lookAtRoutes);
     private final DelayedTask announceNow = new DelayedTask(worker, 0, this::announceIfChanged);
-    private final DelayedTask gatewayNow = new DelayedTask(worker, 0, this::announceGateway);
-    private final DelayedTask namesSoon = new DelayedTask(worker, NAMES_SETTLE_MILLIS, this::updateNames);
+    private final DelayedTask stateNow = new DelayedTask(worker, 0, this::stateFacts);
+    private final DelayedTask namesSoon =
+            new DelayedTask(worker, NAMES_SETTLE_MILLIS, this::namesRestMillis, this::updateNames);
     private boolean closed;
 
     private AgentDaemon(Parts parts, String version, AnswerText text, String interfaceName) {
@@ -168,7 +172,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.dataplane().onAttributesChange(() -> {
             announceNow.ask();
             namesSoon.ask();
-            gatewayNow.ask();
+            stateNow.ask();
         });
         parts.dataplane().onPaths(path -> {
             unreached = path.unreached();
@@ -274,7 +278,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private void lookAround() {
         parts.facts().runsTwice(cloneWatch.look(controlPlane().status().counters()));
         announceIfChanged();
-        announceGateway();
+        stateFacts();
         // Another program may have changed the hosts file.
         namesSoon.ask();
     }
@@ -328,11 +332,23 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         return parts.dataplane().routing();
     }
 
-    private void announceGateway() {
+    /** States what others must know of the data plane: the port for guests, and which tunnels are standing. */
+    private void stateFacts() {
         try {
+            stateWish(controlPlane().snapshot());
             new GuestControl(controlPlane(), routing()).announceGateway();
         } catch (RuntimeException e) {
-            LOG.debug("cannot announce the port for guests yet", e);
+            LOG.debug("cannot state the facts of the data plane yet", e);
+        }
+    }
+
+    private void stateWish(Snapshot snapshot) {
+        StandingWish wish = parts.dataplane().wish();
+        StandingWish stated = StandingWish.in(snapshot.view()).getOrDefault(snapshot.self(), StandingWish.NONE);
+        if (wish != null && !wish.equals(stated) && snapshot.standing() == Snapshot.Standing.MEMBER) {
+            controlPlane()
+                    .governance()
+                    .state(StandingWish.TOPIC, StandingWish.KEY, wish.equals(StandingWish.NONE) ? null : wish);
         }
     }
 
@@ -449,6 +465,14 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     @Override
     public Optional<Path> recoveryPhraseFile() {
         return Optional.of(parts.recoveryPhraseFile()).filter(Files::exists);
+    }
+
+    /** Each update costs work for every member, so in a large mesh joins that come close together share one. */
+    private long namesRestMillis() {
+        Snapshot snapshot = controlPlane().snapshot();
+        return MeshSize.isLarge(snapshot.view()) && snapshot.standing() == Snapshot.Standing.MEMBER
+                ? NAMES_REST_MILLIS
+                : 0;
     }
 
     private void updateNames() {

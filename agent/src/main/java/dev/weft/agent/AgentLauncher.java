@@ -19,7 +19,6 @@ import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.ServiceManager;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.netlink.Netlink;
-import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.plane.PlaneKeeper;
 import dev.weft.agent.reconcile.ExitChoice;
 import dev.weft.agent.reconcile.SettingsRules;
@@ -175,7 +174,9 @@ public final class AgentLauncher {
                 new HostsKeeper(hosts, paths.wantedNames(), Clock.system(), PATIENCE_IN_STARTS * startMillis),
                 hosts == null ? null : MachineNames.of(hosts, paths.wantedNames()),
                 new HostKeyPublisher(config.sshHostKey(), plane::governance),
-                () -> network.link(config.interfaceName()).map(LinkState::link));
+                () -> network.links().stream()
+                        .filter(link -> link.name().equals(config.interfaceName()))
+                        .findFirst());
     }
 
     private static NodePlane open(AgentPaths paths, AgentConfig config) {

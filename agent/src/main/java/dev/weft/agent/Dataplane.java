@@ -4,6 +4,7 @@ import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.metrics.MetricsText;
+import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
@@ -15,6 +16,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The daemon's interface to the layer that carries the packets. */
 interface Dataplane extends AutoCloseable {
@@ -76,9 +78,15 @@ interface Dataplane extends AutoCloseable {
     }
 
     /**
-     * Sets the listener for changes to the {@link #attributes} and to the state of {@link #routing}. It must not block.
+     * Sets the listener for changes to the {@link #attributes}, the {@link #wish} and the state of {@link #routing}. It
+     * must not block.
      */
     default void onAttributesChange(Runnable listener) {}
+
+    /** The tunnels that this machine needs to be standing; null while that is unknown. */
+    default @Nullable StandingWish wish() {
+        return null;
+    }
 
     /** The data plane attributes that this machine announces. */
     default Map<String, String> attributes() {

@@ -1,13 +1,15 @@
 package dev.weft.agent;
 
+import dev.weft.agent.os.Clock;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a task once for all requests that arrive within a short time. */
+/** Runs a task once for all requests that arrive within a short time, and optionally rests between two runs. */
 final class DelayedTask {
     private static final Logger LOG = LoggerFactory.getLogger(DelayedTask.class);
 
@@ -16,7 +18,16 @@ final class DelayedTask {
     private final Runnable task;
     private final AtomicBoolean asked = new AtomicBoolean();
 
+    private final LongSupplier restMillis;
+    private final Clock clock = Clock.system();
+    private volatile long restedMillis = Long.MIN_VALUE / 2;
+
     DelayedTask(ScheduledExecutorService worker, long settleMillis, Runnable task) {
+        this(worker, settleMillis, () -> 0, task);
+    }
+
+    DelayedTask(ScheduledExecutorService worker, long settleMillis, LongSupplier restMillis, Runnable task) {
+        this.restMillis = restMillis;
         this.worker = worker;
         this.settleMillis = settleMillis;
         this.task = task;
@@ -26,7 +37,10 @@ final class DelayedTask {
     void ask() {
         if (asked.compareAndSet(false, true)) {
             try {
-                worker.schedule(this::run, settleMillis, TimeUnit.MILLISECONDS);
+                worker.schedule(
+                        this::run,
+                        Math.max(settleMillis, restedMillis - clock.monotonicMillis()),
+                        TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.debug("the agent ends; nobody does this any more");
             }
@@ -34,6 +48,7 @@ final class DelayedTask {
     }
 
     private void run() {
+        restedMillis = clock.monotonicMillis() + restMillis.getAsLong();
         asked.set(false);
         try {
             task.run();

@@ -19,6 +19,7 @@ import dev.weft.agent.reconcile.RoutingReconciler;
 import dev.weft.agent.reconcile.SettingsRules;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.agent.reconcile.plan.Step;
+import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.routing.ReconciledRouting;
 import dev.weft.agent.routing.RoutingMachine;
@@ -168,6 +169,11 @@ final class ReconcilerDataplane implements Dataplane {
             attributes.put(Service.MESH_RULES, Service.RULES_ABLE);
         }
         return attributes;
+    }
+
+    @Override
+    public @Nullable StandingWish wish() {
+        return reconciler.wish();
     }
 
     @Override

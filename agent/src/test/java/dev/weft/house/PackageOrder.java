@@ -129,6 +129,7 @@ public final class PackageOrder {
             "bench.membership",
             "bench.load",
             "bench.lab",
+            "bench.fleet",
             "bench.reach",
             "bench.reconcile",
             "bench.scale",

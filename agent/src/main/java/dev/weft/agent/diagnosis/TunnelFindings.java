@@ -56,6 +56,7 @@ final class TunnelFindings {
     private List<Finding> ofDead() {
         List<Finding> findings = new ArrayList<>();
         List<Member> gone = new ArrayList<>();
+        List<Member> untried = new ArrayList<>();
         for (Member member : others(MemberStatus.DEAD).toList()) {
             if (tunnel(member).isUp()) {
                 findings.add(Code.AGENT_DOWN.found(
@@ -64,12 +65,16 @@ final class TunnelFindings {
                                 + ": agent down, tunnel up: programs reach it as before, but it learns of no change of"
                                 + " the network until its agent runs again, or can be reached"));
             } else {
-                gone.add(member);
+                (tunnel(member).isIdle() ? untried : gone).add(member);
             }
         }
         if (!gone.isEmpty()) {
             findings.add(Code.MEMBERS_DEAD.found("neither the agent nor the tunnel answers on " + Names.of(gone)
                     + ": 'weft explain NODE' says since when"));
+        }
+        if (!untried.isEmpty()) {
+            findings.add(Code.MEMBERS_DEAD.found("the agent does not answer on " + Names.of(untried)
+                    + ", and the tunnel is idle: 'weft ping NODE' tries it"));
         }
         return findings;
     }

@@ -39,6 +39,10 @@ public final class HostsKeeper {
 
     private List<String> writtenLines = List.of();
 
+    /** Cached, because the file is checked every few seconds. */
+    private List<String> wantedLines = List.of();
+
+    private List<Object> linesFrom = List.of();
     private final HandOver handOver;
     private boolean gone;
 
@@ -84,9 +88,14 @@ public final class HostsKeeper {
             set(hosts, snapshot.view(), List.of());
             return;
         }
-        HostNames names = HostNames.of(snapshot, duties);
-        tellAmbiguous(names);
-        set(hosts, snapshot.view(), names.lines());
+        List<Object> inputs = List.of(snapshot, duties);
+        if (!inputs.equals(linesFrom)) {
+            HostNames names = HostNames.of(snapshot, duties);
+            tellAmbiguous(names);
+            wantedLines = names.lines();
+            linesFrom = inputs;
+        }
+        set(hosts, snapshot.view(), wantedLines);
     }
 
     /** Removes the names from the file; later updates are ignored. */

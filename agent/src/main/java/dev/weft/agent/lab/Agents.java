@@ -30,6 +30,7 @@ import java.util.Optional;
 /** The agents of a lab: real processes, queried through their sockets. */
 public final class Agents {
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
+    private static final Duration SHARED_START = Duration.ofSeconds(3);
     private static final Duration FAILING_LIMIT = Duration.ofSeconds(2);
     private static final Duration INVITE_LIMIT = Duration.ofHours(1);
     private static final Duration GLANCE_LIMIT = Duration.ofSeconds(2);
@@ -57,7 +58,13 @@ public final class Agents {
 
     /** Waits until the agent answers on its socket. */
     void awaitReady(LabState.Node node, ProcessMark agent) {
-        boolean ready = Deadline.of(START_LIMIT).until(() -> !ProcessTable.runs(agent) || answers(node));
+        awaitReady(node, agent, 1);
+    }
+
+    /** The same for one of several agents that start at once, and share the processors. */
+    void awaitReady(LabState.Node node, ProcessMark agent, int starting) {
+        Duration limit = START_LIMIT.plus(SHARED_START.multipliedBy(starting - 1));
+        boolean ready = Deadline.of(limit).until(() -> !ProcessTable.runs(agent) || answers(node));
         if (ready && node.number() != LabState.COORDINATOR && mayBeEnding(node)) {
             Deadline.of(FAILING_LIMIT).until(() -> !ProcessTable.runs(agent));
         }
@@ -65,7 +72,7 @@ public final class Agents {
             throw new LabException("the agent of %s %s; the end of its log:\n%s"
                     .formatted(
                             node.name(),
-                            ready ? "ended" : "does not answer after " + START_LIMIT.toSeconds() + " s",
+                            ready ? "ended" : "does not answer after " + limit.toSeconds() + " s",
                             LogTail.of(folder.node(node.name()).agentLog())));
         }
     }
@@ -117,7 +124,8 @@ public final class Agents {
         }
     }
 
-    Optional<StatusJson> status(LabState.Node node) {
+    /** The node's status; empty if its agent does not respond. */
+    public Optional<StatusJson> status(LabState.Node node) {
         try {
             return Optional.of(client(node).get("/v1/status", StatusJson.class));
         } catch (SocketException | RefusedException e) {

@@ -125,7 +125,7 @@ public final class Lab {
             LabState.Node node = node(number);
             ProcessMark agent = node.agent();
             if (agent != null) {
-                agents.awaitReady(node, agent);
+                agents.awaitReady(node, agent, numbers.size());
             }
         }
     }
@@ -249,7 +249,7 @@ public final class Lab {
             Lan lan = new Lan(Namespaces.startNetworkHost(folder));
             lan.make(List.of("192.168.1.20/24"));
             for (int number : numbers) {
-                lan.plugIn(number, host(node(number)), List.of("192.168.1." + (100 + number) + "/24"));
+                lan.plugIn(number, host(node(number)), List.of("192.168.1." + Lan.hostPart(number) + "/24"));
             }
         });
         return sentence;

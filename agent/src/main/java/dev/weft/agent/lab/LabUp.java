@@ -1,6 +1,5 @@
 package dev.weft.agent.lab;
 
-import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.lab.network.LabState;
 import dev.weft.agent.lab.network.Namespaces;
 import dev.weft.agent.lab.network.UnderlayNetwork;
@@ -8,20 +7,14 @@ import dev.weft.agent.lab.process.Deadline;
 import dev.weft.agent.lab.process.LabException;
 import dev.weft.agent.lab.process.LabFolder;
 import dev.weft.agent.lab.process.Launcher;
-import dev.weft.agent.lab.process.LogTail;
 import dev.weft.agent.lab.process.PrivateFiles;
 import dev.weft.agent.lab.process.ProcessMark;
-import dev.weft.controlplane.identity.Ipv4Range;
-import dev.weft.controlplane.nodeplane.Enrolment;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.List;
-import java.util.Queue;
 import java.util.function.Consumer;
 
 /** Builds a lab from scratch. If a step fails, everything created so far is removed. */
 public final class LabUp {
-    public static final int MAX_NODES = 100;
+    public static final int MAX_NODES = 250;
 
     /** What runs in the hosts. */
     private enum Inside {
@@ -30,11 +23,8 @@ public final class LabUp {
         AGENTS_AND_CHATS
     }
 
-    private static final String NETWORK_NAME = "lab";
-    private static final Ipv4Range MESH_RANGE = Ipv4Range.DEFAULT;
     private static final Duration CONVERGE_LIMIT = Duration.ofSeconds(60);
     private static final Duration CLEAR_LIMIT = Duration.ofSeconds(20);
-    private static final long PROGRESS_MILLIS = 2000;
 
     private final LabFolder folder;
     private final LabStore store;
@@ -99,6 +89,7 @@ public final class LabUp {
             throw LabException.wrongUsage("a lab has 1 to %d nodes".formatted(MAX_NODES));
         }
         Requirements.check();
+        Requirements.checkNeighbourTable(nodes).ifPresent(progress);
         LabUp up = new LabUp(folder, progress);
         up.makeFolder();
         Thread cleaner = new Thread(up::clearAway, "lab-cleaner");
@@ -161,23 +152,16 @@ public final class LabUp {
         makeHosts(count, withCoordinator);
         progress.accept("%d hosts on one bridge after %d ms".formatted(count, clock.elapsedMillis()));
         if (inside != Inside.NOTHING) {
-            makeMesh(count, clock);
+            new MeshStart(
+                            lab,
+                            this::current,
+                            line -> progress.accept(line + " after %d ms".formatted(clock.elapsedMillis())))
+                    .run(count);
         }
         if (inside == Inside.AGENTS_AND_CHATS) {
             makeChats(count, clock);
         }
         store.save(store.load().orElseThrow().with(LabState.Phase.UP));
-    }
-
-    private void makeMesh(int count, Deadline clock) {
-        found();
-        progress.accept("node1 founded the network after %d ms".formatted(clock.elapsedMillis()));
-        if (count > 1) {
-            join(count);
-            progress.accept("all agents answer after %d ms".formatted(clock.elapsedMillis()));
-        }
-        awaitFullView(count);
-        progress.accept("every node sees %d alive members after %d ms".formatted(count, clock.elapsedMillis()));
     }
 
     private void makeChats(int count, Deadline clock) {
@@ -211,89 +195,8 @@ public final class LabUp {
         }
     }
 
-    private void found() {
-        Enrolment.found(folder.node("node1").state(), NETWORK_NAME, MESH_RANGE);
-        launch(1);
-        awaitReady(1);
-    }
-
-    /** Starts only a few agents at a time: each is a JVM that occupies a core for a second. */
-    private void join(int count) {
-        String token = lab.agents().invite(node(1), count - 1);
-        int atOnce = Math.max(2, Runtime.getRuntime().availableProcessors());
-        Queue<Integer> starting = new ArrayDeque<>();
-        for (int number = 2; number <= count; number++) {
-            Enrolment.join(folder.node(node(number).name()).state(), token);
-            launch(number);
-            starting.add(number);
-            if (starting.size() >= atOnce) {
-                awaitReady(starting.remove());
-            }
-        }
-        starting.forEach(this::awaitReady);
-    }
-
-    private void launch(int number) {
-        goOn();
-        ProcessMark agent = lab.agents().start(node(number));
-        store.save(current().with(number, node -> node.withAgent(agent)));
-    }
-
-    private void awaitReady(int number) {
-        LabState.Node node = node(number);
-        ProcessMark agent = node.agent();
-        if (agent != null) {
-            lab.agents().awaitReady(node, agent);
-        }
-    }
-
-    private void awaitFullView(int count) {
-        Deadline deadline = Deadline.of(CONVERGE_LIMIT);
-        long[] told = {0};
-        boolean done = deadline.until(() -> {
-            List<LabState.Node> behind = current().nodes().stream()
-                    .filter(node -> aliveMembers(node) < count)
-                    .toList();
-            if (deadline.elapsedMillis() - told[0] > PROGRESS_MILLIS) {
-                told[0] = deadline.elapsedMillis();
-                progress.accept("%d of %d nodes see all members".formatted(count - behind.size(), count));
-            }
-            return behind.isEmpty();
-        });
-        if (!done) {
-            throw new LabException("after %d s not every node sees %d alive members:\n%s"
-                    .formatted(CONVERGE_LIMIT.toSeconds(), count, describeViews(count)));
-        }
-    }
-
-    private String describeViews(int count) {
-        StringBuilder text = new StringBuilder();
-        for (LabState.Node node : current().nodes()) {
-            long alive = aliveMembers(node);
-            text.append("%s sees %d\n".formatted(node.name(), alive));
-            if (alive < count) {
-                text.append(LogTail.of(folder.node(node.name()).agentLog()).indent(2));
-            }
-        }
-        return text.toString();
-    }
-
-    private long aliveMembers(LabState.Node node) {
-        return lab.agents()
-                .members(node)
-                .map(view -> view.members().stream()
-                        .map(MemberJson::status)
-                        .filter("alive"::equals)
-                        .count())
-                .orElse(0L);
-    }
-
     private LabState current() {
         goOn();
         return store.load().orElseThrow(() -> new LabException("the lab was taken down meanwhile"));
-    }
-
-    private LabState.Node node(int number) {
-        return current().find(number).orElseThrow();
     }
 }

@@ -47,7 +47,7 @@ final class Applier {
             }
         });
         whole.only(Step.CreateInterface.class).forEach(step -> machine.createInterface(step.name()));
-        Plan plan = machine.carriesIpv6(config.name()) ? whole : whole.withoutIpv6();
+        Plan plan = whole.isOnlyOfPeers() || machine.carriesIpv6(config.name()) ? whole : whole.withoutIpv6();
         try {
             carryOut(plan);
         } catch (CommandException e) {

@@ -13,20 +13,14 @@ import dev.weft.agent.reconcile.plan.Planner;
 import dev.weft.agent.reconcile.plan.RoutingBuilder;
 import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.agent.reconcile.plan.Topology;
-import dev.weft.agent.reconcile.tunnel.AgentlessTunnels;
 import dev.weft.agent.reconcile.tunnel.EndpointTries;
-import dev.weft.agent.reconcile.tunnel.HandshakeWatch;
-import dev.weft.agent.reconcile.tunnel.NestedTunnels;
-import dev.weft.agent.reconcile.tunnel.OverdueSessions;
-import dev.weft.agent.reconcile.tunnel.PathReports;
-import dev.weft.agent.reconcile.tunnel.QuietWatch;
 import dev.weft.agent.reconcile.tunnel.RouterChoice;
+import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
-import dev.weft.agent.tcp.TcpTunnels;
+import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.DataPath;
-import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -37,7 +31,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
@@ -61,17 +54,10 @@ public final class ReconcilePass {
     private final AccessControl access;
     private final Enforcement enforcement;
     private final ChangeLog log;
-    private final AgentlessTunnels agentless = new AgentlessTunnels();
-    /** Whether a silent peer is responding again and needs its addresses back. */
-    private boolean isBack;
-
-    private final HandshakeWatch watch;
-    private final SessionStarts starts;
-    private final EndpointTries tries = new EndpointTries();
+    private final TunnelKeeper tunnels;
     private final Underlay underlay;
     private final RefusedAddresses refused;
     private final NarrowRoutes narrow;
-    private final DirectTries directTries;
     private final RelayTable relayTable;
     private final RoutingReconciler routing;
     /** What was last derived for {@link #routing}, along with a desired state. */
@@ -79,8 +65,6 @@ public final class ReconcilePass {
 
     private RelayPorts ports = RelayPorts.NONE;
     private @Nullable View portsFrom;
-    private final PathReports reports = new PathReports();
-    private final QuietWatch quiet = new QuietWatch();
     private final LastDesired lastDesired = new LastDesired();
     private @Nullable View lastView;
     private final NextKey nextKey = new NextKey();
@@ -88,6 +72,9 @@ public final class ReconcilePass {
     private @Nullable Desired tried;
     /** The last desired state reached; any difference from it is drift. */
     private @Nullable Desired applied;
+    /** The snapshot of the last pass, if that succeeded. */
+    private @Nullable Snapshot passed;
+
     /** The state read by the initial check, reused by the first pass. */
     private @Nullable Actual checked;
     /** The state after the last pass; null if unknown. */
@@ -106,12 +93,10 @@ public final class ReconcilePass {
         log = new ChangeLog(config.name());
         refused = new RefusedAddresses(machine, config.name());
         narrow = new NarrowRoutes(machine, config.name());
-        directTries = new DirectTries(machine, reader, applier, clock);
         relayTable = new RelayTable(machine, config.name(), clock);
         underlay = new Underlay(machine, config.name(), clock);
         routing = new RoutingReconciler(machine, config, access, underlay, clock);
-        watch = new HandshakeWatch(config.ownKey());
-        starts = new SessionStarts(machine, watch, clock);
+        tunnels = new TunnelKeeper(machine, config, reader, applier, underlay, log, clock);
     }
 
     /** See {@link Reconciler#useKey}. */
@@ -149,7 +134,7 @@ public final class ReconcilePass {
 
     /** Sets the listener for changes in the paths to peers. */
     void onPaths(Consumer<DataPath> listener) {
-        reports.onChange(listener);
+        tunnels.onPaths(listener);
     }
 
     /** Called when the network outside the interface changes. */
@@ -184,8 +169,8 @@ public final class ReconcilePass {
         }
         Desired desired = desired(snapshot);
         Actual actual = read();
-        List<Step> steps = new ArrayList<>(
-                plan(desired, actual, snapshot.view(), dead(snapshot, actual)).steps());
+        List<Step> steps = new ArrayList<>(plan(desired, actual, snapshot.view(), tunnels.dead(snapshot, actual))
+                .steps());
         steps.addAll(routing.plan(Objects.requireNonNull(routed)));
         return new Plan(steps);
     }
@@ -193,10 +178,16 @@ public final class ReconcilePass {
     /** Whether a new snapshot asks for anything that was not applied yet. */
     synchronized boolean isNews(Snapshot snapshot) {
         return !Desired.isUnknown(snapshot)
-                && (!desired(snapshot).equals(applied)
+                && (tunnels.follow(snapshot, topology(snapshot))
+                        || !desired(snapshot).equals(applied)
                         || !routing.isCurrent(Objects.requireNonNull(routed))
                         || !enforcement.isUpToDate(snapshot.view())
                         || !snapshot.reach().silent().isEmpty());
+    }
+
+    /** Whether the snapshot's revocations and rules are in force. */
+    synchronized boolean isEnforced(Snapshot snapshot) {
+        return enforcement.isUpToDate(snapshot.view());
     }
 
     /** Whether the link, addresses or routes changed since the last pass; starts no process. */
@@ -219,14 +210,19 @@ public final class ReconcilePass {
 
     private void attempt(Snapshot snapshot) {
         View view = snapshot.view();
-        isBack = false;
         Actual before = Objects.requireNonNullElseGet(checked, reader::readOften);
         checked = null;
+        if (isUneventful(snapshot, before)) {
+            keepBeyond(snapshot, Objects.requireNonNull(routed));
+            return;
+        }
+        passed = null;
         settled = before;
         guard.check(snapshot, before);
-        look(view, before.peers());
-        log.silent(agentless.silent(), view);
-        routing.look(view, topology(snapshot), before.peers(), quiet);
+        Topology topology = topology(snapshot);
+        tunnels.follow(snapshot, topology);
+        tunnels.begin(view, before.peers());
+        routing.look(view, topology, before.peers(), tunnels.quiet());
         Desired desired = desired(snapshot);
         RoutingBuilder beyond = Objects.requireNonNull(routed);
         if (routing.closes(beyond)) {
@@ -236,12 +232,10 @@ public final class ReconcilePass {
         Actual actual = before.withAccess(access.read());
         log.skipped(desired.skipped(), view);
         Plan back = backToApplied(actual, view);
-        Set<PublicKey32> dead = dead(snapshot, actual);
+        Set<PublicKey32> dead = tunnels.dead(snapshot, actual);
         log.dead(dead, view);
         Set<PublicKey32> anew = new TreeSet<>(dead);
-        anew.addAll(agentless.toRenew(actual.peers()));
-        anew.addAll(NestedTunnels.stranded(actual.peers(), view));
-        anew.addAll(OverdueSessions.of(view, config.ownKey(), actual.peers(), quiet, clock));
+        anew.addAll(tunnels.toRenew(view, actual));
         anew.addAll(Planner.wakened(
                 desired, actual, applied == null ? Set.of() : applied.relays().keySet()));
         boolean first = tried == null;
@@ -257,38 +251,38 @@ public final class ReconcilePass {
                     ? back
                     : plan(desired, actual, view, anew);
             settled = converge(plan, desired, actual, view, added);
-            routing.update(beyond);
+            keepBeyond(snapshot, beyond);
             refused.update(view, desired);
             narrow.update(view, snapshot.reach().packetLimits(), settled);
-            if (config.relay()) {
-                relayTable.update(ports(view), snapshot.self());
-            }
-            reports.dead(dead, clock.monotonicMillis());
+            tunnels.converged(settled, dead);
         } finally {
-            starts.begin(
-                    desired,
-                    first ? desired.peers().keySet() : added,
-                    key -> added.contains(key) || !actual.hasHandshake(key));
             lastView = view;
-            report(desired, settled.peers());
+            tunnels.startSessions(view, desired, actual, settled, added, first);
         }
         applied = desired;
         log.worked();
-        machine.nudge(agentless.questions(view, clock.monotonicMillis()));
-        directTries.run(view, desired, settled.peers());
+        tunnels.probe(view, desired, settled.peers());
+        passed = snapshot;
     }
 
-    /** Uses the traffic counters to update which peers are responding. */
-    private void look(View view, SortedMap<PublicKey32, PeerState> peers) {
-        long millis = clock.monotonicMillis();
-        quiet.look(peers, millis);
-        List<PublicKey32> heardAgain = agentless.look(view, peers, quiet, millis);
-        isBack |= !heardAgain.isEmpty();
-        // After a partition, both sides try at the same time, as new peers do.
-        watch.added(heardAgain, millis);
-        underlay.peersAt(peers.values().stream()
-                .filter(peer -> !RelayPorts.isNested(peer, view))
-                .toList());
+    /** Whether the peers need no planning, which is most of a pass's work in a large mesh. */
+    @SuppressWarnings("ReferenceEquality") // a snapshot that is merely equal may as well get a whole pass
+    private boolean isUneventful(Snapshot snapshot, Actual actual) {
+        return snapshot == passed
+                && settled != null
+                && !routing.hasStandby()
+                && desired(snapshot).equals(applied)
+                && routing.isCurrent(Objects.requireNonNull(routed))
+                && actual.withAccess(access.read()).isSameAs(settled)
+                && tunnels.staysCalm();
+    }
+
+    /** Keeps what this machine needs to forward for others. */
+    private void keepBeyond(Snapshot snapshot, RoutingBuilder beyond) {
+        routing.update(beyond);
+        if (config.relay()) {
+            relayTable.update(ports(snapshot.view()), snapshot.self());
+        }
     }
 
     /** Called after a failed pass. Records the link, so that partial changes do not count as new. */
@@ -339,20 +333,6 @@ public final class ReconcilePass {
         }
     }
 
-    private void report(Desired desired, SortedMap<PublicKey32, PeerState> peers) {
-        View view = lastView;
-        if (view != null) {
-            look(view, peers);
-            long seconds = clock.epochSeconds();
-            long millis = clock.monotonicMillis();
-            reports.look(view, desired, peers, quiet.quiet(peers, seconds, millis), seconds, millis);
-        }
-    }
-
-    private Set<PublicKey32> dead(Snapshot snapshot, Actual actual) {
-        return quiet.dead(snapshot, actual.peers(), clock.epochSeconds(), clock.monotonicMillis());
-    }
-
     private Actual converge(Plan first, Desired desired, Actual before, View view, Set<PublicKey32> added) {
         Actual actual = before;
         Plan plan = first;
@@ -360,11 +340,11 @@ public final class ReconcilePass {
             long start = clock.monotonicMillis();
             added.addAll(Applier.added(plan));
             added.addAll(EndpointTries.triedElsewhere(plan));
-            tries.applied(plan, desired.peers(), actual, start);
+            tunnels.applying(plan, desired, actual);
             applier.apply(plan);
             guard.applied();
             log.applied(plan, view, lastView, clock.monotonicMillis() - start, clock.epochSeconds());
-            actual = read();
+            actual = plan.isOnlyOfPeers() ? reader.readOften().withAccess(access.read()) : read();
             plan = plan(desired, actual, view, Set.of());
         }
         if (!plan.isEmpty()) {
@@ -372,48 +352,26 @@ public final class ReconcilePass {
                     + " rounds; missing: " + String.join("; ", plan.describe()));
         }
         guard.applied();
-        tries.settle(actual, clock.epochSeconds());
         return actual;
     }
 
-    /** Monitors the first handshakes of new peers; cheap, and called often while any are pending. */
+    /** See {@link TunnelKeeper#watchHandshakes}. */
     synchronized void watchHandshakes() {
-        Desired desired = tried;
-        if (watch.isEmpty() || desired == null) {
-            return;
+        if (tried != null && lastView != null) {
+            tunnels.watchHandshakes(lastView, tried);
         }
-        SortedMap<PublicKey32, PeerState> peers = reader.wireguard().peers();
-        report(desired, peers);
-        List<DesiredPeer> again = watch.due(peers, clock.monotonicMillis()).stream()
-                .map(key -> desired.peers().get(key))
-                .filter(Objects::nonNull)
-                .filter(peer -> peer.isUndisturbed(peers.get(peer.key())))
-                .toList();
-        if (!again.isEmpty()) {
-            applier.addAgain(again, peer -> endpointAgain(peer, Objects.requireNonNull(peers.get(peer.key()))));
-            again.forEach(peer -> tries.addedAgain(peer.key(), clock.monotonicMillis()));
-            starts.send(again.stream());
-            log.handshakeAgain(again);
-        }
-    }
-
-    /** A handshake through a relay is repeated there, since the other end may not have been ready for it. */
-    private Optional<Endpoint> endpointAgain(DesiredPeer wanted, PeerState present) {
-        return TcpTunnels.connectionOf(wanted)
-                .or(() -> Optional.ofNullable(lastView)
-                        .filter(view -> RelayPorts.isNested(present, view))
-                        .flatMap(view -> NestedTunnels.relayOf(wanted, view)))
-                .or(() -> tries.again(wanted, present));
     }
 
     /** When the next pass is due without further events: at {@code pollMillis}, or immediately. */
     synchronized long nextPassMillis(long pollMillis) {
         long now = clock.monotonicMillis();
-        return isBack ? now : routing.hasStandby() ? Math.min(pollMillis, now + RouterChoice.LOOK_MILLIS) : pollMillis;
+        return tunnels.isBack()
+                ? now
+                : routing.hasStandby() ? Math.min(pollMillis, now + RouterChoice.LOOK_MILLIS) : pollMillis;
     }
 
     synchronized OptionalLong nextLookMillis() {
-        return watch.nextLookMillis(clock.monotonicMillis());
+        return tunnels.nextLookMillis();
     }
 
     /**
@@ -422,7 +380,7 @@ public final class ReconcilePass {
      */
     synchronized void giveAddressesBack(Snapshot snapshot) {
         refused.clear();
-        if (agentless.silent().isEmpty() || applied == null || !interfaceExists()) {
+        if (tunnels.silent().isEmpty() || applied == null || !interfaceExists()) {
             return;
         }
         Desired all = desired(snapshot, applied.config(), Set.of());
@@ -475,7 +433,7 @@ public final class ReconcilePass {
         return desired(
                 snapshot,
                 config.mtu() == InterfaceConfig.MTU_OF_UNDERLAY ? config.withMtu(underlay.mtu()) : config,
-                agentless.silent());
+                tunnels.silent());
     }
 
     private Desired desired(Snapshot snapshot, InterfaceConfig chosen, Set<NodeId> silent) {
@@ -526,7 +484,7 @@ public final class ReconcilePass {
 
     private Paths paths(Snapshot snapshot) {
         RelayPorts needed = snapshot.reach().relays().isEmpty() ? RelayPorts.NONE : ports(snapshot.view());
-        return new Paths(snapshot.reach(), reports.unreached(), underlay.onLink(), needed);
+        return new Paths(snapshot.reach(), tunnels.unreached(), underlay.onLink(), needed);
     }
 
     @SuppressWarnings("ReferenceEquality") // comparing views by content would cost as much as deriving again
@@ -538,17 +496,11 @@ public final class ReconcilePass {
         return ports;
     }
 
-    /**
-     * Contacts every peer at once after this machine's address changed. wireguard-go 0.0.20220316 keeps sending from
-     * the old address, and nothing gets out (Linux 6.18), until an endpoint is set, so the current one is rewritten.
-     */
+    /** See {@link TunnelKeeper#addressChanged}. */
     synchronized void addressChanged() {
-        Desired desired = applied;
-        if (desired == null || !interfaceExists()) {
-            return;
+        if (applied != null && interfaceExists()) {
+            tunnels.addressChanged(applied);
         }
-        applier.rewriteEndpoints(reader.wireguard().peers().values());
-        starts.send(desired.peers().values().stream());
     }
 
     /** The peers last applied to the interface. */
@@ -556,9 +508,13 @@ public final class ReconcilePass {
         return applied == null ? Set.of() : applied.peers().keySet();
     }
 
-    /** Peers of dead members whose tunnel state is still undetermined. */
-    synchronized Set<PublicKey32> doubted(View view) {
-        return agentless.doubted(view);
+    /** See {@link TunnelKeeper#correct}. */
+    synchronized void correct(Map<PublicKey32, TunnelState> states, View view) {
+        tunnels.correct(states, view);
+    }
+
+    StandingWish wish() {
+        return tunnels.wish();
     }
 
     /** Maps each peer that is relayed readably to its relay. */
@@ -570,21 +526,16 @@ public final class ReconcilePass {
         nextKey.take(snapshot).ifPresent(next -> {
             config = config.withOwnKey(next);
             guard.ownKeyIs(next);
-            watch.ownKeyIs(next);
+            tunnels.ownKeyIs(next);
         });
     }
 
     private Plan plan(Desired desired, Actual actual, View view, Set<PublicKey32> dead) {
-        long seconds = clock.epochSeconds();
-        long millis = clock.monotonicMillis();
         return Planner.plan(
                 reader.carriesIpv6() ? desired : desired.withoutIpv6(),
                 actual,
                 new StepCauses(Plan.empty(), view, lastView)::nameOf,
-                (wanted, present) -> TcpTunnels.concerns(wanted, present)
-                        ? TcpTunnels.next(wanted, present, applied, seconds)
-                        : NestedTunnels.next(wanted, present, view, applied, seconds)
-                                .or(() -> tries.next(wanted, present, seconds, millis)),
+                (wanted, present) -> tunnels.nextEndpoint(wanted, present, view, applied),
                 dead);
     }
 

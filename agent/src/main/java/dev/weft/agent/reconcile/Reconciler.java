@@ -8,11 +8,13 @@ import dev.weft.agent.reconcile.plan.Desired;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.agent.reconcile.plan.Plan;
 import dev.weft.agent.reconcile.tunnel.NestedTunnels;
+import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -41,6 +43,14 @@ public final class Reconciler implements AutoCloseable {
     /** The cause of a failure may clear at any time, and not always with an event. */
     static final long MAX_RETRY_MILLIS = 5_000;
 
+    /**
+     * In a large mesh, a pass is followed by a rest this many times as long, so that changes that come close together
+     * share the next one, and a machine that is short of CPU does less.
+     */
+    private static final int REST_PER_WORK = 20;
+
+    static final long MAX_REST_MILLIS = 3_000;
+
     private static final long CLOSE_WITHIN_MILLIS = 15_000;
 
     private final Machine machine;
@@ -57,6 +67,12 @@ public final class Reconciler implements AutoCloseable {
     private boolean closed;
     private volatile @Nullable String problem;
     private int failures;
+
+    /** Stays true until the first pass after the join, so that the end of the join takes one announcement. */
+    private volatile boolean isJoining;
+
+    /** In a large mesh, the time before which only a revocation, a rule or drift causes a pass. */
+    private long restedMillis = Long.MIN_VALUE / 2;
     /** Whether a handshake check has failed since the last pass; further checks wait for the next pass. */
     private boolean blind;
 
@@ -65,7 +81,7 @@ public final class Reconciler implements AutoCloseable {
     private volatile Runnable underlayListener = () -> {};
     private volatile LongConsumer passListener = millis -> {};
     private volatile Runnable appliedListener = () -> {};
-    private @Nullable List<Object> reported;
+    private volatile @Nullable List<Object> reported;
 
     public Reconciler(InterfaceConfig config, Machine machine) {
         this(config, machine, Clock.system(), DEFAULT_POLL_MILLIS);
@@ -126,20 +142,27 @@ public final class Reconciler implements AutoCloseable {
         passListener = listener;
     }
 
-    /** Sets the listener for changes of {@link #applied} and of the state of {@link #routing}; it must not block. */
+    /**
+     * Sets the listener for changes of {@link #applied}, of {@link #wish} and of the state of {@link #routing}; it must
+     * not block.
+     */
     public void onApplied(Runnable listener) {
         appliedListener = listener;
     }
 
     /** Which revocations and rules are in force on the interface. */
     public Applied applied() {
-        Snapshot snapshot = latest();
         return new Applied(
-                snapshot != null && Desired.isUnknown(snapshot)
+                isJoining
                         ? Service.APPLIED_JOINING
                         : reconcilePass.enforcement().decisions(),
                 !access().settings().isEmpty(),
                 !enforcementFailure().isEmpty());
+    }
+
+    /** The tunnels that this machine needs to be standing; null before the first pass. */
+    public @Nullable StandingWish wish() {
+        return reported == null ? null : reconcilePass.wish();
     }
 
     /** Why a removal or a rule cannot be applied, and the consequence; empty if all can. */
@@ -169,6 +192,9 @@ public final class Reconciler implements AutoCloseable {
         lock.lock();
         try {
             latest = snapshot;
+            if (Desired.isUnknown(snapshot)) {
+                isJoining = true;
+            }
             news = true;
             changed.signalAll();
         } finally {
@@ -241,9 +267,7 @@ public final class Reconciler implements AutoCloseable {
                 tunnels.put(key, state);
             });
             if (snapshot != null) {
-                reconcilePass
-                        .doubted(snapshot.view())
-                        .forEach(key -> tunnels.computeIfPresent(key, (same, tunnel) -> tunnel.doubted()));
+                reconcilePass.correct(tunnels, snapshot.view());
             }
         } catch (MachineException e) {
             reconcilePass.peers().forEach(key -> tunnels.put(key, TunnelState.unknown()));
@@ -325,6 +349,8 @@ public final class Reconciler implements AutoCloseable {
             long now = clock.monotonicMillis();
             if (snapshot == null) {
                 nextPassMillis = now + pollMillis;
+            } else if (now < restedMillis && wake.news() && !wake.linkNews() && reconcilePass.isEnforced(snapshot)) {
+                nextPassMillis = Math.min(nextPassMillis, restedMillis);
             } else if (now >= nextPassMillis || isDue(wake, snapshot, now)) {
                 attempt(snapshot);
                 nextPassMillis = clock.monotonicMillis() + untilNextPass();
@@ -386,7 +412,9 @@ public final class Reconciler implements AutoCloseable {
 
     private long untilNextPass() {
         long now = clock.monotonicMillis();
-        return failures > 0 ? retryMillis(failures) : reconcilePass.nextPassMillis(now + pollMillis) - now;
+        return failures > 0
+                ? retryMillis(failures)
+                : reconcilePass.nextPassMillis(Math.max(now + pollMillis, restedMillis)) - now;
     }
 
     private void attempt(Snapshot snapshot) {
@@ -403,7 +431,12 @@ public final class Reconciler implements AutoCloseable {
             reconcilePass.log().failed(e, retryMillis(failures));
             reconcilePass.failed(snapshot, String.valueOf(e.getMessage()));
         }
-        List<Object> now = List.of(applied(), routing().state());
+        isJoining = Desired.isUnknown(snapshot);
+        long end = clock.monotonicMillis();
+        restedMillis = MeshSize.isLarge(snapshot.view()) && !isJoining
+                ? end + Math.min(MAX_REST_MILLIS, REST_PER_WORK * (end - start))
+                : end;
+        List<Object> now = List.of(applied(), routing().state(), reconcilePass.wish());
         if (!now.equals(reported)) {
             reported = now;
             appliedListener.run();

@@ -10,10 +10,12 @@ import dev.weft.agent.os.network.UnderlayRoutes;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
-import java.util.Collection;
+import java.net.InetAddress;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,7 @@ final class Underlay {
     static final long ASK_WAYS_EVERY_MILLIS = 30_000;
 
     static final int MAX_WAYS = 32;
+    private static final int MAX_ROUTES_SEARCHED = 64;
 
     private final Machine machine;
     private final String interfaceName;
@@ -48,6 +51,7 @@ final class Underlay {
     private long askedMillis = Long.MIN_VALUE / 2;
     private List<IpPrefix> onLink = List.of();
     private List<Route> routes = List.of();
+    private List<IpPrefix> widestRoutes = List.of();
 
     Underlay(Machine machine, String interfaceName, Clock clock) {
         this.machine = machine;
@@ -65,15 +69,14 @@ final class Underlay {
     }
 
     /** Checks the path MTU to the peers, which an underlying tunnel, a small-MTU link or a route setting may lower. */
-    void peersAt(Collection<PeerState> peers) {
+    void peersAt(Stream<PeerState> peers) {
         long now = clock.monotonicMillis();
         if (now - askedMillis < ASK_WAYS_EVERY_MILLIS || changed) {
             return;
         }
         askedMillis = now;
         try {
-            peers.stream()
-                    .filter(PeerState::hasHandshake)
+            peers.filter(PeerState::hasHandshake)
                     .flatMap(peer -> peer.endpoint().stream())
                     .map(Endpoint::address)
                     .distinct()
@@ -94,6 +97,12 @@ final class Underlay {
     List<IpPrefix> onLink() {
         lookIfChanged();
         return onLink;
+    }
+
+    /** Whether a route outside of the mesh leads to the address. */
+    boolean isRoutable(InetAddress address) {
+        lookIfChanged();
+        return widestRoutes.stream().anyMatch(range -> range.contains(address));
     }
 
     /** The other interfaces through which hosts of a range are reached; for everything, those of the default routes. */
@@ -133,6 +142,12 @@ final class Underlay {
         try {
             List<Link> links = machine.links();
             routes = machine.routes();
+            widestRoutes = routes.stream()
+                    .filter(route -> !route.device().equals(interfaceName))
+                    .map(Route::destination)
+                    .sorted(Comparator.comparingInt(IpPrefix::prefixLength))
+                    .limit(MAX_ROUTES_SEARCHED)
+                    .toList();
             mtu = UnderlayRoutes.mtu(links, routes, interfaceName);
             onLink = links.stream()
                     .filter(link ->

@@ -35,6 +35,8 @@ public final class UserSpaceAnswer {
     /** The peers of the last response, keyed by their first line. */
     private Map<String, Told> before = Map.of();
 
+    private SortedMap<PublicKey32, PeerState> peers = new TreeMap<>();
+
     /** A peer, and the lines that it was read from. */
     private record Told(String lines, PeerState peer) {}
 
@@ -43,7 +45,6 @@ public final class UserSpaceAnswer {
     /** May be called by several threads. */
     public synchronized WireGuardState parse(String answer) {
         List<String> malformed = new ArrayList<>();
-        SortedMap<PublicKey32, PeerState> peers = new TreeMap<>();
         UserSpacePart own = new UserSpacePart();
         int end = own.read(answer, 0);
         if (own.isMalformed()) {
@@ -51,6 +52,7 @@ public final class UserSpaceAnswer {
         }
 
         Map<String, Told> now = new HashMap<>(2 * before.size());
+        boolean isSame = true;
         for (int number = 1; end < answer.length(); number++) {
             int start = end;
             String first = answer.substring(start, Math.min(start + FIRST_LINE_CHARACTERS, answer.length()));
@@ -60,17 +62,20 @@ public final class UserSpaceAnswer {
                     && UserSpacePart.beginsPeer(answer, start + told.lines.length())) {
                 end = start + told.lines.length();
             } else {
+                isSame = false;
                 UserSpacePart part = new UserSpacePart();
                 end = part.read(answer, start);
                 String lines = answer.substring(start, end);
                 told = part.peer().map(peer -> new Told(lines, peer)).orElse(null);
             }
-            if (told == null || peers.putIfAbsent(told.peer.key(), told.peer) != null) {
+            if (told == null || now.putIfAbsent(first, told) != null) {
                 malformed.add("peer " + number + " with "
                         + answer.substring(start, end).lines().count() + " fields");
-            } else {
-                now.put(first, told);
             }
+        }
+        if (!isSame || now.size() != before.size()) {
+            peers = new TreeMap<>();
+            now.values().forEach(told -> peers.put(told.peer.key(), told.peer));
         }
         before = now;
         return new WireGuardState(

@@ -93,7 +93,7 @@ class HelpTest {
             explain a b     | weft explain: unexpected argument 'b'
             ledger --limit x | weft ledger: Invalid value for option '--limit': 'x' is not a whole number
             join --token-file none | weft: cannot read the token from none: there is no such file
-            lab up --nodes 0 | weft lab: a lab has 1 to 100 nodes
+            lab up --nodes 0 | weft lab: a lab has 1 to 250 nodes
             lab up --name a_b | weft lab: 'a_b' is not a valid name for a lab: use up to 24 lower-case letters, digits and dashes
             lab loss node1 101 | weft lab: a loss is 0 to 100 percent
             """)

@@ -123,6 +123,7 @@ public final class InviteCommand extends WeftCommand {
         }
         if (json) {
             printJson(invite);
+            TokenReach.warning(invite.token(), command()).ifPresent(err()::println);
             return;
         }
         out().println(invite.token());

@@ -163,7 +163,9 @@ public record ExplanationJson(
                         ? "This machine has no WireGuard peer for it."
                         : answers
                                 ? "Its tunnel still responds, so this machine keeps its WireGuard peer."
-                                : "Its tunnel does not respond either, so programs here cannot reach it.";
+                                : tunnel.state().equals(TunnelJson.IDLE)
+                                        ? "Its tunnel is idle and has not been tried; this machine keeps its WireGuard peer."
+                                        : "Its tunnel does not respond either, so programs here cannot reach it.";
             }
             case LEFT, REVOKED ->
                 hasPeer

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of the link to a member, according to WireGuard and in-tunnel probes.
  *
- * @param state {@code up}, {@code down}, {@code relayed}, {@code unknown} or {@code none}
+ * @param state {@code up}, {@code down}, {@code relayed}, {@code idle}, {@code unknown} or {@code none}
  * @param relay the member that relays its traffic; null when it is not relayed
  * @param relayCanRead whether the relay can read and change the traffic; null when it is not relayed
  * @param roundTripMillis of the last probe inside the tunnel that was answered; null when none was
@@ -32,12 +32,13 @@ public record TunnelJson(
     public static final String UP = "up";
     public static final String DOWN = "down";
     public static final String RELAYED = "relayed";
+    public static final String IDLE = "idle";
     public static final String UNKNOWN = "unknown";
     /** For a member that has no peer here. */
     public static final TunnelJson NONE = new TunnelJson("none", null, null, null, 0, 0);
 
     /** All possible states. */
-    public static final List<String> STATES = List.of(UP, RELAYED, DOWN, UNKNOWN, NONE.state());
+    public static final List<String> STATES = List.of(UP, RELAYED, DOWN, IDLE, UNKNOWN, NONE.state());
 
     /** Over UDP. */
     public TunnelJson(

@@ -36,7 +36,9 @@ final class TunnelMetrics {
 
     private void add(Member member, TunnelJson tunnel, long nowSeconds) {
         Labels labels = Labels.of("id", member.id().toString()).and("name", member.name());
-        up.put(labels, tunnel.works() ? 1 : 0);
+        if (!tunnel.state().equals(TunnelJson.IDLE)) {
+            up.put(labels, tunnel.works() ? 1 : 0);
+        }
         received.put(labels, tunnel.receivedBytes());
         sent.put(labels, tunnel.sentBytes());
         Long roundTripMillis = tunnel.roundTripMillis();
@@ -51,7 +53,10 @@ final class TunnelMetrics {
 
     private void write(MetricsText text) {
         text.gauges("weft_tunnels", "Tunnels to members that are alive or suspect, by state.", states);
-        text.gauges("weft_tunnel_up", "Whether the tunnel to a member is up, directly or through a relay.", up);
+        text.gauges(
+                "weft_tunnel_up",
+                "Whether the tunnel to a member is up, directly or through a relay; left out while it is idle.",
+                up);
         text.gauges(
                 "weft_tunnel_last_handshake_age_seconds",
                 "Time since the last handshake with a member; left out when there was none.",

@@ -156,6 +156,7 @@ public final class Views {
                 new Tunnel(
                         tunnel.works(),
                         tunnel.state().equals(TunnelJson.DOWN),
+                        tunnel.state().equals(TunnelJson.IDLE),
                         tunnel.lastHandshake() != null,
                         tunnel.relay() == null ? null : tunnel.relay().name())));
         return facts;

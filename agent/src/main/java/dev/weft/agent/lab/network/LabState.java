@@ -72,7 +72,8 @@ public record LabState(
 
         /** Its IPv4 address in the underlay, or that of its router. */
         public String address() {
-            return "198.18.0." + (number == COORDINATOR ? COORDINATOR_HOST : number);
+            int host = number == COORDINATOR ? COORDINATOR_HOST : number < COORDINATOR_HOST ? number : number + 1;
+            return "198.18.0." + host;
         }
 
         /** Its IPv6 address in the underlay, if its uplink has one; the range is reserved for benchmarks. */

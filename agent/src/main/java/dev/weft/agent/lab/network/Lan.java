@@ -34,4 +34,12 @@ public record Lan(ProcessMark host) {
                         "address add " + address + " dev " + INTERFACE + (address.contains(":") ? " nodad\n" : "\n"))
                 .collect(Collectors.joining("", "link set " + INTERFACE + " up\n", ""));
     }
+
+    /**
+     * The last part of a node's address in a home network: 101 for node1, and never that of the router or the plain
+     * host.
+     */
+    public static int hostPart(int number) {
+        return 101 + (number - 1) % 150;
+    }
 }

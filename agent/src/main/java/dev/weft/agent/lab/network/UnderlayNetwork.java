@@ -9,7 +9,6 @@ import java.util.List;
 /** The underlay: a bridge in its own network namespace, a link to each node's {@code eth0}, and the injected faults. */
 public final class UnderlayNetwork {
     private static final int PREFIX_LENGTH = 16;
-    private static final int FIRST_AT_HOME = 100;
 
     private final ProcessMark switchHost;
 
@@ -51,7 +50,7 @@ public final class UnderlayNetwork {
         }
         if (!routers.isEmpty()) {
             new Router(routers.get(routers.size() - 1))
-                    .serve(nodeHost, "192.168.1.1", "192.168.1." + (FIRST_AT_HOME + node.number()), uplink);
+                    .serve(nodeHost, "192.168.1.1", "192.168.1." + Lan.hostPart(node.number()), uplink);
         }
         ipBatch(nodeHost, "link set lo up\n");
     }

@@ -6,6 +6,7 @@ import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -80,6 +81,15 @@ public record Actual(
                 && addresses.equals(other.addresses)
                 && routes.equals(other.routes)
                 && forwarding.equals(other.forwarding);
+    }
+
+    /** Whether nothing differs, not even a counter. Much faster than {@link #equals} with hundreds of peers. */
+    public boolean isSameAs(Actual other) {
+        return hasSameLink(other)
+                && publicKey.equals(other.publicKey)
+                && listenPort == other.listenPort
+                && access.equals(other.access)
+                && Arrays.equals(peers.values().toArray(), other.peers.values().toArray());
     }
 
     public boolean hasHandshake(PublicKey32 key) {

@@ -21,6 +21,11 @@ public record Plan(List<Step> steps) {
         return steps.isEmpty();
     }
 
+    /** Whether it leaves the link, its addresses and its routes alone. */
+    public boolean isOnlyOfPeers() {
+        return steps.stream().allMatch(Step.OfPeer.class::isInstance);
+    }
+
     /** One human-readable line per step. */
     public List<String> describe() {
         return steps.stream().map(Step::describe).toList();

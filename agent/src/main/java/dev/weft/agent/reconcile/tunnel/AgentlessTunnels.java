@@ -185,13 +185,15 @@ public final class AgentlessTunnels {
     }
 
     /**
-     * The addresses to probe now: peers with an unanswered probe, and occasionally idle ones. The least recently probed
-     * come first.
+     * The addresses to probe now: peers with an unanswered probe, and occasionally the others. The least recently
+     * probed come first.
+     *
+     * @param idle peers that nobody needs, and which a probe would only wake
      */
-    public List<InetAddress> questions(View view, long nowMillis) {
+    public List<InetAddress> questions(View view, Set<PublicKey32> idle, long nowMillis) {
         List<InetAddress> addresses = new ArrayList<>();
         tunnels.entrySet().stream()
-                .filter(entry -> entry.getValue().state == State.ANSWERING)
+                .filter(entry -> entry.getValue().state == State.ANSWERING && !idle.contains(entry.getValue().key))
                 .filter(entry -> entry.getValue().askedMillis != NEVER
                         || nowMillis - entry.getValue().questionMillis >= ASK_IDLE_EVERY_MILLIS)
                 .sorted(Comparator.comparingLong((Map.Entry<NodeId, Tunnel> entry) -> entry.getValue().questionMillis)

@@ -29,18 +29,20 @@ public final class HandshakeTimes {
      */
     public synchronized SortedMap<PublicKey32, PeerState> steady(
             SortedMap<PublicKey32, PeerState> peers, long steadySeconds, long aheadSeconds) {
-        seen.keySet().retainAll(peers.keySet());
-        SortedMap<PublicKey32, PeerState> steady = new TreeMap<>();
-        peers.forEach((key, peer) -> {
-            if (peer.hasHandshake()) {
-                Seen now = look(seen.get(key), peer, steadySeconds, aheadSeconds);
-                seen.put(key, now);
-                steady.put(key, peer.withLatestHandshake(now.steadySeconds));
-            } else {
-                seen.remove(key);
-                steady.put(key, peer);
-            }
+        seen.keySet().removeIf(key -> {
+            PeerState peer = peers.get(key);
+            return peer == null || !peer.hasHandshake();
         });
+        SortedMap<PublicKey32, PeerState> steady = new TreeMap<>(peers);
+        for (PeerState peer : peers.values()) {
+            if (peer.hasHandshake()) {
+                Seen now = look(seen.get(peer.key()), peer, steadySeconds, aheadSeconds);
+                seen.put(peer.key(), now);
+                if (now.steadySeconds != peer.latestHandshakeSeconds()) {
+                    steady.put(peer.key(), peer.withLatestHandshake(now.steadySeconds));
+                }
+            }
+        }
         lookedSeconds = steadySeconds;
         return steady;
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gets new peers their first handshake quickly, even if the initiation is lost.
@@ -26,8 +27,8 @@ import java.util.SortedMap;
  * data (seen in 3 of 6 runs of 20 tries).
  *
  * <p>So a peer with no handshake, or with such a crossed one, is re-added a few times at growing intervals. The two
- * sides do so at different times, the lower key first. A peer whose received-bytes counter has just changed is skipped
- * for now, because its handshake is in progress.
+ * sides do so at different times, the lower key first. A handshake in progress is left alone for longer than most round
+ * trips on earth; the first attempt comes sooner only if WireGuard has sent nothing, because it tried just before.
  */
 public final class HandshakeWatch {
     static final long LOOK_EVERY_MILLIS = 100;
@@ -38,6 +39,12 @@ public final class HandshakeWatch {
     static final long CROSSED_BYTES = 148 + ANSWER_BYTES;
     /** How long the other side's initiation may still be in flight after only a response has arrived. */
     static final long MAY_CROSS_MILLIS = 1_000;
+
+    /** How long a handshake message gets for its answer. */
+    static final long PATIENCE_OF_LOWER_MILLIS = 450;
+
+    /** Longer by a round trip, so that the other side's new attempt arrives first. */
+    static final long PATIENCE_OF_HIGHER_MILLIS = 850;
 
     private static final long YOUNG_MILLIS = 5_000;
     private static final long NEVER = Long.MAX_VALUE;
@@ -53,10 +60,16 @@ public final class HandshakeWatch {
         private final long sinceMillis;
         private int attempts;
         private long receivedBytes;
+        private long sentBytes;
+        private long movedMillis = Long.MIN_VALUE / 2;
         private long answeredMillis = NEVER;
 
-        private Watched(long sinceMillis) {
+        private Watched(long sinceMillis, @Nullable PeerState before) {
             this.sinceMillis = sinceMillis;
+            if (before != null) {
+                receivedBytes = before.receivedBytes();
+                sentBytes = before.sentBytes();
+            }
         }
     }
 
@@ -68,9 +81,18 @@ public final class HandshakeWatch {
         ownKey = now;
     }
 
-    /** Begins to watch peers that were just added, or whose tunnel answers again. */
+    /** Begins to watch peers whose handshake has just begun. */
     public void added(Collection<PublicKey32> keys, long nowMillis) {
-        keys.forEach(key -> watched.put(key, new Watched(nowMillis)));
+        added(keys, Map.of(), nowMillis);
+    }
+
+    /**
+     * Begins to watch peers that should begin a handshake now.
+     *
+     * @param before those that have counters from earlier attempts
+     */
+    public void added(Collection<PublicKey32> keys, Map<PublicKey32, PeerState> before, long nowMillis) {
+        keys.forEach(key -> watched.put(key, new Watched(nowMillis, before.get(key))));
     }
 
     public boolean isEmpty() {
@@ -99,11 +121,18 @@ public final class HandshakeWatch {
                 }
                 continue;
             }
-            boolean moved = peer.receivedBytes() != state.receivedBytes;
+            // A one-way session sends data all the time, which is no progress.
+            boolean hasAsked = !peer.hasHandshake() && peer.sentBytes() > state.sentBytes;
+            if (hasAsked || peer.receivedBytes() != state.receivedBytes) {
+                state.movedMillis = nowMillis;
+            }
             state.receivedBytes = peer.receivedBytes();
-            if (!moved && nowMillis - state.sinceMillis >= schedule.get(state.attempts)) {
+            state.sentBytes = peer.sentBytes();
+            if (nowMillis - state.movedMillis >= patienceMillis(entry.getKey())
+                    && nowMillis - state.sinceMillis >= schedule.get(state.attempts)) {
                 state.attempts++;
                 state.receivedBytes = 0;
+                state.sentBytes = 0;
                 due.add(entry.getKey());
             }
         }
@@ -123,6 +152,10 @@ public final class HandshakeWatch {
         boolean young = watched.values().stream().anyMatch(state -> nowMillis - state.sinceMillis < YOUNG_MILLIS);
         long every = young ? LOOK_EVERY_MILLIS : LOOK_AT_OLDER_EVERY_MILLIS;
         return watched.isEmpty() ? OptionalLong.empty() : OptionalLong.of(nowMillis + every);
+    }
+
+    private long patienceMillis(PublicKey32 key) {
+        return ownKey.compareTo(key) < 0 ? PATIENCE_OF_LOWER_MILLIS : PATIENCE_OF_HIGHER_MILLIS;
     }
 
     private List<Long> schedule(PublicKey32 key) {

@@ -24,6 +24,9 @@ public final class OverdueSessions {
     /** Longer than the interval between probes inside the tunnel. */
     static final long IN_USE_MILLIS = 60_000;
 
+    /** A session that was last used before its renewal was due simply lapses. */
+    static final long IN_USE_ON_DEMAND_MILLIS = 30_000;
+
     private OverdueSessions() {}
 
     /**
@@ -33,7 +36,12 @@ public final class OverdueSessions {
      *     other end acts
      */
     public static Set<PublicKey32> of(
-            View view, PublicKey32 ownKey, SortedMap<PublicKey32, PeerState> peers, QuietWatch quiet, SteadyTime time) {
+            View view,
+            PublicKey32 ownKey,
+            SortedMap<PublicKey32, PeerState> peers,
+            QuietWatch quiet,
+            IdleTunnels idle,
+            SteadyTime time) {
         Set<PublicKey32> overdue = new TreeSet<>();
         if (time.isBehindItself()) {
             return overdue;
@@ -43,7 +51,8 @@ public final class OverdueSessions {
             if (peer != null && peer.hasSession(time.epochSeconds())) {
                 long age = time.epochSeconds() - peer.latestHandshakeSeconds();
                 long limit = ownKey.compareTo(peer.key()) < 0 ? LOWER_SECONDS : HIGHER_SECONDS;
-                if (age >= limit && quiet.silentMillis(peer.key(), time.monotonicMillis()) < IN_USE_MILLIS) {
+                long inUse = idle.isOnDemand(peer.key()) ? IN_USE_ON_DEMAND_MILLIS : IN_USE_MILLIS;
+                if (age >= limit && quiet.silentMillis(peer.key(), time.monotonicMillis()) < inUse) {
                     overdue.add(peer.key());
                 }
             }

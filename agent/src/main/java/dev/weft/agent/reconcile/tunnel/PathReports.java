@@ -10,6 +10,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -51,6 +52,7 @@ public final class PathReports {
             Desired desired,
             SortedMap<PublicKey32, PeerState> peers,
             Set<PublicKey32> quietPeers,
+            IdleTunnels idle,
             long nowSeconds,
             long nowMillis) {
         // A nested session is no direct path. It also shows that the other end has found none.
@@ -61,12 +63,16 @@ public final class PathReports {
                 watch.isDead(peer.key(), nowMillis);
             }
         }
-        watch.look(desired.peers(), direct, nowSeconds, nowMillis);
+        watch.look(desired.peers(), direct, idle.idle(), nowSeconds, nowMillis);
         SortedMap<NodeId, Endpoint> sessions = new TreeMap<>();
         SortedSet<NodeId> unreached = new TreeSet<>();
         SortedSet<NodeId> quiet = new TreeSet<>();
+        Set<NodeId> onDemand = new HashSet<>();
         for (Member member : view.members()) {
             PeerState peer = direct.get(member.wireguardKey());
+            if (idle.isOnDemand(member.wireguardKey())) {
+                onDemand.add(member.id());
+            }
             if (quietPeers.contains(member.wireguardKey())) {
                 quiet.add(member.id());
             }
@@ -76,7 +82,7 @@ public final class PathReports {
                 unreached.add(member.id());
             }
         }
-        DataPath now = new DataPath(sessions, unreached, quiet, desired.config().mtu());
+        DataPath now = new DataPath(sessions, unreached, quiet, desired.config().mtu(), onDemand);
         if (!now.equals(last) || nowMillis - toldMillis >= REPEAT_MILLIS) {
             last = now;
             toldMillis = nowMillis;

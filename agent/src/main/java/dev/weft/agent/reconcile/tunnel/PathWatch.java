@@ -5,6 +5,7 @@ import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -25,17 +26,18 @@ final class PathWatch {
 
     private SortedSet<PublicKey32> unreached = new TreeSet<>();
 
-    /** Updates the set of unreached peers. */
+    /** Updates the set of unreached peers, to which idle ones never belong. */
     void look(
             SortedMap<PublicKey32, DesiredPeer> wanted,
             SortedMap<PublicKey32, PeerState> peers,
+            Set<PublicKey32> idle,
             long nowSeconds,
             long nowMillis) {
         without.keySet().retainAll(wanted.keySet());
         SortedSet<PublicKey32> now = new TreeSet<>();
         for (DesiredPeer peer : wanted.values()) {
             PeerState present = peers.get(peer.key());
-            if (present != null && present.hasSession(nowSeconds)) {
+            if (idle.contains(peer.key()) || (present != null && present.hasSession(nowSeconds))) {
                 without.remove(peer.key());
                 continue;
             }

@@ -47,38 +47,40 @@ public final class QuietWatch {
      * @param askedMillis when the unanswered traffic began; {@link #NEVER} if there is none
      * @param noticedMillis when that traffic was first seen, which is much later if the agent stood still
      */
-    private record Seen(
-            long receivedBytes,
-            long sentBytes,
-            long atMillis,
-            long heardMillis,
-            long askedMillis,
-            long noticedMillis) {}
+    private record Seen(long receivedBytes, long sentBytes, long heardMillis, long askedMillis, long noticedMillis) {}
 
     private static final long NEVER = Long.MAX_VALUE;
 
     private final Map<PublicKey32, Seen> seen = new HashMap<>();
+
+    private long lookedMillis;
 
     /** Records the peers' current counters. */
     public void look(SortedMap<PublicKey32, PeerState> peers, long nowMillis) {
         seen.keySet().retainAll(peers.keySet());
         peers.forEach((key, peer) -> seen.merge(
                 key,
-                new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, nowMillis, NEVER, NEVER),
+                new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, NEVER, NEVER),
                 (before, first) -> next(before, peer, nowMillis)));
+        lookedMillis = nowMillis;
     }
 
-    private static Seen next(Seen before, PeerState peer, long nowMillis) {
+    /** Records that all counters are as they were. */
+    public void unchanged(long nowMillis) {
+        lookedMillis = nowMillis;
+    }
+
+    private Seen next(Seen before, PeerState peer, long nowMillis) {
         long received = peer.receivedBytes() - before.receivedBytes;
         long sent = peer.sentBytes() - before.sentBytes;
         boolean wasAddedAgain = received < 0 || sent < 0;
         if (wasAddedAgain || (received > 0 && !isOnlyInitiations(received))) {
-            return new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, nowMillis, NEVER, NEVER);
+            return new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, NEVER, NEVER);
         }
-        boolean asks = sent > keepaliveBytes(peer, nowMillis - before.atMillis);
-        long asked = asks ? Math.min(before.askedMillis, before.atMillis) : before.askedMillis;
+        boolean asks = sent > keepaliveBytes(peer, nowMillis - lookedMillis);
+        long asked = asks ? Math.min(before.askedMillis, lookedMillis) : before.askedMillis;
         long noticed = asks ? Math.min(before.noticedMillis, nowMillis) : before.noticedMillis;
-        return new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, before.heardMillis, asked, noticed);
+        return new Seen(peer.receivedBytes(), peer.sentBytes(), before.heardMillis, asked, noticed);
     }
 
     static boolean isOnlyInitiations(long bytes) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The state of the tunnel to a peer, according to WireGuard.
  *
- * @param status up, down, relayed or unknown
+ * @param status whether packets get through
  * @param latestHandshake empty if there has been none since the peer was added
  * @param endpoint where packets to it go
  * @param relay the peer through which its traffic goes
@@ -34,6 +34,8 @@ public record TunnelState(
         DOWN,
         /** There is no direct session, and a relay carries the traffic. */
         RELAYED,
+        /** There is no session, and none is needed until the first packet. */
+        IDLE,
         /** Nothing was sent for a while, or WireGuard does not answer, so nothing is known. */
         UNKNOWN;
 
@@ -52,6 +54,14 @@ public record TunnelState(
                 ? new TunnelState(
                         Status.UNKNOWN, latestHandshake, endpoint, Optional.empty(), isNested, receivedBytes, sentBytes)
                 : this;
+    }
+
+    /** The state of this tunnel if it is on demand and unused. */
+    public TunnelState idle() {
+        return status == Status.UP || status == Status.RELAYED
+                ? this
+                : new TunnelState(
+                        Status.IDLE, latestHandshake, endpoint, Optional.empty(), false, receivedBytes, sentBytes);
     }
 
     /** The state of this tunnel if it runs inside the one to {@code carrier}. */

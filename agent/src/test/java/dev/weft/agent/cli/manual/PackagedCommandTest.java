@@ -63,7 +63,7 @@ class PackagedCommandTest {
 
         assertThat(run(command)).isEqualTo(ExitCode.WRONG_USAGE);
 
-        assertThat(Files.readString(file)).contains("a lab has 1 to 100 nodes");
+        assertThat(Files.readString(file)).contains("a lab has 1 to 250 nodes");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -156,7 +157,7 @@ class AgentlessTunnelsTest {
         machine.isUp = false;
         for (long end = nowMillis + MINUTE; nowMillis < end; nowMillis += PASS_MILLIS) {
             look();
-            tunnels.questions(view(), nowMillis).forEach(address -> machine.ask(nowMillis));
+            tunnels.questions(view(), Set.of(), nowMillis).forEach(address -> machine.ask(nowMillis));
         }
         assertThat(tunnels.toRenew(peers())).containsExactly(Worlds.key(2));
         assertThat(silent()).isEmpty();
@@ -223,7 +224,7 @@ class AgentlessTunnelsTest {
             machines.forEach(machine -> machine.pass(nowMillis));
             look();
             tunnels.toRenew(peers()).forEach(key -> byKey(key).renew(nowMillis));
-            for (InetAddress address : tunnels.questions(view(), nowMillis)) {
+            for (InetAddress address : tunnels.questions(view(), Set.of(), nowMillis)) {
                 byAddress(address).ask(nowMillis);
             }
         }

@@ -131,7 +131,7 @@ class ClockSetTest {
         SortedMap<PublicKey32, PeerState> steady =
                 handshakes.steady(peers(), time.epochSeconds(), time.setAheadSeconds());
         quiet.look(steady, time.monotonicMillis());
-        return OverdueSessions.of(view, Worlds.key(1), steady, quiet, time);
+        return OverdueSessions.of(view, Worlds.key(1), steady, quiet, new IdleTunnels(), time);
     }
 
     private void pass(long seconds) {

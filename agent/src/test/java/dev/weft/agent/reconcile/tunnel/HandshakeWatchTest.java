@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class HandshakeWatchTest {
@@ -30,37 +31,44 @@ class HandshakeWatchTest {
     }
 
     @Test
-    void theTwoSidesTryAtDifferentTimes() {
-        HandshakeWatch lower = new HandshakeWatch(key(1));
-        HandshakeWatch higher = new HandshakeWatch(key(9));
-        lower.added(Set.of(PEER), 0);
-        higher.added(Set.of(PEER), 0);
-        assertThat(lower.due(peers(0, 0), 200)).containsExactly(PEER);
-        assertThat(higher.due(peers(0, 0), 200)).isEmpty();
+    void theTwoSidesTryAtDifferentTimesAndNotWithinALongRoundTrip() {
+        assertThat(firstAttempt(1, Map.of(), 0, 0)).isEqualTo(600);
+        assertThat(firstAttempt(9, Map.of(), 0, 0)).isEqualTo(1_000);
+    }
+
+    @Test
+    void aPeerToWhichWireGuardHasSentNothingNewIsAddedAgainSoon() {
+        assertThat(firstAttempt(1, peers(0, 0), 0, 0)).isEqualTo(200);
+        assertThat(firstAttempt(9, peers(0, 0), 0, 0)).isEqualTo(300);
     }
 
     @Test
     void aHandshakeEndsTheWatchAndOneUnderWayIsLeftAlone() {
         HandshakeWatch watch = new HandshakeWatch(key(1));
         watch.added(Set.of(PEER), 0);
-        assertThat(watch.due(peers(0, 148), 200)).isEmpty();
-        assertThat(watch.due(peers(0, 240), 300)).isEmpty();
-        assertThat(watch.due(peers(0, 240), 400)).containsExactly(PEER);
-        assertThat(watch.due(peers(Worlds.NOW_SECONDS, 300), 500)).isEmpty();
+
+        assertThat(watch.due(peers(0, 0), 100)).isEmpty();
+        assertThat(watch.due(peers(0, 148), 500)).isEmpty();
+        assertThat(watch.due(peers(0, 148), 900)).isEmpty();
+        assertThat(watch.due(peers(Worlds.NOW_SECONDS, 180), 1_000)).isEmpty();
         assertThat(watch.isEmpty()).isTrue();
     }
 
     @Test
     void aSessionThatWorksInOneDirectionOnlyIsBegunAnew() {
-        HandshakeWatch watch = new HandshakeWatch(key(1));
-        watch.added(Set.of(PEER), 0);
-        assertThat(watch.due(peers(Worlds.NOW_SECONDS, HandshakeWatch.CROSSED_BYTES), 100))
-                .isEmpty();
-        assertThat(watch.due(peers(Worlds.NOW_SECONDS, HandshakeWatch.CROSSED_BYTES), 200))
-                .containsExactly(PEER);
-        assertThat(watch.due(peers(Worlds.NOW_SECONDS, HandshakeWatch.CROSSED_BYTES + 32), 300))
-                .isEmpty();
-        assertThat(watch.isEmpty()).isTrue();
+        assertThat(firstAttempt(1, Map.of(), Worlds.NOW_SECONDS, HandshakeWatch.CROSSED_BYTES))
+                .isEqualTo(600);
+    }
+
+    private static long firstAttempt(
+            int ownKey, Map<PublicKey32, PeerState> before, long handshakeSeconds, long receivedBytes) {
+        HandshakeWatch watch = new HandshakeWatch(key(ownKey));
+        watch.added(Set.of(PEER), before, 0);
+        return LongStream.iterate(100, now -> now < 5_000, now -> now + 100)
+                .filter(now ->
+                        !watch.due(peers(handshakeSeconds, receivedBytes), now).isEmpty())
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
@@ -71,7 +79,7 @@ class HandshakeWatchTest {
                 .isEmpty();
         assertThat(watch.due(peers(Worlds.NOW_SECONDS, HandshakeWatch.CROSSED_BYTES), 200))
                 .isEmpty();
-        assertThat(watch.due(peers(Worlds.NOW_SECONDS, HandshakeWatch.CROSSED_BYTES), 300))
+        assertThat(watch.due(peers(Worlds.NOW_SECONDS, HandshakeWatch.CROSSED_BYTES), 700))
                 .containsExactly(PEER);
     }
 

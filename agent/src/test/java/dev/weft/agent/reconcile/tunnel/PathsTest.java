@@ -94,13 +94,13 @@ class PathsTest {
         peers.put(Worlds.key(3), peer(3, Worlds.NOW_SECONDS - 180));
         peers.put(Worlds.key(2), peer(2, Worlds.NOW_SECONDS - 181));
         long limit = PathWatch.FIRST_MILLIS + PathWatch.EACH_MILLIS;
-        watch.look(wanted, peers, Worlds.NOW_SECONDS, 0);
-        watch.look(wanted, peers, Worlds.NOW_SECONDS, limit - 1);
+        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, 0);
+        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, limit - 1);
         assertThat(watch.unreached()).isEmpty();
-        watch.look(wanted, peers, Worlds.NOW_SECONDS, limit);
+        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, limit);
         assertThat(watch.unreached()).containsExactly(Worlds.key(2));
         peers.put(Worlds.key(2), peer(2, Worlds.NOW_SECONDS));
-        watch.look(wanted, peers, Worlds.NOW_SECONDS, limit + 1);
+        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, limit + 1);
         assertThat(watch.unreached()).isEmpty();
     }
 
@@ -112,10 +112,10 @@ class PathsTest {
         peers.put(Worlds.key(2), peer(2, 0));
         peers.put(Worlds.key(3), peer(3, 0));
         watch.isDead(Worlds.key(2), 1_000);
-        watch.look(wanted, peers, Worlds.NOW_SECONDS, 1_000);
+        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, 1_000);
         assertThat(watch.unreached()).containsExactly(Worlds.key(2));
         peers.put(Worlds.key(2), peer(2, Worlds.NOW_SECONDS));
-        watch.look(wanted, peers, Worlds.NOW_SECONDS, 1_001);
+        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, 1_001);
         assertThat(watch.unreached()).as("a new session").isEmpty();
     }
 

@@ -18,6 +18,7 @@ const TUNNELS = {
   up: ['Direct', 'A WireGuard session is established.'],
   relayed: ['Relayed', 'There is no direct path, so another member relays the traffic.'],
   down: ['Down', 'Nothing comes back through the tunnel.'],
+  idle: ['Idle', 'No session is needed. The first packet begins one.'],
   unknown: ['Idle', 'Nothing has been sent yet.'],
   none: ['–', 'This machine has no WireGuard peer for it.'],
 };
