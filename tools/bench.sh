@@ -12,6 +12,8 @@ bench() {
             ;;
         commands) class=dev.weft.bench.lab.CommandBench ;;
         membership) class=dev.weft.bench.membership.MembershipBench ;;
+        fleet) class=dev.weft.bench.fleet.FleetBench ;;
+        strain) class=dev.weft.bench.fleet.StrainBench ;;
         reconcile) class=dev.weft.bench.reconcile.ReconcileBench ;;
         agent) class=dev.weft.bench.lab.AgentBench ;;
         chat) class=dev.weft.bench.lab.ChatBench ;;
@@ -23,7 +25,7 @@ bench() {
         scale) class=dev.weft.bench.scale.ScaleBench ;;
         coordinator) class=dev.weft.bench.coordinator.CoordinatorBench ;;
         *)
-            fail "bench measures: commands, membership, reconcile, agent, chat, rules, matrix, paths, page, endurance, scale, coordinator" \
+            fail "bench measures: commands, membership, fleet, strain, reconcile, agent, chat, rules, matrix, paths, page, endurance, scale, coordinator" \
                 "./run bench scale --help"
             ;;
     esac
@@ -45,6 +47,7 @@ bench() {
     [[ $class != *.PageBench ]] || require_browser
     [[ $class != *.reach.* ]] || command -v iperf3 >/dev/null || install_programs iperf3
     [[ $class != *.MatrixBench ]] || hash nebula fping 2>/dev/null || install_programs nebula fping
+    [[ $class != *.StrainBench ]] || hash vde_switch wirefilter 2>/dev/null || install_programs vde-switch vde-wirefilter
     [[ $class != *.PathsBench ]] || tool versions
     compile_tool bench
     folder=$(mktemp -d)

@@ -72,7 +72,7 @@ part_relay() {
         "ip addr add $sender/32 dev lo; ping -n -c 3 -W 1 -I $sender $receiver | grep '3 packets transmitted'; sent=\$?
         ip addr del $sender/32 dev lo; exit \$sent"
     figure "of them arrived at node3" "$(counted node3 plaintext)" bytes "= 0"
-    check "node2's own ping is answered" within 60 reaches node2 node3
+    check "node2's own ping is answered" within 60 on node2 "ping -n -q -c 1 -W 2 $receiver" # by name it would use IPv6
     figure "and counted in the same way" "$(counted node3 plaintext)" bytes ">= 84"
 
     on node1 "nft delete table inet watch"

@@ -87,4 +87,13 @@ public final class ProcessUse {
             throw new UncheckedIOException("cannot read " + file, e);
         }
     }
+
+    /** What an interface in this process's network namespace has sent, with link-layer headers. */
+    public static long sentBytes(long pid, String device) {
+        return lines("/proc/" + pid + "/net/dev").stream()
+                .map(line -> line.strip().split(":?\\s+|:", -1))
+                .filter(fields -> fields[0].equals(device))
+                .mapToLong(fields -> Long.parseLong(fields[9]))
+                .sum();
+    }
 }

@@ -1,0 +1,118 @@
+package dev.weft.bench.fleet;
+
+import dev.weft.agent.lab.Lab;
+import dev.weft.agent.lab.LabDown;
+import dev.weft.agent.lab.LabUp;
+import dev.weft.agent.lab.network.LabState;
+import dev.weft.agent.lab.process.Deadline;
+import dev.weft.agent.lab.process.GrowingLog;
+import dev.weft.agent.lab.process.LabException;
+import dev.weft.agent.lab.process.LabFolder;
+import dev.weft.bench.ProcessUse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** One program on each host of a lab. It is watched through its logs, since asking would add to its load. */
+abstract class Fleet implements AutoCloseable {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration LOOK = Duration.ofMillis(50);
+
+    protected final Lab lab;
+    protected final Beliefs beliefs = new Beliefs();
+    private final Map<Integer, GrowingLog> logs = new TreeMap<>();
+
+    Fleet(int hosts) {
+        lab = LabUp.bareHosts(LabFolder.of("bench"), hosts, line -> {});
+        numbers(1, hosts)
+                .forEach(number -> logs.put(
+                        number,
+                        new GrowingLog(
+                                lab.folder().node(LabState.nameOf(number)).agentLog())));
+    }
+
+    static List<Integer> numbers(int first, int last) {
+        return IntStream.rangeClosed(first, last).boxed().toList();
+    }
+
+    static long nowMillis() {
+        return Deadline.now().toEpochMilli();
+    }
+
+    static void pause(Duration duration) {
+        long end = System.nanoTime() + duration.toNanos();
+        Deadline.of(duration).until(() -> System.nanoTime() >= end);
+    }
+
+    abstract String name();
+
+    /** Makes a network of the first nodes. */
+    abstract void found(int count);
+
+    abstract void join(int number);
+
+    /** Sends SIGKILL, and waits until the processes are gone. */
+    abstract void kill(List<Integer> nodes);
+
+    abstract void restart(List<Integer> nodes);
+
+    /** The processes that work for these nodes. */
+    abstract List<Long> pids(List<Integer> nodes);
+
+    protected abstract void read(String node, String line);
+
+    /** Waits for whatever one view needs beyond the logs' agreement, which came at that time; returns when it held. */
+    protected long confirm(List<Integer> nodes, long agreedAtMillis) {
+        return agreedAtMillis;
+    }
+
+    final void readLogs() {
+        logs.forEach((number, log) -> log.news().forEach(line -> read(LabState.nameOf(number), line)));
+    }
+
+    /** Waits until the observers see all these members in that state, and returns since when they do. */
+    final long await(List<Integer> observers, List<Integer> members, Beliefs.State state) {
+        List<String> who = observers.stream().map(LabState::nameOf).toList();
+        List<String> whom = members.stream().map(LabState::nameOf).toList();
+        Deadline deadline = Deadline.of(LIMIT);
+        while (!deadline.isOver()) {
+            readLogs();
+            OptionalLong agreed = beliefs.agreedAt(who, whom, state);
+            if (agreed.isPresent()) {
+                return agreed.getAsLong();
+            }
+            pause(LOOK);
+        }
+        throw new LabException(
+                "%s: after %d s not all nodes show %s as %s".formatted(name(), LIMIT.toSeconds(), whom, state));
+    }
+
+    /** Waits until all these nodes have one view, in which all are alive, and returns since when. */
+    final long awaitOneView(List<Integer> nodes) {
+        return confirm(nodes, await(nodes, nodes, Beliefs.State.ALIVE));
+    }
+
+    /** The CPU time of these processes so far, with that of the programs that they have run. */
+    static double cpuSeconds(List<Long> pids) {
+        return pids.stream().mapToDouble(ProcessUse::cpuSecondsWithChildren).sum();
+    }
+
+    /** All that these nodes have put on the wire, with Ethernet headers and ARP. */
+    final long sentBytes(List<Integer> nodes) {
+        LabState state = lab.state();
+        return nodes.stream()
+                .map(number ->
+                        Objects.requireNonNull(state.find(number).orElseThrow().host()))
+                .mapToLong(host -> ProcessUse.sentBytes(host.pid(), "eth0"))
+                .sum();
+    }
+
+    @Override
+    public final void close() {
+        LabDown.run(lab.folder());
+    }
+}
