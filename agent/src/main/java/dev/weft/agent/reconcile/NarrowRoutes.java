@@ -2,7 +2,10 @@ package dev.weft.agent.reconcile;
 
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.network.TableRoute;
 import dev.weft.agent.reconcile.plan.Actual;
+import dev.weft.agent.reconcile.plan.Plan;
+import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.DataPath;
@@ -10,6 +13,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +47,42 @@ final class NarrowRoutes {
         this.interfaceName = interfaceName;
     }
 
+    /** The steps that {@link #update} would take. */
+    List<Step> plan(View view, Map<NodeId, Integer> limits, Actual actual) {
+        return steps(wanted(view, limits, actual), actual);
+    }
+
     void update(View view, Map<NodeId, Integer> limits, Actual actual) {
+        Map<IpPrefix, Integer> wanted = wanted(view, limits, actual);
+        Plan plan = new Plan(steps(wanted, actual));
+        unwanted = surplus(wanted, actual);
+        written = wanted;
+        try {
+            machine.ip(Stream.concat(
+                            plan.only(Step.RemoveTableRoute.class).map(step -> "route del " + step.route()),
+                            plan.only(Step.AddTableRoute.class).map(step -> "route replace " + step.route()))
+                    .map(command -> command + " metric " + METRIC)
+                    .toList());
+        } catch (MachineException e) {
+            // The other commands still ran, and a missing route is tried again.
+            LOG.atDebug().addKeyValue("error", e.getMessage()).log("narrowing.failed");
+        }
+    }
+
+    private List<Step> steps(Map<IpPrefix, Integer> wanted, Actual actual) {
+        List<Step> steps = new ArrayList<>();
+        surplus(wanted, actual).stream()
+                .filter(address -> !unwanted.contains(address))
+                .forEach(address -> steps.add(new Step.RemoveTableRoute(route(address, 0))));
+        wanted.forEach((address, mtu) -> {
+            if (!actual.routes().contains(address) || !mtu.equals(written.get(address))) {
+                steps.add(new Step.AddTableRoute(route(address, mtu)));
+            }
+        });
+        return steps;
+    }
+
+    private static Map<IpPrefix, Integer> wanted(View view, Map<NodeId, Integer> limits, Actual actual) {
         Map<PublicKey32, Integer> limitsByKey = new HashMap<>();
         limits.forEach(
                 (id, bytes) -> view.member(id).ifPresent(member -> limitsByKey.put(member.wireguardKey(), bytes)));
@@ -57,30 +96,17 @@ final class NarrowRoutes {
                         .forEach(address -> wanted.put(address, mtu));
             }
         }
-        Set<IpPrefix> surplus = actual.routes().stream()
-                .filter(route -> !wanted.containsKey(route) && isInMesh(route, actual))
-                .collect(Collectors.toSet());
-        List<String> commands = Stream.concat(
-                        surplus.stream()
-                                .filter(address -> !unwanted.contains(address))
-                                .map(address -> "route del " + route(address)),
-                        wanted.entrySet().stream()
-                                .filter(entry -> !actual.routes().contains(entry.getKey())
-                                        || !entry.getValue().equals(written.get(entry.getKey())))
-                                .map(entry -> "route replace " + route(entry.getKey()) + " mtu " + entry.getValue()))
-                .toList();
-        unwanted = surplus;
-        written = wanted;
-        try {
-            machine.ip(commands);
-        } catch (MachineException e) {
-            // The other commands still ran, and a missing route is tried again.
-            LOG.atDebug().addKeyValue("error", e.getMessage()).log("narrowing.failed");
-        }
+        return wanted;
     }
 
-    private String route(IpPrefix address) {
-        return address + " dev " + interfaceName + " metric " + METRIC;
+    private static Set<IpPrefix> surplus(Map<IpPrefix, Integer> wanted, Actual actual) {
+        return actual.routes().stream()
+                .filter(route -> !wanted.containsKey(route) && isInMesh(route, actual))
+                .collect(Collectors.toSet());
+    }
+
+    private TableRoute route(IpPrefix address, int mtu) {
+        return new TableRoute(address, interfaceName, TableRoute.MAIN, mtu);
     }
 
     /** Whether it is the single address of another member, in a family that the interface has. */

@@ -172,6 +172,10 @@ public final class ReconcilePass {
         List<Step> steps = new ArrayList<>(plan(desired, actual, snapshot.view(), tunnels.dead(snapshot, actual))
                 .steps());
         steps.addAll(routing.plan(Objects.requireNonNull(routed)));
+        if (config.relay()) {
+            relayTable.plan(ports(snapshot.view()), snapshot.self()).ifPresent(steps::add);
+        }
+        steps.addAll(narrow.plan(snapshot.view(), snapshot.reach().packetLimits(), actual));
         return new Plan(steps);
     }
 

@@ -5,6 +5,7 @@ import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.FilterTable;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.reconcile.plan.AccessTable;
+import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
@@ -65,6 +66,12 @@ final class RelayTable {
         this.name = AccessTable.nameOf(interfaceName) + ".relay";
         this.table = machine.filterTable(name);
         this.clock = clock;
+    }
+
+    /** The step that {@link #update} would take, if any. */
+    Optional<Step> plan(RelayPorts ports, NodeId self) {
+        String wanted = text(ports, self);
+        return wanted.equals(table.read()) ? Optional.empty() : Optional.of(new Step.SetTable(name, wanted));
     }
 
     /** Writes the table if it is not as it should be. A failure leaves the rest of the interface unaffected. */

@@ -213,7 +213,7 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "one that has left finds no rest",
                         "nodeplane/core/NodeCore.java",
-                        "parts.nextWakeMillis(phase == Phase.RUNNING)",
-                        "parts.nextWakeMillis(phase != Phase.IDLE)"));
+                        "phase == Phase.RUNNING ? nextWorkMillis()",
+                        "phase != Phase.IDLE ? nextWorkMillis()"));
     }
 }

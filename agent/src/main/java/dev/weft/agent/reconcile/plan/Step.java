@@ -180,7 +180,7 @@ public sealed interface Step {
         }
     }
 
-    /** Adds a route to a network, a guest or the internet. */
+    /** Adds a route to a network, a guest, the internet, or a member whose path takes only smaller packets. */
     record AddTableRoute(TableRoute route) implements Step {
         @Override
         public StepKind kind() {

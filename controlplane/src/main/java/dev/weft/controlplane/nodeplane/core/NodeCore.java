@@ -1,6 +1,7 @@
 package dev.weft.controlplane.nodeplane.core;
 
 import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LocalFacts;
@@ -18,14 +19,43 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.RecoveryPlan;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event.Left;
+import dev.weft.controlplane.nodeplane.admission.Announcer;
+import dev.weft.controlplane.nodeplane.admission.Authority;
+import dev.weft.controlplane.nodeplane.admission.Expulsion;
 import dev.weft.controlplane.nodeplane.admission.FactWriter;
+import dev.weft.controlplane.nodeplane.admission.IntroductionHandler;
+import dev.weft.controlplane.nodeplane.admission.Inviter;
+import dev.weft.controlplane.nodeplane.admission.Joining;
 import dev.weft.controlplane.nodeplane.admission.LeaveAnnouncement;
+import dev.weft.controlplane.nodeplane.admission.OwnStanding;
 import dev.weft.controlplane.nodeplane.admission.OwnerDecisions;
+import dev.weft.controlplane.nodeplane.admission.RecoverySpread;
+import dev.weft.controlplane.nodeplane.admission.RulesWriter;
+import dev.weft.controlplane.nodeplane.admission.Sweeper;
+import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
+import dev.weft.controlplane.nodeplane.delivery.AddressBook;
+import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
+import dev.weft.controlplane.nodeplane.delivery.LedgerMembership;
+import dev.weft.controlplane.nodeplane.delivery.PeerDirectory;
+import dev.weft.controlplane.nodeplane.delivery.Transmitter;
+import dev.weft.controlplane.nodeplane.delivery.TunnelPaths;
+import dev.weft.controlplane.nodeplane.reach.Firewalls;
+import dev.weft.controlplane.nodeplane.reach.ObservedEndpoints;
 import dev.weft.controlplane.nodeplane.reach.Reachability;
+import dev.weft.controlplane.nodeplane.reach.RelayChoice;
+import dev.weft.controlplane.nodeplane.reach.Sightings;
+import dev.weft.controlplane.nodeplane.reach.TunnelProbes;
+import dev.weft.controlplane.nodeplane.reach.TunnelSurvey;
+import dev.weft.controlplane.nodeplane.replication.ClockAheadDetector;
 import dev.weft.controlplane.nodeplane.replication.CloneWarning;
 import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import dev.weft.controlplane.nodeplane.replication.GossipRounds;
+import dev.weft.controlplane.nodeplane.replication.OwnFeed;
+import dev.weft.controlplane.nodeplane.replication.Pull;
+import dev.weft.controlplane.nodeplane.replication.Retention;
 import dev.weft.controlplane.nodeplane.replication.Startup;
+import dev.weft.controlplane.nodeplane.replication.SyncDialogue;
+import dev.weft.controlplane.nodeplane.replication.SyncEngine;
 import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.EveryPart;
@@ -33,6 +63,7 @@ import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.wire.Message.Introduced;
 import dev.weft.controlplane.nodeplane.wire.Message.Refused;
+import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import dev.weft.controlplane.time.Moment;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -40,7 +71,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,13 +94,35 @@ public final class NodeCore {
     private final Crypto crypto;
     private final RandomGenerator random;
     private final Ledger ledger;
-    private final CoreParts parts;
     private final NodeId self;
-    private final CoreClock clock;
-    private final Outbox outbox;
+    private final Map<NodeId, Contact> contacts;
+    private final CoreClock clock = new CoreClock();
+    private final Outbox outbox = new Outbox(clock);
+    private final GossipQueue news = new GossipQueue();
+    private final LedgerMembership members;
+    private final ActiveRole activeRole;
+    private final SealedDatagrams sealed;
+    private final Transmitter transmitter;
+    private final SyncDialogue dialogue;
     private final EntryIntake intake;
-    private final FailureDetector detector;
+    private final Inbox inbox;
+    private final Inviter inviter;
+    private final Authority authority;
+    private final RulesWriter rulesWriter;
+    private final OwnerDecisions ownerDecisions;
+    private final Sweeper sweeper;
+    private final RecoverySpread recoverySpread;
     private final GossipRounds gossip;
+    private final OwnFeed ownFeed;
+    private final Announcer announcer;
+    private final Expulsion expulsion;
+    private final OwnStanding standing;
+    private final Joining joining;
+    private final Retention retention;
+    private final ClockAheadDetector ownTimes;
+    private final LeaveAnnouncement leaveAnnouncement;
+    private final FailureDetector detector;
+    private final Reachability reachability;
     private final CloneWarning cloneWarning;
     private Phase phase = Phase.IDLE;
     private @Nullable Startup startup;
@@ -89,13 +144,80 @@ public final class NodeCore {
         this.ledger = ledger;
         this.crypto = crypto;
         this.random = random;
-        this.parts = new CoreParts(config, crypto, keys, ledger, contacts, random, new News(), new Entrance());
-        this.self = parts.self;
-        this.clock = parts.clock;
-        this.outbox = parts.outbox;
-        this.intake = parts.intake;
-        this.detector = parts.detector;
-        this.gossip = parts.gossip;
+        this.self = NodeId.of(crypto.signingPublicKey(keys.signing()));
+        this.contacts = contacts.stream()
+                .filter(contact -> !contact.node().equals(self))
+                .collect(Collectors.toMap(Contact::node, contact -> contact, (a, b) -> a, TreeMap::new));
+        PeerDirectory directory = new PeerDirectory(ledger, this.contacts);
+        this.members = new LedgerMembership(ledger, self);
+        this.activeRole = new ActiveRole(clock, members);
+        this.sealed = new SealedDatagrams(crypto, ledger.network(), self, keys.control(), random);
+        this.sealed.readsShort();
+        TunnelPaths tunnels = new TunnelPaths(ledger);
+        AddressBook addresses = new AddressBook(directory::endpointsOf, tunnels);
+        SyncEngine sync = new SyncEngine(config, ledger.feeds());
+        this.ownFeed = new OwnFeed(crypto, keys, ledger);
+        this.transmitter =
+                new Transmitter(self, config, ledger, members, sealed, addresses, directory, news, outbox, random);
+        this.dialogue = new SyncDialogue(
+                self,
+                config,
+                clock,
+                activeRole::beginsSync,
+                members::isDead,
+                sync,
+                new Pull(ledger.feeds()),
+                transmitter::reply,
+                outbox);
+        this.intake = new EntryIntake(clock, ledger, ownFeed, news, dialogue, outbox, new News());
+        this.authority = new Authority(self, ledger, intake);
+        this.rulesWriter = new RulesWriter(self, ledger, intake);
+        this.expulsion = new Expulsion(self, ledger);
+        this.standing = new OwnStanding(self, ledger, members, expulsion);
+        this.joining =
+                new Joining(clock, config, activeRole, ledger, members, this.contacts.keySet(), transmitter, outbox);
+        this.retention = new Retention(self, clock, config.retention(), ledger, intake);
+        this.ownTimes = new ClockAheadDetector(clock, ledger, ownFeed, intake, outbox);
+        this.gossip = new GossipRounds(config, activeRole, ledger, members, news, transmitter, random);
+        this.announcer = new Announcer(self, clock, ledger, ownFeed, intake, gossip, outbox);
+        this.inviter = new Inviter(self, clock, crypto, keys, ledger, members, intake, announcer, random);
+        this.ownerDecisions = new OwnerDecisions(self, ledger, intake, inviter, authority);
+        this.sweeper = new Sweeper(self, clock, config, activeRole, ledger, members, intake, outbox);
+        this.recoverySpread = new RecoverySpread(self, ledger, transmitter, random);
+        this.leaveAnnouncement = new LeaveAnnouncement(self, ledger, members, this.contacts.keySet(), gossip, random);
+        this.detector = new FailureDetector(
+                self,
+                config.detector(),
+                members,
+                new ProbeActions(self, clock, ledger, transmitter, intake, outbox, random),
+                random);
+        TunnelProbes probes = new TunnelProbes(ledger, tunnels, transmitter, random);
+        RelayChoice relays = new RelayChoice(self, ledger, members, tunnels, transmitter);
+        this.reachability = new Reachability(
+                clock,
+                addresses,
+                tunnels,
+                new Sightings(clock, ledger, members, addresses, tunnels, transmitter),
+                new ObservedEndpoints(clock, tunnels, members::isPresent),
+                relays,
+                probes,
+                new Firewalls(self, activeRole, ledger, tunnels, probes, transmitter),
+                new TunnelSurvey(members, tunnels, relays, probes, transmitter),
+                outbox);
+        this.inbox = new Inbox(
+                clock,
+                ledger,
+                sealed,
+                directory,
+                transmitter,
+                reachability,
+                intake,
+                new IntroductionHandler(self, clock, ledger, sealed, intake, sync, transmitter, reachability, outbox),
+                dialogue,
+                detector,
+                new Entrance(),
+                outbox,
+                random);
         this.cloneWarning = new CloneWarning(clock, outbox);
     }
 
@@ -122,12 +244,12 @@ public final class NodeCore {
     }
 
     public Standing standing() {
-        return parts.standing.now();
+        return standing.now();
     }
 
     /** A status note for the user; empty when all is well. */
     public String note() {
-        return parts.expulsion.isExpelled() ? parts.expulsion.text() : parts.joining.note();
+        return expulsion.isExpelled() ? expulsion.text() : joining.note();
     }
 
     public SortedMap<String, Long> counters() {
@@ -136,15 +258,15 @@ public final class NodeCore {
 
     /** Returns the effects accumulated since the last call. */
     public Step takeStep() {
-        parts.inbox.stepTaken();
+        inbox.stepTaken();
         return outbox.take();
     }
 
     /** Starts the protocol. */
     public void start(LocalFacts localFacts, Moment at) {
         clock.set(at);
-        parts.setFacts(localFacts);
-        ledger.feeds().entries().forEach(entry -> parts.ownFeed.witness(entry, at.wallMillis()));
+        setFacts(localFacts);
+        ledger.feeds().entries().forEach(entry -> ownFeed.witness(entry, at.wallMillis()));
         resume();
     }
 
@@ -167,10 +289,29 @@ public final class NodeCore {
         }
     }
 
-    /** Switches between only responding and also initiating requests: see {@code ActiveRole}. */
+    /**
+     * Switches between only responding and also initiating requests: see {@code ActiveRole}. A node that becomes active
+     * makes no accusations at first, as after a start.
+     */
     public void setPassive(boolean passive, Moment at) {
         clock.set(at);
-        parts.setPassive(passive, phase == Phase.RUNNING);
+        if (passive == activeRole.isPassive()) {
+            return;
+        }
+        activeRole.setPassive(passive);
+        if (phase != Phase.RUNNING) {
+            return;
+        }
+        if (passive) {
+            detector.stop();
+            gossip.pause();
+        } else {
+            detector.start(clock.millis(), clock.wallMillis());
+            gossip.soon(clock.millis());
+            joining.start();
+        }
+        outbox.viewChanged();
+        outbox.log("node.initiative", "passive", passive);
     }
 
     /** See {@link EntryIntake#takeFound}. */
@@ -181,12 +322,12 @@ public final class NodeCore {
 
     /** See {@code LedgerMembership#awaitFirstSync}; call it before the start. */
     public void awaitFirstSync() {
-        parts.members.awaitFirstSync();
+        members.awaitFirstSync();
     }
 
     /** See {@code LedgerMembership#holdsAllOf}. */
     public void holdsAllOf(@Nullable NodeId source) {
-        if (parts.members.holdsAllOf(source)) {
+        if (members.holdsAllOf(source)) {
             outbox.viewChanged();
         }
     }
@@ -194,33 +335,55 @@ public final class NodeCore {
     /** Announces changed facts. */
     public void announce(LocalFacts localFacts, Moment at) {
         clock.set(at);
-        parts.setFacts(localFacts);
+        setFacts(localFacts);
         if (phase == Phase.RUNNING) {
-            parts.announcer.announceIfChanged();
+            announcer.announceIfChanged();
         }
     }
 
-    /** Replaces the contacts that this node was created with. */
-    public void setContacts(List<Contact> contacts, Moment at) {
+    private void setFacts(LocalFacts facts) {
+        announcer.setFacts(facts);
+        reachability.announces(facts);
+    }
+
+    /** Replaces the contacts, and introduces this node at once wherever one of them is new. */
+    public void setContacts(List<Contact> now, Moment at) {
         clock.set(at);
-        parts.setContacts(contacts, phase == Phase.RUNNING);
+        Map<NodeId, Contact> before = new TreeMap<>(contacts);
+        contacts.clear();
+        now.stream()
+                .filter(contact -> !contact.node().equals(self))
+                .forEach(contact -> contacts.putIfAbsent(contact.node(), contact));
+        if (phase != Phase.RUNNING || activeRole.isPassive()) {
+            return;
+        }
+        if (before.isEmpty()) {
+            joining.start();
+        }
+        contacts.values().stream()
+                .filter(contact -> !contact.equals(before.get(contact.node())))
+                .forEach(contact -> transmitter.introduceAt(
+                        contact.node(),
+                        contact.endpoints().stream()
+                                .map(Endpoint::toSocketAddress)
+                                .toList()));
     }
 
     /** See {@link Reachability#see}. */
     public void see(DataPath path, Moment at) {
         clock.set(at);
-        parts.reachability.see(path);
+        reachability.see(path);
     }
 
     public Reachability reachability() {
-        return parts.reachability;
+        return reachability;
     }
 
     /** Issues an invite and returns its token's text. */
     public String invite(InviteRequest request, Moment at) {
         clock.set(at);
-        parts.standing.require(phase == Phase.RUNNING, "it cannot invite");
-        return parts.inviter.issue(request).toText();
+        standing.require(phase == Phase.RUNNING, "it cannot invite");
+        return inviter.issue(request).toText();
     }
 
     /** Revokes a node and restores nothing. */
@@ -231,48 +394,48 @@ public final class NodeCore {
     /** See {@code Authority#revoke}. */
     public void revoke(NodeId target, OptionalLong cut, Set<NodeId> members, Set<String> invites, Moment at) {
         clock.set(at);
-        parts.standing.require(phase == Phase.RUNNING, "it cannot revoke anybody");
-        parts.authority.revoke(target, cut, members, invites);
+        standing.require(phase == Phase.RUNNING, "it cannot revoke anybody");
+        authority.revoke(target, cut, members, invites);
     }
 
     /** See {@code Authority#readmissions}. */
     public Readmissions readmissions(NodeId target, OptionalLong cut) {
-        parts.standing.require(phase == Phase.RUNNING, "it cannot revoke anybody");
-        return parts.authority.readmissions(target, cut);
+        standing.require(phase == Phase.RUNNING, "it cannot revoke anybody");
+        return authority.readmissions(target, cut);
     }
 
     /** See {@code Authority#withdraw}. */
     public int withdrawInvite(String name, Moment at) {
         clock.set(at);
-        parts.standing.require(phase == Phase.RUNNING, "it cannot withdraw an invite");
-        return parts.authority.withdraw(name);
+        standing.require(phase == Phase.RUNNING, "it cannot withdraw an invite");
+        return authority.withdraw(name);
     }
 
     /** See {@code RulesWriter#sign}. */
     public void signRules(String text, long trialMillis, Moment at) {
         clock.set(at);
-        parts.standing.require(phase == Phase.RUNNING, "it cannot sign access rules");
-        parts.rulesWriter.sign(text, trialMillis, false);
+        standing.require(phase == Phase.RUNNING, "it cannot sign access rules");
+        rulesWriter.sign(text, trialMillis, false);
     }
 
     /** Like {@link #signRules}, but never the network's rules. */
     public void signOwnRules(String text, long trialMillis, Moment at) {
         clock.set(at);
-        parts.standing.require(phase == Phase.RUNNING, "it cannot sign access rules");
-        parts.rulesWriter.sign(text, trialMillis, true);
+        standing.require(phase == Phase.RUNNING, "it cannot sign access rules");
+        rulesWriter.sign(text, trialMillis, true);
     }
 
     /** For one decision, which checks this node's role itself. */
     public OwnerDecisions asOwner(Moment at) {
         clock.set(at);
-        parts.standing.require(phase == Phase.RUNNING, "it cannot decide anything");
-        return parts.ownerDecisions;
+        standing.require(phase == Phase.RUNNING, "it cannot decide anything");
+        return ownerDecisions;
     }
 
     /** For one statement. */
     public FactWriter facts(Moment at) {
         clock.set(at);
-        parts.standing.require(phase == Phase.RUNNING, "it cannot state anything");
+        standing.require(phase == Phase.RUNNING, "it cannot state anything");
         return new FactWriter(self, ledger, intake);
     }
 
@@ -280,7 +443,7 @@ public final class NodeCore {
     public View recover(RecoveryPhrase phrase, List<Governance.Loss> losses, boolean dryRun, Moment at) {
         clock.set(at);
         if (!isExpelled) {
-            parts.standing.require(phase == Phase.RUNNING, "it cannot recover the network");
+            standing.require(phase == Phase.RUNNING, "it cannot recover the network");
         }
         RecoveryPlan plan = new RecoveryPlan(ledger, crypto, phrase, self, losses, at.wallMillis());
         if (dryRun) {
@@ -296,26 +459,51 @@ public final class NodeCore {
     /** Leaves permanently; {@link Phase#GONE} is reached a moment later. */
     public void leave(Moment at) {
         clock.set(at);
-        parts.standing.requireRunning(phase == Phase.RUNNING);
+        standing.requireRunning(phase == Phase.RUNNING);
         phase = Phase.LEAVING;
         intake.publish(new Left());
         detector.stop();
-        parts.leaveAnnouncement.begin(clock.millis(), LeaveAnnouncement.LEAVE_MILLIS);
+        leaveAnnouncement.begin(clock.millis(), LeaveAnnouncement.LEAVE_MILLIS);
     }
 
     /** Publishes the leave again, so that this run's session is newer than the previous run's. */
     private void sayThatItHadLeft() {
         phase = Phase.LEAVING;
-        parts.sealed.startSession(ownHead() + 1);
+        sealed.startSession(ownHead() + 1);
         intake.publish(new Left());
         detector.stop();
-        parts.leaveAnnouncement.begin(clock.millis(), LeaveAnnouncement.LEFT_BEFORE_MILLIS);
+        leaveAnnouncement.begin(clock.millis(), LeaveAnnouncement.LEFT_BEFORE_MILLIS);
     }
 
     /** When {@link #wake} has something to do; {@link Long#MAX_VALUE} when never. Monotonic milliseconds. */
     public long nextWakeMillis() {
-        long next = parts.nextWakeMillis(phase == Phase.RUNNING);
+        long next = earliest(
+                gossip.nextWakeMillis(),
+                recoverySpread.nextWakeMillis(),
+                joining.nextWakeMillis(),
+                leaveAnnouncement.nextWakeMillis(),
+                inbox.nextWakeMillis(),
+                detector.nextWakeMillis(),
+                reachability.nextWakeMillis(),
+                phase == Phase.RUNNING ? nextWorkMillis() : Long.MAX_VALUE);
         return phase == Phase.RECOVERING && startup != null ? Math.min(next, startup.nextWakeMillis()) : next;
+    }
+
+    /** When {@link #work} has something to do. */
+    private long nextWorkMillis() {
+        return earliest(
+                announcer.nextWakeMillis(),
+                sweeper.nextWakeMillis(),
+                retention.nextWakeMillis(),
+                ownTimes.nextWakeMillis());
+    }
+
+    private static long earliest(long... times) {
+        long earliest = Long.MAX_VALUE;
+        for (long time : times) {
+            earliest = Math.min(earliest, time);
+        }
+        return earliest;
     }
 
     /** Does what is due. */
@@ -324,15 +512,30 @@ public final class NodeCore {
         long millis = at.millis();
         EveryPart.run(
                 phase == Phase.RECOVERING ? this::recoverOwnFeed : () -> {},
-                () -> parts.wake(millis, phase == Phase.RUNNING),
+                () -> joining.wake(millis),
+                () -> recoverySpread.wake(millis),
+                () -> inbox.wake(millis),
+                () -> reachability.wake(millis),
+                () -> work(millis),
                 () -> detector.wake(millis, at.wallMillis()),
                 () -> gossip.wake(millis),
-                () -> parts.leaveAnnouncement.wake(millis));
-        if (phase == Phase.LEAVING && parts.leaveAnnouncement.isOver()) {
+                () -> leaveAnnouncement.wake(millis));
+        if (phase == Phase.LEAVING && leaveAnnouncement.isOver()) {
             gossip.stop();
-            parts.joining.stop();
-            parts.recoverySpread.stop();
+            joining.stop();
+            recoverySpread.stop();
             phase = Phase.GONE;
+        }
+    }
+
+    /** What only a running node does, because it writes entries. */
+    private void work(long now) {
+        if (phase == Phase.RUNNING) {
+            EveryPart.run(
+                    () -> announcer.wake(now),
+                    () -> retention.wake(now),
+                    () -> ownTimes.wake(now),
+                    () -> sweeper.wake(now));
         }
     }
 
@@ -349,9 +552,9 @@ public final class NodeCore {
         outbox.count("datagrams.received");
         outbox.count("bytes.received", datagram.length);
         if (phase != Phase.IDLE && phase != Phase.GONE) {
-            parts.inbox.receive(datagram, from);
+            inbox.receive(datagram, from);
         } else if (isExpelled) {
-            parts.inbox.receiveExpelled(datagram, from);
+            inbox.receiveExpelled(datagram, from);
         }
     }
 
@@ -364,7 +567,7 @@ public final class NodeCore {
         if (current.isDone(ledger.feeds().headSequence(self), millis)) {
             begin();
         } else if (current.shouldAsk(millis)) {
-            peersToAsk().forEach(peer -> parts.transmitter.introduceNow(peer, millis));
+            peersToAsk().forEach(peer -> transmitter.introduceNow(peer, millis));
         }
     }
 
@@ -375,25 +578,32 @@ public final class NodeCore {
             return;
         }
         phase = Phase.RUNNING;
-        parts.sealed.startSession(ledger.feeds().headSequence(self) + 1);
+        sealed.startSession(ledger.feeds().headSequence(self) + 1);
         EveryPart.run(
-                parts.announcer::announce,
-                parts.activeRole.isPassive() ? () -> {} : () -> detector.start(clock.millis(), clock.wallMillis()),
-                parts::begin,
+                announcer::announce,
+                activeRole.isPassive() ? () -> {} : () -> detector.start(clock.millis(), clock.wallMillis()),
+                this::startWork,
                 this::govern);
         outbox.log("node.started", "node", self.shortText(), "incarnation", ownHead());
     }
 
+    private void startWork() {
+        joining.start();
+        retention.start();
+        ownTimes.start();
+        reachability.start();
+    }
+
     private void govern() {
-        parts.recoverySpread.running(clock.millis());
-        parts.sweeper.ledgerChanged();
-        if (parts.members.isSynced()) {
-            parts.ownerDecisions.carryOutTerms();
+        recoverySpread.running(clock.millis());
+        sweeper.ledgerChanged();
+        if (members.isSynced()) {
+            ownerDecisions.carryOutTerms();
         }
     }
 
     private List<NodeId> peersToAsk() {
-        return parts.members.somePeers(parts.contacts.keySet(), Startup.MAX_ASKED, random);
+        return members.somePeers(contacts.keySet(), Startup.MAX_ASKED, random);
     }
 
     /** Logs that this node has been expelled, and stops sending. */
@@ -401,23 +611,30 @@ public final class NodeCore {
         if (phase == Phase.GONE) {
             return;
         }
-        parts.recoverySpread.expelled(clock.millis(), phase == Phase.IDLE);
+        recoverySpread.expelled(clock.millis(), phase == Phase.IDLE);
         isExpelled = true;
         phase = Phase.GONE;
         detector.stop();
         gossip.stop();
-        parts.end();
+        inbox.stop();
+        joining.stop();
+        retention.stop();
+        ownTimes.stop();
+        reachability.stop();
         outbox.viewChanged();
-        parts.expulsion.warn(outbox);
+        expulsion.warn(outbox);
     }
 
     /** Reacts to new entries. */
     private final class News implements EntryIntake.Listener {
         @Override
         public void changed(List<NodeId> about) {
-            parts.ledgerChanged();
-            parts.expulsion.recheck();
-            if (parts.expulsion.isExpelled()) {
+            members.changed();
+            gossip.membersChanged();
+            dialogue.ledgerChanged(news.isFrugal() && members.isSynced());
+            reachability.ledgerChanged();
+            expulsion.recheck();
+            if (expulsion.isExpelled()) {
                 expel();
                 return;
             }
@@ -432,7 +649,7 @@ public final class NodeCore {
                 // A clone has left, or this machine did before it was restored from an old copy.
                 sayThatItHadLeft();
             } else if (phase == Phase.RUNNING) {
-                parts.announcer.refuteIfAccused();
+                announcer.refuteIfAccused();
                 if (detector.isStrained(clock.millis())) {
                     gossip.stopInsisting();
                 }
@@ -451,17 +668,17 @@ public final class NodeCore {
                 }
                 startup.proven(entry.sequence(), clock.millis());
             } else if (phase == Phase.RUNNING && entry.hasValidSignature(crypto)) {
-                parts.ownFeed.cameFromOutside(clock.wallMillis());
+                ownFeed.cameFromOutside(clock.wallMillis());
                 // The machine was cloned or rolled back. Peers may know the other run's session, so start a newer one.
                 cloneWarning.shownBy(entry, verdict);
-                parts.sealed.startSession(Math.max(ownHead(), entry.sequence()) + 1);
-                parts.announcer.contradicted();
+                sealed.startSession(Math.max(ownHead(), entry.sequence()) + 1);
+                announcer.contradicted();
             }
         }
 
         @Override
         public void revokedBy(Entry entry) {
-            parts.expulsion.told(entry);
+            expulsion.told(entry);
             expel();
         }
     }
@@ -488,20 +705,20 @@ public final class NodeCore {
                 startup.told(sender, introduced.headSequence(), clock.millis());
                 recoverOwnFeed();
             }
-            parts.transmitter.isWelcome(clock.millis());
-            if (phase == Phase.RUNNING && introduced.digest() != ledger.digest() && parts.joining.asksAtOnce()) {
-                parts.dialogue.startJoined(sender, from, introduced.digest());
+            transmitter.isWelcome(clock.millis());
+            if (phase == Phase.RUNNING && introduced.digest() != ledger.digest() && joining.asksAtOnce()) {
+                dialogue.startJoined(sender, from, introduced.digest());
             } else {
-                parts.dialogue.compare(sender, from, introduced.digest());
+                dialogue.compare(sender, from, introduced.digest());
             }
         }
 
         @Override
         public void refused(NodeId sender, Refused refused) {
             if (refused.reason().equals(Verdict.UNKNOWN_INVITER.word())) {
-                parts.transmitter.introduceWithVouchers(sender, clock.millis());
+                transmitter.introduceWithVouchers(sender, clock.millis());
             } else if (phase != Phase.GONE) {
-                parts.joining.refused(sender, refused.reason());
+                joining.refused(sender, refused.reason());
             }
         }
     }
