@@ -15,6 +15,7 @@
     <module>messaging-app</module>
     <module>simulator</module>
     <module>agent</module>
+    <module>lab</module>
     <module>bench</module>
   </modules>
 
@@ -22,7 +23,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- For plain Maven, the lab has an execution of its own in agent/pom.xml; long simulations run by ./run soak. -->
+    <!-- For plain Maven, tests with a lab have executions of their own in agent/pom.xml and lab/pom.xml; long simulations run by ./run soak. -->
     <excludedGroups>lab,soak</excludedGroups>
     <test.javaOptions/>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -259,7 +260,7 @@
               <arg>-XDstringConcat=inline</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
               <arg>-Werror</arg>
-              <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,dev.weft.agent.lab.FromLab -XepExcludedPaths:.*/target/.*</arg>
+              <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,dev.weft.lab.FromLab -XepExcludedPaths:.*/target/.*</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>

@@ -57,7 +57,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- The house rules judge the chat too. Its libraries are its own affair. -->
+      <!-- Some tests run the chat beside the agent. Its libraries are its own affair. -->
       <groupId>dev.weft</groupId>
       <artifactId>weft-messaging-app</artifactId>
       <version>${project.version}</version>
@@ -83,11 +83,6 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -96,7 +91,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Real agents from the packaged jar, in network namespaces; needs root. -->
+            <!-- Real interfaces in network namespaces; needs root. -->
             <id>lab</id>
             <phase>integration-test</phase>
             <goals>
@@ -114,43 +109,6 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- target/manual: a page for man of each command, and the shells' completions. -->
-            <id>manual</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <mainClass>dev.weft.agent.cli.manual.Manual</mainClass>
-              <arguments>
-                <argument>${project.build.directory}/manual</argument>
-                <argument>${project.version}</argument>
-                <argument>dev.weft.agent.cli.Weft</argument>
-                <argument>/etc/weft/weft.toml, /var/lib/weft/weft, /run/weft/weft.sock</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The chat's, by the same means. -->
-            <id>chat-manual</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <classpathScope>test</classpathScope>
-              <mainClass>dev.weft.agent.cli.manual.Manual</mainClass>
-              <arguments>
-                <argument>${project.build.directory}/manual</argument>
-                <argument>${project.version}</argument>
-                <argument>dev.weft.chat.cli.WeftChat</argument>
-                <argument>~/.local/state/weft-chat, /run/weft/weft.sock</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>

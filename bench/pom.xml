@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.weft</groupId>
-      <artifactId>weft-agent</artifactId>
+      <artifactId>weft-lab</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -28,6 +28,14 @@
       <artifactId>weft-agent</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <!-- The order of packages. -->
+      <groupId>dev.weft</groupId>
+      <artifactId>weft-lab</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -64,7 +64,7 @@ bench() {
     as_root unshare --net --mount --pid --fork --kill-child --mount-proc \
         bash -c "$(declare -f measure); measure \"\$@\"" measure "$labs" \
         "$JAVA_HOME/bin/java" "${flags[@]}" \
-        -cp "$jar:bench/target/classes:agent/target/test-classes:controlplane/target/test-classes:messaging-app/target/test-classes" \
+        -cp "$jar:$lab_jar:bench/target/classes:agent/target/test-classes:controlplane/target/test-classes:messaging-app/target/test-classes" \
         "$class" "$folder" \
         ${absolute[@]+"${absolute[@]}"} || code=$?
     as_root rm -rf "$folder"
@@ -85,7 +85,7 @@ check_limits() {
 # All of it is simulated, or runs over loopback.
 without_root() { # class, options…
     compile_tool bench
-    "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Dbench.weft="$launcher" -cp "$jar:bench/target/classes:simulator/target/classes:controlplane/target/test-classes" "$@"
+    "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Dbench.weft="$launcher" -cp "$jar:$lab_jar:bench/target/classes:simulator/target/classes:controlplane/target/test-classes" "$@"
 }
 
 measure() { # a folder for the labs or nothing, command…: inside the namespaces

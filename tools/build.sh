@@ -2,7 +2,7 @@
 # Builds the jars when their sources have changed.
 
 quick_starts=true # false for those who only want the jars
-sources=(pom.xml .mvn controlplane program agent messaging-app LICENSE packaging/notices)
+sources=(pom.xml .mvn controlplane program agent lab messaging-app LICENSE packaging/notices)
 
 sources_hash() {
     find "${sources[@]}" \( -name target -o -path '*/src/test' \) -prune -o -type f -print0 |
@@ -10,7 +10,7 @@ sources_hash() {
 }
 
 is_built() { # what nobody has touched since needs no closer look; the time of the last change cannot be set by hand
-    [[ -f $jar && -f $logs/built ]] || return 1
+    [[ -f $jar && -f $lab_jar && -f $logs/built ]] || return 1
     [[ -n $(find "${sources[@]}" \( -name target -o -path '*/src/test' \) -prune -o -newercm "$logs/built" -print -quit) ]] ||
         return 0
     : >"$logs/looking"
@@ -37,11 +37,11 @@ build_jar() {
         hash=$(sources_hash)
         step "Building (the first time also fetches libraries)" build \
             "compile errors stand above; for anything about downloads: is this machine online?" \
-            maven -pl agent -am -Dmaven.test.skip=true -Dspotless.check.skip=true package
+            maven -pl lab -am -Dmaven.test.skip=true -Dspotless.check.skip=true package
         printf '%s\n' "$hash" >"$logs/built"
         touch -r "$logs/building" "$logs/built"
     fi
-    if $quick_starts && [[ ! -f $archive || ! -f $chat_archive || $jar -nt $archive ]]; then
+    if $quick_starts && [[ ! -f $archive || ! -f $chat_archive || $jar -nt $archive || $lab_jar -nt $archive ]]; then
         (step "Preparing quick starts" prepare "all works without, only slower" prepare_jars) || true
     fi
 }

@@ -69,10 +69,10 @@ describe_licences() { # package, the stage
 }
 
 lay_out() { # version, seconds: everything that the packages hold, beside their description
-    local stage=$packages/stage manual=agent/target/manual each
+    local stage=$packages/stage manual=lab/target/manual each
     rm -rf "$packages"
     mkdir -p "$stage/man/weft" "$stage/man/weft-chat"
-    cp -r packaging/{debian,firewall} agent/src/main/dist/. "$jar" "$chat_jar" "$manual/completion" "$stage"
+    cp -r packaging/{debian,firewall} agent/src/main/dist/. "$jar" "$lab_jar" "$chat_jar" "$manual/completion" "$stage"
     for each in weft weft-chat; do # beside the jar is enough
         native "$root/$stage/$each.jar" "$root/$stage/$each.native"
         (cd "$stage" && zip -qd "$each.jar" '*.so')

@@ -58,7 +58,7 @@ make_bill_of_materials() {
     local home=$release_work/tarball/root/usr/lib/weft java each
     java=$(sed -n 's/^JAVA_VERSION="\(.*\)"/\1/p' "$home/runtime/release")
     {
-        for each in "$home"/*.jar; do libraries_of "$each"; done | LC_ALL=C sort -u |
+        for each in "$home"/weft{,-chat}.jar; do libraries_of "$each"; done | LC_ALL=C sort -u |
             jq -R 'split("\t") | {type: "library", group: .[0], name: .[1], version: .[2], author: .[5],
                 purl: "pkg:maven/\(.[0])/\(.[1])@\(.[2])", licenses: [{license: {id: .[3]}}], hashes: [{alg: "SHA-256", content: .[4]}],
                 in: "packages, tarball, image"}'

@@ -89,8 +89,8 @@ all_passes() { # options of Maven
     simulator_pass "$@" &
     simulator=$!
     ((jobs > 1)) || wait "$simulator"
-    lab_pass lab-chat-page "$processors" 'lab & !timing & !soak' "$all_tests,!dev/weft/agent/**/*" "$@"
-    lab_pass lab-agent "$jobs" 'lab & !timing & !soak' "$all_tests,!dev/weft/chat/**/*" -pl agent -am "$@"
+    lab_pass lab-chat-page "$processors" 'lab & !timing & !soak' "$all_tests,!dev/weft/agent/**/*,!dev/weft/lab/**/*" "$@"
+    lab_pass lab-agent "$jobs" 'lab & !timing & !soak' "$all_tests,!dev/weft/chat/**/*" -pl lab -am "$@"
     wait "$simulator"
     lab_pass lab-timing 1 'lab & timing & !soak' "$all_tests" "$@"
 }
@@ -108,7 +108,7 @@ selected_passes() { # options of Maven, among them -Dtest, -Dgroups or -Dexclude
     lab_pass lab 1 "lab${wanted//,/|}" "" "$@"
 }
 
-summary() { "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp agent/target/test-classes dev.weft.house.RunSummary "$@"; }
+summary() { "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp lab/target/test-classes dev.weft.house.RunSummary "$@"; }
 
 # The tests of a lab depend on each other's state, so the whole class runs again, with the machine to itself.
 second_try() { # options of Maven

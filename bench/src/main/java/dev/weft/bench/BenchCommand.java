@@ -1,6 +1,6 @@
 package dev.weft.bench;
 
-import dev.weft.agent.lab.process.Deadline;
+import dev.weft.lab.process.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

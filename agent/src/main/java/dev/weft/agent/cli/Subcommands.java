@@ -16,9 +16,11 @@ import dev.weft.agent.cli.routing.ExitCommand;
 import dev.weft.agent.cli.routing.GuestCommand;
 import dev.weft.agent.cli.routing.RouteCommand;
 import dev.weft.agent.cli.rules.RulesCommand;
-import dev.weft.agent.lab.command.LabCommand;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -48,47 +50,58 @@ record Subcommands(List<Subcommand> list) {
     private record Subcommand(Task task, String name, Class<?> type) {}
 
     /** In the order that the help lists them. */
-    static final Subcommands ALL = new Subcommands(List.of(
-            new Subcommand(Task.EVERYDAY, "status", StatusCommand.class),
-            new Subcommand(Task.EVERYDAY, "members", MembersCommand.class),
-            new Subcommand(Task.EVERYDAY, "ping", PingCommand.class),
-            new Subcommand(Task.EVERYDAY, "page", BrowserCommand.class),
-            new Subcommand(Task.EVERYDAY, "explain", ExplainCommand.class),
-            new Subcommand(Task.EVERYDAY, "doctor", DoctorCommand.class),
-            new Subcommand(Task.MEMBERSHIP, "init", InitCommand.class),
-            new Subcommand(Task.MEMBERSHIP, "invite", InviteCommand.class),
-            new Subcommand(Task.MEMBERSHIP, "join", JoinCommand.class),
-            new Subcommand(Task.MEMBERSHIP, "revoke", RevokeCommand.class),
-            new Subcommand(Task.MEMBERSHIP, "leave", LeaveCommand.class),
-            new Subcommand(Task.ACCESS, "role", RoleCommand.class),
-            new Subcommand(Task.ACCESS, "recover", RecoverCommand.class),
-            new Subcommand(Task.ACCESS, "rules", RulesCommand.class),
-            new Subcommand(Task.ACCESS, "rotate-key", RotateKeyCommand.class),
-            new Subcommand(Task.BEYOND, "route", RouteCommand.class),
-            new Subcommand(Task.BEYOND, "exit", ExitCommand.class),
-            new Subcommand(Task.BEYOND, "guest", GuestCommand.class),
-            new Subcommand(Task.MACHINE, "up", UpCommand.class),
-            new Subcommand(Task.MACHINE, "down", DownCommand.class),
-            new Subcommand(Task.MACHINE, "agent", AgentCommand.class),
-            new Subcommand(Task.MACHINE, "config", ConfigCommand.class),
-            new Subcommand(Task.MACHINE, "whoami", WhoamiCommand.class),
-            new Subcommand(Task.MACHINE, "hosts", HostsCommand.class),
-            new Subcommand(Task.MACHINE, "name", NameCommand.class),
-            new Subcommand(Task.MACHINE, "plan", PlanCommand.class),
-            new Subcommand(Task.MACHINE, "take-over", TakeOverCommand.class),
-            new Subcommand(Task.HISTORY, "ledger", LedgerCommand.class),
-            new Subcommand(Task.HISTORY, "lab", LabCommand.class),
-            new Subcommand(Task.PLANES, "plane", PlaneCommand.class),
-            new Subcommand(Task.PLANES, "coordinator", CoordinatorCommand.class),
-            new Subcommand(Task.PLANES, "export", ExportCommand.class),
-            new Subcommand(Task.HELP, "help", HelpCommand.class),
-            new Subcommand(Task.HELP, "completion", CompletionCommand.class)));
+    static final Subcommands ALL = new Subcommands(Stream.of(
+                    new Subcommand(Task.EVERYDAY, "status", StatusCommand.class),
+                    new Subcommand(Task.EVERYDAY, "members", MembersCommand.class),
+                    new Subcommand(Task.EVERYDAY, "ping", PingCommand.class),
+                    new Subcommand(Task.EVERYDAY, "page", BrowserCommand.class),
+                    new Subcommand(Task.EVERYDAY, "explain", ExplainCommand.class),
+                    new Subcommand(Task.EVERYDAY, "doctor", DoctorCommand.class),
+                    new Subcommand(Task.MEMBERSHIP, "init", InitCommand.class),
+                    new Subcommand(Task.MEMBERSHIP, "invite", InviteCommand.class),
+                    new Subcommand(Task.MEMBERSHIP, "join", JoinCommand.class),
+                    new Subcommand(Task.MEMBERSHIP, "revoke", RevokeCommand.class),
+                    new Subcommand(Task.MEMBERSHIP, "leave", LeaveCommand.class),
+                    new Subcommand(Task.ACCESS, "role", RoleCommand.class),
+                    new Subcommand(Task.ACCESS, "recover", RecoverCommand.class),
+                    new Subcommand(Task.ACCESS, "rules", RulesCommand.class),
+                    new Subcommand(Task.ACCESS, "rotate-key", RotateKeyCommand.class),
+                    new Subcommand(Task.BEYOND, "route", RouteCommand.class),
+                    new Subcommand(Task.BEYOND, "exit", ExitCommand.class),
+                    new Subcommand(Task.BEYOND, "guest", GuestCommand.class),
+                    new Subcommand(Task.MACHINE, "up", UpCommand.class),
+                    new Subcommand(Task.MACHINE, "down", DownCommand.class),
+                    new Subcommand(Task.MACHINE, "agent", AgentCommand.class),
+                    new Subcommand(Task.MACHINE, "config", ConfigCommand.class),
+                    new Subcommand(Task.MACHINE, "whoami", WhoamiCommand.class),
+                    new Subcommand(Task.MACHINE, "hosts", HostsCommand.class),
+                    new Subcommand(Task.MACHINE, "name", NameCommand.class),
+                    new Subcommand(Task.MACHINE, "plan", PlanCommand.class),
+                    new Subcommand(Task.MACHINE, "take-over", TakeOverCommand.class),
+                    new Subcommand(Task.HISTORY, "ledger", LedgerCommand.class),
+                    lab(),
+                    new Subcommand(Task.PLANES, "plane", PlaneCommand.class),
+                    new Subcommand(Task.PLANES, "coordinator", CoordinatorCommand.class),
+                    new Subcommand(Task.PLANES, "export", ExportCommand.class),
+                    new Subcommand(Task.HELP, "help", HelpCommand.class),
+                    new Subcommand(Task.HELP, "completion", CompletionCommand.class))
+            .filter(Objects::nonNull)
+            .toList());
 
     /** The commands that describe the other commands. */
     private static final Set<String> ABOUT_ALL = Set.of("completion", "help");
 
     /** The options that may precede a command; each takes a value. */
     private static final Set<String> PLACES = Set.of("--instance", "--state", "--socket", "--config");
+
+    /** The lab is a jar of its own, which the launcher leaves off an agent's class path. */
+    private static @Nullable Subcommand lab() {
+        try {
+            return new Subcommand(Task.HISTORY, "lab", Class.forName("dev.weft.lab.command.LabCommand"));
+        } catch (ClassNotFoundException e) {
+            return null;
+        }
+    }
 
     /** The command that these arguments select; all commands if others are needed too or the choice is unclear. */
     static Subcommands of(String... arguments) {

@@ -17,7 +17,7 @@ public final class OfferOfVersion01 {
     /** Separates a feature from an input that it requires. */
     public static final String NEEDS = " needs ";
 
-    private static final Path FOLDER = Path.of("src/test/resources/dev/weft/agent/offer-0.1");
+    private static final Path FOLDER = Path.of("../agent/src/test/resources/dev/weft/agent/offer-0.1");
 
     private OfferOfVersion01() {}
 

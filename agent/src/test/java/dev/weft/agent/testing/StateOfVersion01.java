@@ -1,12 +1,10 @@
 package dev.weft.agent.testing;
 
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -27,14 +25,7 @@ public final class StateOfVersion01 {
 
     /** Copies one of the folders and restores its original permissions. */
     public static void copy(String name, Path target) throws IOException {
-        Path source;
-        try {
-            source = Path.of(
-                    Objects.requireNonNull(StateOfVersion01.class.getResource("/dev/weft/agent/state-0.1/" + name))
-                            .toURI());
-        } catch (URISyntaxException e) {
-            throw new IOException(e);
-        }
+        Path source = Path.of("../agent/src/test/resources/dev/weft/agent/state-0.1", name);
         try (Stream<Path> files = Files.walk(source)) {
             for (Path file : files.toList()) {
                 Path copy = target.resolve(source.relativize(file).toString());

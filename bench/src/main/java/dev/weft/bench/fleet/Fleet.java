@@ -1,14 +1,14 @@
 package dev.weft.bench.fleet;
 
-import dev.weft.agent.lab.Lab;
-import dev.weft.agent.lab.LabDown;
-import dev.weft.agent.lab.LabUp;
-import dev.weft.agent.lab.network.LabState;
-import dev.weft.agent.lab.process.Deadline;
-import dev.weft.agent.lab.process.GrowingLog;
-import dev.weft.agent.lab.process.LabException;
-import dev.weft.agent.lab.process.LabFolder;
 import dev.weft.bench.ProcessUse;
+import dev.weft.lab.Lab;
+import dev.weft.lab.LabDown;
+import dev.weft.lab.LabUp;
+import dev.weft.lab.network.LabState;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.GrowingLog;
+import dev.weft.lab.process.LabException;
+import dev.weft.lab.process.LabFolder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

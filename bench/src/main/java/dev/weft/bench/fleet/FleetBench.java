@@ -1,11 +1,11 @@
 package dev.weft.bench.fleet;
 
-import dev.weft.agent.lab.LabUp;
-import dev.weft.agent.lab.network.Faults;
-import dev.weft.agent.lab.process.Deadline;
 import dev.weft.bench.BenchCommand;
 import dev.weft.bench.Figures;
 import dev.weft.bench.ProcessUse;
+import dev.weft.lab.LabUp;
+import dev.weft.lab.network.Faults;
+import dev.weft.lab.process.Deadline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

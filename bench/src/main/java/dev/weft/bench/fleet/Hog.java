@@ -1,11 +1,12 @@
 package dev.weft.bench.fleet;
 
-import dev.weft.agent.lab.Lab;
-import dev.weft.agent.lab.process.LabTool;
-import dev.weft.agent.lab.process.ProcessMark;
+import dev.weft.lab.Lab;
+import dev.weft.lab.process.LabTool;
+import dev.weft.lab.process.ProcessMark;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
@@ -17,6 +18,7 @@ final class Hog {
     private Hog() {}
 
     public static void main(String[] arguments) {
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         long end = System.nanoTime()
                 + Duration.ofSeconds(Long.parseLong(arguments[0])).toNanos();
         while (System.nanoTime() < end) {

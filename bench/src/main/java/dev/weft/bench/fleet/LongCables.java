@@ -1,13 +1,13 @@
 package dev.weft.bench.fleet;
 
-import dev.weft.agent.lab.Lab;
-import dev.weft.agent.lab.network.LabState;
-import dev.weft.agent.lab.network.Namespaces;
-import dev.weft.agent.lab.process.Deadline;
-import dev.weft.agent.lab.process.LabException;
-import dev.weft.agent.lab.process.LabTool;
-import dev.weft.agent.lab.process.LogTail;
-import dev.weft.agent.lab.process.ProcessMark;
+import dev.weft.lab.Lab;
+import dev.weft.lab.network.LabState;
+import dev.weft.lab.network.Namespaces;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabException;
+import dev.weft.lab.process.LabTool;
+import dev.weft.lab.process.LogTail;
+import dev.weft.lab.process.ProcessMark;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,17 +37,13 @@ final class LongCables {
                     link set cable%1$d up
                     """.formatted(number));
             Path socket = lab.folder().path().resolve("cable" + number);
-            // Both end when their input does.
-            String script = "sleep infinity | \"$@\"";
+            // Without --nostdin and --daemon, both would end with their input.
             LabTool.background(
                     Namespaces.inNetwork(
                             bridge,
                             List.of(
-                                    "sh",
-                                    "-c",
-                                    script,
-                                    "sh",
                                     "vde_switch",
+                                    "--nostdin",
                                     "--hub",
                                     "--tap",
                                     "near" + number,
@@ -62,11 +58,8 @@ final class LongCables {
                     Namespaces.inNetwork(
                             bridge,
                             List.of(
-                                    "sh",
-                                    "-c",
-                                    script,
-                                    "sh",
                                     "wirefilter",
+                                    "--daemon",
                                     "-v",
                                     socket + ":tap://far" + number,
                                     "-d",

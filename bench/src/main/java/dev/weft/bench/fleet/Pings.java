@@ -1,12 +1,12 @@
 package dev.weft.bench.fleet;
 
-import dev.weft.agent.lab.Lab;
-import dev.weft.agent.lab.process.Deadline;
-import dev.weft.agent.lab.process.GrowingLog;
-import dev.weft.agent.lab.process.LabException;
-import dev.weft.agent.lab.process.LabTool;
-import dev.weft.agent.lab.process.ProcessMark;
-import dev.weft.agent.lab.process.ProcessTable;
+import dev.weft.lab.Lab;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.GrowingLog;
+import dev.weft.lab.process.LabException;
+import dev.weft.lab.process.LabTool;
+import dev.weft.lab.process.ProcessMark;
+import dev.weft.lab.process.ProcessTable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.weft.bench.fleet;
 
-import dev.weft.agent.lab.network.LabState;
-import dev.weft.agent.lab.network.Namespaces;
-import dev.weft.agent.lab.process.Deadline;
-import dev.weft.agent.lab.process.LabTool;
-import dev.weft.agent.lab.process.ProcessMark;
-import dev.weft.agent.lab.process.ProcessTable;
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.lab.network.LabState;
+import dev.weft.lab.network.Namespaces;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabTool;
+import dev.weft.lab.process.ProcessMark;
+import dev.weft.lab.process.ProcessTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.weft.bench.fleet;
 
-import dev.weft.agent.lab.process.Deadline;
-import dev.weft.agent.lab.process.LabException;
-import dev.weft.agent.lab.process.LogTail;
-import dev.weft.agent.lab.process.ProcessMark;
-import dev.weft.agent.lab.process.ProcessTable;
 import dev.weft.bench.BenchCommand;
 import dev.weft.bench.Figures;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabException;
+import dev.weft.lab.process.LogTail;
+import dev.weft.lab.process.ProcessMark;
+import dev.weft.lab.process.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

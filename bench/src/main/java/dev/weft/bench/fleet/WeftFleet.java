@@ -1,13 +1,13 @@
 package dev.weft.bench.fleet;
 
-import dev.weft.agent.lab.MeshStart;
-import dev.weft.agent.lab.network.LabState;
-import dev.weft.agent.lab.process.Deadline;
-import dev.weft.agent.lab.process.LabException;
-import dev.weft.agent.lab.process.ProcessMark;
-import dev.weft.agent.lab.process.ProcessTable;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.lab.MeshStart;
+import dev.weft.lab.network.LabState;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabException;
+import dev.weft.lab.process.ProcessMark;
+import dev.weft.lab.process.ProcessTable;
 import dev.weft.program.log.LogfmtPairs;
 import java.time.Duration;
 import java.time.Instant;

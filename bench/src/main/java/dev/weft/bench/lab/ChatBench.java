@@ -1,12 +1,12 @@
 package dev.weft.bench.lab;
 
-import dev.weft.agent.lab.Lab;
-import dev.weft.agent.lab.LabDown;
-import dev.weft.agent.lab.LabUp;
-import dev.weft.agent.lab.process.LabException;
-import dev.weft.agent.lab.process.LabFolder;
 import dev.weft.bench.BenchCommand;
 import dev.weft.bench.SizedFigures;
+import dev.weft.lab.Lab;
+import dev.weft.lab.LabDown;
+import dev.weft.lab.LabUp;
+import dev.weft.lab.process.LabException;
+import dev.weft.lab.process.LabFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package dev.weft.bench.lab;
 
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
-import dev.weft.agent.lab.Lab;
-import dev.weft.agent.lab.process.LabException;
 import dev.weft.bench.Percentile;
 import dev.weft.bench.ProcessUse;
 import dev.weft.bench.SizedFigures;
 import dev.weft.bench.SizedFigures.Figure;
+import dev.weft.lab.Lab;
+import dev.weft.lab.process.LabException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.weft.bench.lab;
 
-import dev.weft.agent.lab.Lab;
-import dev.weft.agent.lab.LabDown;
-import dev.weft.agent.lab.LabUp;
-import dev.weft.agent.lab.process.LabFolder;
 import dev.weft.bench.ProcessUse;
+import dev.weft.lab.Lab;
+import dev.weft.lab.LabDown;
+import dev.weft.lab.LabUp;
+import dev.weft.lab.process.LabFolder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

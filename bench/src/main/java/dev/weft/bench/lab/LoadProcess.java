@@ -1,8 +1,8 @@
 package dev.weft.bench.lab;
 
-import dev.weft.agent.lab.Lab;
-import dev.weft.agent.lab.process.LabException;
 import dev.weft.bench.load.ChatLoad;
+import dev.weft.lab.Lab;
+import dev.weft.lab.process.LabException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;

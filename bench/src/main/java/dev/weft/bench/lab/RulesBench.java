@@ -1,16 +1,16 @@
 package dev.weft.bench.lab;
 
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.lab.Lab;
-import dev.weft.agent.lab.LabDown;
-import dev.weft.agent.lab.LabUp;
-import dev.weft.agent.lab.process.Deadline;
-import dev.weft.agent.lab.process.LabException;
-import dev.weft.agent.lab.process.LabFolder;
 import dev.weft.agent.reconcile.GuardedTransfer;
 import dev.weft.agent.reconcile.GuardedTransfer.Passage;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.bench.ProcessUse;
+import dev.weft.lab.Lab;
+import dev.weft.lab.LabDown;
+import dev.weft.lab.LabUp;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabException;
+import dev.weft.lab.process.LabFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

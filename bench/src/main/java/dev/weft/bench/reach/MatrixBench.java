@@ -1,12 +1,12 @@
 package dev.weft.bench.reach;
 
-import dev.weft.agent.lab.network.Uplink;
-import dev.weft.agent.lab.process.Deadline;
-import dev.weft.agent.lab.process.ProcessMark;
-import dev.weft.agent.lab.process.ProcessTable;
 import dev.weft.bench.BenchCommand;
 import dev.weft.bench.Figures;
 import dev.weft.bench.TextTable;
+import dev.weft.lab.network.Uplink;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.ProcessMark;
+import dev.weft.lab.process.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

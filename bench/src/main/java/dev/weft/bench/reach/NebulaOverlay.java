@@ -1,9 +1,9 @@
 package dev.weft.bench.reach;
 
-import dev.weft.agent.lab.network.LabState;
-import dev.weft.agent.lab.process.LabTool;
-import dev.weft.agent.lab.process.ProcessMark;
-import dev.weft.agent.lab.process.ProcessTable;
+import dev.weft.lab.network.LabState;
+import dev.weft.lab.process.LabTool;
+import dev.weft.lab.process.ProcessMark;
+import dev.weft.lab.process.ProcessTable;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.weft.bench.reach;
 
-import dev.weft.agent.lab.Lab;
-import dev.weft.agent.lab.network.Uplink;
-import dev.weft.agent.lab.process.Deadline;
-import dev.weft.agent.lab.process.LabException;
-import dev.weft.agent.lab.process.Launcher;
 import dev.weft.bench.BenchCommand;
 import dev.weft.bench.Figures;
+import dev.weft.lab.Lab;
+import dev.weft.lab.network.Uplink;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabException;
+import dev.weft.lab.process.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.weft.bench.reach;
 
-import dev.weft.agent.lab.Lab;
-import dev.weft.agent.lab.Mesh;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.lab.Lab;
+import dev.weft.lab.Mesh;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -57,7 +57,7 @@ class PackagedCommandTest {
     /** What the lab formats becomes addresses, names of interfaces and arguments. */
     @Test
     void numbersHaveTheDigitsThatProgramsRead() throws IOException, InterruptedException {
-        ProcessBuilder command = new ProcessBuilder(List.of("src/main/dist/weft", "lab", "up", "--nodes", "101"))
+        ProcessBuilder command = new ProcessBuilder(List.of("src/main/dist/weft", "lab", "up", "--nodes", "251"))
                 .redirectError(file.toFile());
         command.environment().put("JAVA_TOOL_OPTIONS", "-Duser.language=ar -Duser.region=EG");
 

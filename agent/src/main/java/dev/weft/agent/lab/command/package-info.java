@@ -1,5 +1,0 @@
-/** The {@code weft lab} command, one class per verb. */
-@NullMarked
-package dev.weft.agent.lab.command;
-
-import org.jspecify.annotations.NullMarked;

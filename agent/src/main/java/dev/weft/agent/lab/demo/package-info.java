@@ -1,5 +1,0 @@
-/** The scenarios of {@code ./run demo}, with every step checked. */
-@NullMarked
-package dev.weft.agent.lab.demo;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The network between a lab's nodes: namespaces, links and injected faults. */
-@NullMarked
-package dev.weft.agent.lab.network;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code ./run observe}: runs scenarios on a small mesh and reports the observed behaviour. */
-@NullMarked
-package dev.weft.agent.lab.observe;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A whole mesh on one machine. */
-@NullMarked
-package dev.weft.agent.lab;
-
-import org.jspecify.annotations.NullMarked;

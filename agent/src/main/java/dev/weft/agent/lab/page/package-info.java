@@ -1,5 +1,0 @@
-/** A lab's web page: each node's view, buttons that inject faults, and their effects. */
-@NullMarked
-package dev.weft.agent.lab.page;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.weft.agent.lab;
-
-import org.jspecify.annotations.NullMarked;

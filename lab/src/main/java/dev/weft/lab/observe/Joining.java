@@ -1,0 +1,69 @@
+package dev.weft.lab.observe;
+
+import static dev.weft.lab.observe.Actions.ALL;
+import static dev.weft.lab.observe.Actions.PAIR;
+import static dev.weft.lab.observe.Actions.THIRD;
+
+import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.lab.Lab;
+import dev.weft.lab.network.LabState;
+import dev.weft.lab.process.LabException;
+import dev.weft.lab.process.LabTool;
+import java.nio.file.Path;
+import java.util.List;
+
+/** From three bare machines to a network with a chat. */
+final class Joining {
+    private static final List<Integer> FOUNDER = List.of(1);
+
+    private Joining() {}
+
+    static void play(Stage stage) {
+        Lab lab = stage.lab();
+        stage.step(
+                "node1 founds a network, and node2 joins it",
+                "founds a network, node2 joins",
+                FOUNDER,
+                () -> {
+                    Enrolment.found(state(lab, 1), "lab", Ipv4Range.DEFAULT);
+                    lab.start(FOUNDER);
+                    Enrolment.join(state(lab, 2), invite(lab));
+                    lab.start(List.of(2));
+                },
+                () -> stage.mesh().allAlive(PAIR));
+        // A token's contacts are the nodes that are members when it is issued.
+        String token = invite(lab);
+        stage.step(
+                "The agent of node1 stops",
+                "stops",
+                FOUNDER,
+                () -> lab.end(FOUNDER, false),
+                () -> stage.mesh().status(2, 1).equals("dead"));
+        stage.step(
+                "node3 joins",
+                "joins",
+                THIRD,
+                () -> {
+                    Enrolment.join(state(lab, 3), token);
+                    lab.start(THIRD);
+                },
+                () -> stage.mesh().allAlive(List.of(2, 3)));
+        stage.found(Promise.ANY_MEMBER_ADMITS, "node2 let node3 in while node1 was down", true);
+        Actions.start(stage, 1);
+        lab.startChats(ALL);
+        stage.writeToPresent(1, 3);
+    }
+
+    private static Path state(Lab lab, int node) {
+        return lab.folder().node(LabState.nameOf(node)).state();
+    }
+
+    private static String invite(Lab lab) {
+        LabTool.Outcome outcome = lab.attempt(1, List.of("weft", "invite"));
+        if (outcome.exitCode() != 0) {
+            throw new LabException("'weft invite' in node1: " + outcome.errors().strip());
+        }
+        return outcome.output().strip();
+    }
+}

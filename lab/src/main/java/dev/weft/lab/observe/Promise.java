@@ -1,0 +1,34 @@
+package dev.weft.lab.observe;
+
+/** The guarantees that the scenarios can demonstrate, quoted from {@code docs/1-decide/guarantees.md}. */
+enum Promise {
+    ANY_MEMBER_ADMITS("Any member is enough to join through"),
+    ONE_VIEW("All machines come to the same view"),
+    KILL_IS_NOTICED("within about a second when a process is killed"),
+    SILENCE_IS_NOTICED("within about 3 s when a machine falls silent"),
+    TUNNELS_GO_ON("Tunnels go on while it is stopped, upgraded or has crashed"),
+    WORDS_SURVIVE("What an agent has told others survives its crash"),
+    HALVES_GO_ON("each half goes on; they join again by themselves"),
+    OLD_DISK_CATCHES_UP("it fetches its own entries and continues"),
+    NOTHING_IS_LOST("What the daemon has accepted is not lost"),
+    DELIVERED_IS_STORED("delivered means: stored on the receiver's disk"),
+    SHOWN_ONCE("A direct message is shown at most once"),
+    ONE_ORDER("All machines show the same order"),
+    PARTITIONS_CLOSE("After a partition everybody gets all messages that anybody reachable still keeps");
+
+    /**
+     * Factor by which a promised time may be exceeded: the guarantee says "about", and all lab nodes share one
+     * machine's processors.
+     */
+    static final int TOLERANCE = 2;
+
+    private final String words;
+
+    Promise(String words) {
+        this.words = words;
+    }
+
+    String words() {
+        return words;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.weft.lab.observe;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A scenario for a network of three machines, each running a chat.
+ *
+ * @param title a heading
+ * @param text describes the scenario in a sentence or two
+ * @param play runs the scenario; must leave all nodes up and seeing each other
+ */
+record Scenario(String title, String text, Consumer<Stage> play) {
+    /** Builds the network, so it comes first. */
+    static final Scenario JOIN = new Scenario(
+            "A machine joins",
+            "node1 has founded a network, and node2 is in it. While node1 is down, node3 joins with an invite of node1.",
+            Joining::play);
+
+    static final List<Scenario> FAILURES = List.of(
+            new Scenario(
+                    "An agent is killed",
+                    "The agent and the chat of node3 get SIGKILL. Pings to and from node3 go on through the tunnels.",
+                    Crashes::kill),
+            new Scenario(
+                    "An agent is restarted",
+                    "The agent of node3 is stopped, as for an upgrade, and started again. Its chat runs on.",
+                    Crashes::restart),
+            new Scenario(
+                    "The network splits and heals",
+                    "Nothing gets through between node3 and the others for a while.",
+                    Partitions::partition),
+            new Scenario(
+                    "A machine comes back with an old disk",
+                    "A backup of node3 is made. The machine goes on, fails, and is restored from the backup. What was"
+                            + " written to it alone in between is gone with its disk; nobody promises otherwise.",
+                    Crashes::oldDisk),
+            new Scenario(
+                    "An agent is killed during a partition",
+                    "node2 is killed while the network is split, and starts again when it is whole.",
+                    Partitions::killDuringPartition),
+            new Scenario(
+                    "An agent is killed while it recovers",
+                    "node3 was down and has much to catch up with. It is killed again as soon as its chat is connected.",
+                    Crashes::killDuringRecovery));
+}

@@ -1,0 +1,5 @@
+/** A whole mesh on one machine. */
+@NullMarked
+package dev.weft.lab;
+
+import org.jspecify.annotations.NullMarked;

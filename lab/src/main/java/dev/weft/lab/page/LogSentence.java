@@ -1,0 +1,78 @@
+package dev.weft.lab.page;
+
+import dev.weft.lab.LabActionLog;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's log line as a sentence, with that node as the subject.
+ *
+ * @param kind see {@link LabLog.Line}
+ * @param entry the ledger entry that the node wrote for it; null if none
+ */
+record LogSentence(String kind, String text, @Nullable String entry) {
+    /**
+     * Empty for lines that are not about members.
+     *
+     * @param names node names by short id
+     */
+    static Optional<LogSentence> of(Map<String, String> fields, Map<String, String> names) {
+        Words words = new Words(fields, names);
+        return Optional.ofNullable(
+                switch (words.of("event")) {
+                    case LabActionLog.EVENT -> new LogSentence("deed", words.of("text"), null);
+                    case "node.started" ->
+                        words.said(
+                                "good",
+                                "starts, and tells the others that it is alive",
+                                words.of("node") + "/" + words.of("incarnation"));
+                    case "suspicion.written" ->
+                        words.said(
+                                "doubt",
+                                words.of("evidence").equals("refused")
+                                        ? "finds that the agent on %s is not running, and suspects it"
+                                                .formatted(words.name("target"))
+                                        : "has had no answer from %s for %s ms, and suspects it"
+                                                .formatted(words.name("target"), words.of("unansweredMillis")),
+                                words.of("entry"));
+                    case "verdict.written" ->
+                        words.said("bad", "declares " + words.name("target") + " dead", words.of("entry"));
+                    case "refuted" ->
+                        words.said("good", "hears the accusation and refutes it: it is alive", fields.get("entry"));
+                    case "member-suspected" -> words.sees("doubt", "as suspect");
+                    case "member-dead" -> words.sees("bad", "as dead");
+                    case "member-recovered" -> words.sees("good", "alive again");
+                    case "member-joined" -> words.sees("good", "join");
+                    case "member-left" -> words.sees("plain", "leave");
+                    case "member-revoked" -> words.sees("bad", "as revoked");
+                    case "tunnel.silent" ->
+                        words.said(
+                                "bad",
+                                "gets no WireGuard traffic from %s either, so connections to it now fail at once"
+                                        .formatted(words.of("peers")),
+                                null);
+                    case "tunnel.answers" ->
+                        words.said("good", "gets WireGuard traffic from " + words.of("peers") + " again", null);
+                    default -> null;
+                });
+    }
+
+    private record Words(Map<String, String> fields, Map<String, String> names) {
+        String of(String field) {
+            return fields.getOrDefault(field, "");
+        }
+
+        String name(String field) {
+            return names.getOrDefault(of(field), of(field));
+        }
+
+        LogSentence said(String kind, String text, @Nullable String entry) {
+            return new LogSentence(kind, text, entry);
+        }
+
+        LogSentence sees(String kind, String what) {
+            return new LogSentence(kind, "sees " + name("member") + " " + what, null);
+        }
+    }
+}

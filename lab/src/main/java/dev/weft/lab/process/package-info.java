@@ -1,0 +1,5 @@
+/** The processes and folders that a lab consists of. */
+@NullMarked
+package dev.weft.lab.process;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,11 @@
+package dev.weft.house.planted.agent.cli;
+
+/** Planted: knows what its place must not know. */
+public final class Offender {
+
+    private Offender() {}
+
+    public static Class<?>[] known() {
+        return new Class<?>[] {dev.weft.house.planted.lab.Offender.class};
+    }
+}

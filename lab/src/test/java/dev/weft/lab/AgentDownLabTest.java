@@ -1,0 +1,157 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.http.json.MemberJson;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.lab.demo.RunningPing;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabFolder;
+import dev.weft.lab.process.LabTool;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * The agent of node4 is killed and stays away, while pings go to and from its machine. {@code ./run check} keeps it
+ * away for longer than a WireGuard session lasts: {@code -Dlab.absenceSeconds=300}.
+ */
+@Tag("lab")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class AgentDownLabTest {
+    private static final List<Integer> ALL = List.of(1, 2, 3, 4);
+    private static final List<Integer> OTHERS = List.of(1, 2, 3);
+    private static final Duration ABSENCE = Duration.ofSeconds(Integer.getInteger("lab.absenceSeconds", 30));
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final int PING_EVERY_MILLIS = 200;
+    /** A verdict, an answer that is waited for, a handshake, and the passes between them. */
+    private static final long MAX_SILENT_MILLIS = 15_000;
+
+    private static final LabFolder FOLDER = TestLabs.folder("agent-down");
+
+    private static Lab lab;
+    private static Mesh mesh;
+    private static List<List<String>> addresses;
+    private static Deadline absence;
+    private static final List<RunningPing> PINGS = new ArrayList<>();
+
+    @BeforeAll
+    static void up() {
+        lab = LabUp.run(FOLDER, ALL.size(), line -> {});
+        mesh = new Mesh(lab);
+        addresses = ALL.stream().map(mesh::addresses).toList();
+        assertThat(mesh.pingAllPairs(ALL, LIMIT)).allMatch(Mesh.Ping::answered);
+        PINGS.add(RunningPing.start(lab, 1, address(4), PING_EVERY_MILLIS));
+        PINGS.add(RunningPing.start(lab, 2, addresses.get(3).get(1), PING_EVERY_MILLIS));
+        PINGS.add(RunningPing.start(lab, 4, address(1), PING_EVERY_MILLIS));
+        PINGS.add(RunningPing.start(lab, 4, address(2), PING_EVERY_MILLIS));
+        lab.end(List.of(4), true);
+        absence = Deadline.of(ABSENCE);
+        awaitTrue("dead to all others", () -> mesh.allSee(OTHERS, 4, "dead"));
+    }
+
+    @AfterAll
+    static void down() {
+        LabDown.run(FOLDER);
+    }
+
+    @Test
+    @Order(1)
+    void peopleAreToldThatTheAgentIsDownAndTheTunnelUp() {
+        awaitTrue(
+                "the tunnel is up to all others",
+                () -> OTHERS.stream().allMatch(node -> tunnel(node, 4).equals("up")));
+        awaitTrue(
+                "the status says so",
+                () -> lab.attempt(1, List.of("weft", "status")).output().contains("node4: agent down, tunnel up"));
+        assertThat(lab.attempt(1, List.of("weft", "members")).output()).contains("up (agent down)");
+    }
+
+    /** To the one that starts, node4 is dead from the first view on. */
+    @Test
+    @Order(2)
+    void anAgentThatStartsMeanwhileTakesOverTheTunnel() {
+        lab.end(List.of(2), true);
+        lab.start(List.of(2));
+        awaitTrue("alive again", () -> mesh.allAlive(OTHERS));
+        assertThat(mesh.status(2, 4)).isEqualTo("dead");
+    }
+
+    @Test
+    @Order(3)
+    void aMachineWithoutPowerIsGivenUpSoonAndReachedAtOnceWhenItIsBack() {
+        PublicKey32 key = mesh.key(3);
+        lab.cutPower(3);
+        Deadline clock = Deadline.unlimited();
+        awaitTrue(
+                "nothing is sent to it any more",
+                () -> List.of(1, 2).stream()
+                        .allMatch(
+                                node -> Objects.requireNonNull(mesh.peers(node).get(key))
+                                        .allowedIps()
+                                        .isEmpty()));
+        Figures.tell("power cut: its peer has no addresses on all others after " + clock.elapsedMillis() + " ms");
+        assertThat(clock.elapsedMillis()).isLessThanOrEqualTo(MAX_SILENT_MILLIS);
+
+        String address = address(3);
+        awaitTrue("programs fail at once", () -> failsAtOnce(address));
+        lab.start(List.of(3));
+        List<Mesh.Ping> pings = mesh.pingPairsOf(3, OTHERS, LIMIT);
+        Figures.tell("power is back: all pairs ping after "
+                + pings.stream().mapToLong(Mesh.Ping::millisUntilAnswer).max().orElseThrow() + " ms");
+        assertThat(pings).allMatch(Mesh.Ping::answered);
+    }
+
+    @Test
+    @Order(4)
+    void noPingIsLostHoweverLongTheAgentIsGone() {
+        absence.until(absence::isOver);
+        List<RunningPing.Result> results = PINGS.stream().map(RunningPing::stop).toList();
+        Figures.tell(
+                "agent down for " + absence.elapsedMillis() / 1_000 + " s, pings to and from its machine: " + results);
+        assertThat(results).allSatisfy(result -> {
+            assertThat(result.lost()).isZero();
+            assertThat(result.answered()).isGreaterThan((int) (ABSENCE.toMillis() / PING_EVERY_MILLIS * 9 / 10));
+        });
+        lab.start(List.of(4));
+        awaitTrue("all alive", () -> mesh.allAlive(ALL));
+        assertThat(mesh.pingPairsOf(4, ALL, LIMIT)).allMatch(Mesh.Ping::answered);
+    }
+
+    /** Where the kernel has no WireGuard the interface itself would drop the packets without a word. */
+    private static boolean failsAtOnce(String address) {
+        LabTool.Outcome outcome = lab.attempt(1, List.of("ping", "-n", "-c1", "-W10", address));
+        return outcome.exitCode() != 0
+                && Pattern.compile("No route to host|Required key not available")
+                        .matcher(outcome.errors() + outcome.output())
+                        .find();
+    }
+
+    private static String address(int node) {
+        return addresses.get(node - 1).get(0);
+    }
+
+    private static String tunnel(int observer, int subject) {
+        return mesh.member(observer, subject)
+                .map(MemberJson::tunnel)
+                .map(tunnel -> Objects.requireNonNull(tunnel).state())
+                .orElse("");
+    }
+
+    private static void awaitTrue(String what, BooleanSupplier condition) {
+        assertThat(Deadline.of(LIMIT).until(condition))
+                .as(() -> what + " within " + LIMIT.toSeconds() + " s; views: "
+                        + OTHERS.stream().map(mesh::view).toList())
+                .isTrue();
+    }
+}

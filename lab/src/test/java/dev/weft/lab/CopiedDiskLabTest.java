@@ -1,0 +1,91 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.http.json.StatusJson.WarningJson;
+import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabFolder;
+import dev.weft.lab.process.LabTool;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Node3 is started from a copy of node2's state, while node2 runs. */
+@Tag("lab")
+class CopiedDiskLabTest {
+    private static final LabFolder FOLDER = TestLabs.folder("copied");
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    private final Lab lab = LabUp.bareHosts(FOLDER, 3, line -> {});
+    private final Mesh mesh = new Mesh(lab);
+
+    @AfterEach
+    void down() {
+        LabDown.run(FOLDER);
+    }
+
+    @Test
+    void everybodyIsToldAndOneCommandSeparatesThem() {
+        Enrolment.found(state(1), "lab", Ipv4Range.DEFAULT);
+        lab.start(List.of(1));
+        Enrolment.join(state(2), lab.agents().invite(lab.node(1), 1));
+        lab.start(List.of(2));
+        assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(List.of(1, 2)))).isTrue();
+        lab.end(List.of(2), false);
+        LabTool.run(List.of("cp", "-aT", state(2).toString(), state(3).toString()), "");
+        lab.start(List.of(2, 3));
+
+        for (int node : List.of(2, 3)) {
+            awaitWarning(node, "another machine runs with the keys of this one");
+            assertThat(warnings(node)).contains("weft join --new-identity").doesNotContain("firewall");
+        }
+        awaitWarning(1, "two machines run with the keys of node");
+
+        LabTool.Outcome joined = lab.attempt(
+                3, List.of("weft", "join", "--new-identity", lab.agents().invite(lab.node(1), 1)));
+        assertThat(joined.output()).as(joined.errors()).contains("Ready to join", "put aside");
+        assertThat(Deadline.of(LIMIT).until(() -> !lab.agents().runs(lab.node(3))))
+                .isTrue();
+        lab.start(List.of(3));
+
+        assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(List.of(1, 2, 3)) && pings(3, 2) && pings(1, 2)))
+                .as(() -> warnings(1) + warnings(2) + warnings(3))
+                .isTrue();
+    }
+
+    private Path state(int node) {
+        return FOLDER.node("node" + node).state();
+    }
+
+    private boolean pings(int from, int to) {
+        return lab.attempt(
+                                from,
+                                List.of(
+                                        "ping",
+                                        "-n",
+                                        "-c1",
+                                        "-W1",
+                                        mesh.addresses(to).get(0)))
+                        .exitCode()
+                == 0;
+    }
+
+    private void awaitWarning(int node, String text) {
+        assertThat(Deadline.of(LIMIT).until(() -> warnings(node).contains(text)))
+                .as(() -> warnings(node))
+                .isTrue();
+    }
+
+    private String warnings(int node) {
+        return lab.agents().status(lab.node(node)).stream()
+                .flatMap(status -> status.warnings().stream())
+                .map(WarningJson::text)
+                .collect(Collectors.joining("\n"));
+    }
+}

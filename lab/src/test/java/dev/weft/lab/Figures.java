@@ -1,0 +1,10 @@
+package dev.weft.lab;
+
+/** Prints measurements to the test's output file. */
+final class Figures {
+    private Figures() {}
+
+    static void tell(String figure) {
+        System.out.println("measured: " + figure);
+    }
+}

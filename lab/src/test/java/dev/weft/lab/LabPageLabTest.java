@@ -1,0 +1,186 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.chat.browser.Browser;
+import dev.weft.chat.web.Await;
+import dev.weft.lab.network.Faults;
+import dev.weft.lab.page.PageServer;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Somebody who teaches: breaks a mesh with a mouse and reads what follows. */
+@WithLab(nodes = 3)
+@Timeout(180)
+class LabPageLabTest {
+    private static final String TOKEN = "a-token-for-this-test-alone";
+
+    @TempDir
+    static Path folder;
+
+    @FromLab
+    private static Lab lab;
+
+    private static PageServer server;
+    private static Browser browser;
+
+    @BeforeAll
+    static void open() throws IOException {
+        server = PageServer.start(lab, TOKEN);
+        browser = Browser.start(folder);
+        browser.window(1_360, 860, false);
+        browser.open(server.url() + "/#" + TOKEN);
+        browser.awaitText("#headline", "All nodes agree: everyone is alive");
+    }
+
+    @AfterAll
+    static void close() {
+        browser.close();
+        server.close();
+    }
+
+    private static void press(String button, int... nodes) {
+        for (int node : new int[] {1, 2, 3}) {
+            boolean isChosen = browser.run("return document.getElementById('choose-" + node + "').checked")
+                    .asBoolean();
+            boolean isWanted = Arrays.stream(nodes).anyMatch(each -> each == node);
+            if (isChosen != isWanted) {
+                browser.click("#choose-" + node);
+            }
+        }
+        // One thing at a time: the buttons wait until what was pressed before is done.
+        Await.until(button, () -> browser.count("#controls ." + button + ":enabled") == 1);
+        browser.click("#controls ." + button);
+    }
+
+    private static String pastAt(int node, Instant time) {
+        return lab.attempt(node, List.of("weft", "ledger", "--at", time.toString()))
+                .output();
+    }
+
+    @Test
+    void aPartitionAndADeathAreMadeShownAndExplained() throws IOException {
+        press("cut", 3);
+        browser.awaitText("#views", "partition");
+        browser.awaitText("#headline", "The nodes disagree: 2 different views");
+        browser.awaitText("#story", "declares node3 dead");
+        browser.awaitText("#story li.chapter:first-child", "node3 declares node2 dead");
+        assertThat(browser.count("#views .differs")).isPositive();
+        browser.picture("lab-partition");
+        browser.dark(true);
+        browser.window(390, 780, true);
+        browser.picture("lab-partition-phone-dark");
+        assertThat(browser.run("return document.documentElement.scrollWidth").asInt())
+                .isLessThanOrEqualTo(390);
+        browser.dark(false);
+        browser.window(1_360, 860, false);
+
+        Instant split = Instant.now();
+        press("heal");
+        browser.awaitText("#headline", "everyone is alive");
+        browser.awaitText("#story li.chapter:first-child", "refutes it: it is alive");
+        assertThat(pastAt(1, split))
+                .containsPattern("node1 +alive")
+                .containsPattern("node2 +alive")
+                .containsPattern("node3 +dead")
+                .contains("node2 was dead for node3");
+        assertThat(pastAt(3, split)).containsPattern("node2 +dead").containsPattern("node3 +alive");
+
+        press("kill", 2);
+        browser.awaitText("#views", "agent stopped");
+        browser.awaitText("#headline", "All nodes agree: node2 is dead");
+        browser.awaitText("#story li.chapter:first-child", "declares node2 dead");
+        browser.picture("lab-killed");
+        press("start", 2);
+        browser.awaitText("#headline", "everyone is alive");
+
+        press("loss", 1);
+        browser.awaitText("#views", "30% loss");
+        press("delay", 1);
+        Await.until(
+                "slower, or a reason",
+                () -> (browser.text("#views") + browser.text("#refused")).matches("(?s).*(ms delay|netem).*"));
+        press("heal");
+        browser.awaitText("#facts", "No network faults");
+
+        press("nat", 3);
+        browser.awaitText("#views", "symmetric NAT");
+        browser.awaitText("#story", "node3 is behind a NAT that takes a new port for each peer");
+        browser.picture("lab-nat");
+        browser.run("document.getElementById('uplink').value = 'public'");
+        press("nat", 3);
+        browser.awaitText("#story", "node3 has a public address");
+        assertThat(browser.console()).filteredOn(line -> !line.contains("409")).isEmpty();
+    }
+
+    @Test
+    void onlyWhoHasTheTokenAndComesFromThePageChangesAnything() throws Exception {
+        assertThat(status("GET", "/v1/lab")).isEqualTo(401);
+        assertThat(status("GET", "/v1/lab", "Authorization", "Bearer " + TOKEN)).isEqualTo(200);
+        assertThat(status("POST", "/v1/deeds", "Authorization", "Bearer " + TOKEN))
+                .isEqualTo(403);
+        assertThat(status("GET", "/v1/lab", "Authorization", "Bearer " + TOKEN, "Origin", "http://example.org"))
+                .isEqualTo(403);
+        assertThat(status("POST", "/v1/deeds", "Authorization", "Bearer " + TOKEN, "X-Weft-Lab", "1"))
+                .isEqualTo(400);
+    }
+
+    @Test
+    void whatCannotBeDoneIsRefusedAndNothingChanges() throws Exception {
+        for (String nonsense : List.of(
+                "{\"kind\":\"explode\"}",
+                "{\"kind\":\"nat\",\"nodes\":[1]}",
+                "{\"kind\":\"nat\",\"nodes\":[1],\"uplink\":\"hard\"}",
+                "{\"kind\":\"cut\",\"nodes\":[]}",
+                "{\"kind\":\"cut\",\"nodes\":[99]}",
+                "{\"kind\":\"cut\",\"nodes\":[1,2,3]}",
+                "{\"kind\":\"loss\",\"nodes\":[1],\"amount\":101}",
+                "{\"kind\":\"delay\",\"nodes\":[1]}")) {
+            assertThat(wish(nonsense)).as(nonsense).isEqualTo(400);
+        }
+        assertThat(wish("{\"kind\":\"start\",\"nodes\":[1]}")).isEqualTo(409);
+        assertThat(lab.state().faults()).isEqualTo(Faults.NONE);
+    }
+
+    private static int wish(String body) throws Exception {
+        return status(
+                "POST",
+                "/v1/deeds",
+                BodyPublishers.ofString(body),
+                "Authorization",
+                "Bearer " + TOKEN,
+                "X-Weft-Lab",
+                "1",
+                "Content-Type",
+                "application/json");
+    }
+
+    private static int status(String method, String path, String... headers) throws Exception {
+        return status(method, path, BodyPublishers.noBody(), headers);
+    }
+
+    private static int status(String method, String path, BodyPublisher body, String... headers) throws Exception {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(server.url() + path)).method(method, body);
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        return HttpClient.newHttpClient()
+                .send(request.build(), BodyHandlers.ofString())
+                .statusCode();
+    }
+}

@@ -1,0 +1,118 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.controlplane.MeshSize;
+import dev.weft.lab.network.Uplink;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabFolder;
+import dev.weft.lab.process.LabTool;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Tunnels on demand between whole agents. The last four nodes join a mesh that is large already. */
+@Tag("lab")
+@Timeout(900)
+@EnabledIfSystemProperty(named = "lab.large", matches = "true")
+class LargeMeshLabTest {
+    private static final int LARGE = MeshSize.SMALL + 1;
+    private static final int OPEN = LARGE + 1;
+    private static final int FIREWALLED = LARGE + 2;
+    private static final int HOME = LARGE + 3;
+    private static final int OTHER_HOME = LARGE + 4;
+
+    private final LabFolder folder = TestLabs.folder("large");
+
+    @AfterEach
+    void down() {
+        LabDown.run(folder);
+    }
+
+    @Test
+    void everyPairConnectsWhenItIsNeeded() {
+        Lab lab = LabUp.bareHosts(folder, OTHER_HOME, line -> {});
+        lab.connect(HOME, Uplink.EASY);
+        lab.connect(OTHER_HOME, Uplink.EASY);
+        LabTool.run(lab.inNode(FIREWALLED, List.of("nft", "-f", "-")), """
+                table inet guard {
+                  chain in {
+                    type filter hook input priority 0; policy accept;
+                    iifname "eth0" udp dport 51820 ct state new drop
+                  }
+                }
+                """);
+        MeshStart start = new MeshStart(lab, line -> {});
+        start.run(LARGE);
+        start.join(OPEN, OTHER_HOME);
+        Mesh mesh = new Mesh(lab);
+        LabWait.await(
+                lab,
+                HOME,
+                "the NATs are opened unasked",
+                () -> tunnel(mesh, HOME, OTHER_HOME).equals("up"));
+        assertThat(pingOnce(lab, mesh, HOME, OTHER_HOME)).isTrue();
+        LabWait.await(lab, 5, "also for the others", () -> tunnel(mesh, 5, HOME).equals("up"));
+
+        int idle = idleTo(mesh, OPEN);
+        assertThat(lab.attempt(OPEN, List.of("weft", "status")).output())
+                .contains(" idle")
+                .doesNotContain(" down");
+        assertThat(pingOnce(lab, mesh, idle, OPEN)).isTrue();
+        assertThat(tunnel(mesh, idle, OPEN)).isEqualTo("up");
+
+        int caller = idleTo(mesh, FIREWALLED);
+        Deadline clock = Deadline.unlimited();
+        // A newcomer's failed handshakes are excused at first.
+        assertThat(Deadline.of(Duration.ofSeconds(90)).until(() -> pingOnce(lab, mesh, caller, FIREWALLED)))
+                .as("the firewall is opened from inside")
+                .isTrue();
+        Figures.tell("first ping to a member behind a firewall after " + clock.elapsedMillis() + " ms");
+
+        assertThat(Deadline.of(Duration.ofMinutes(7)).until(() -> {
+                    // Once a second is often enough.
+                    lab.attempt(idle, List.of("sleep", "1"));
+                    return tunnel(mesh, idle, OPEN).equals("idle");
+                }))
+                .as("an unused session lapses")
+                .isTrue();
+        assertThat(tunnel(mesh, caller, FIREWALLED)).isEqualTo("up");
+        assertThat(tunnel(mesh, HOME, OTHER_HOME)).isEqualTo("up");
+        assertThat(pingOnce(lab, mesh, OPEN, idle)).isTrue();
+    }
+
+    /** A late probe may have woken a few tunnels. */
+    private static int idleTo(Mesh mesh, int member) {
+        return IntStream.range(2, LARGE)
+                .filter(node -> tunnel(mesh, node, member).equals("idle"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String tunnel(Mesh mesh, int from, int to) {
+        return mesh.member(from, to)
+                .map(MemberJson::tunnel)
+                .map(TunnelJson::state)
+                .orElse("");
+    }
+
+    private static boolean pingOnce(Lab lab, Mesh mesh, int from, int to) {
+        return lab.attempt(
+                                from,
+                                List.of(
+                                        "ping",
+                                        "-n",
+                                        "-c1",
+                                        "-W2",
+                                        mesh.addresses(to).get(0)))
+                        .exitCode()
+                == 0;
+    }
+}

@@ -1,0 +1,255 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.lab.network.Namespaces;
+import dev.weft.lab.network.Router;
+import dev.weft.lab.network.Uplink;
+import dev.weft.lab.process.LabFolder;
+import dev.weft.lab.process.LabTool;
+import dev.weft.lab.process.Launcher;
+import dev.weft.lab.process.LogTail;
+import dev.weft.lab.process.PrivateFiles;
+import dev.weft.lab.process.ProcessMark;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A lab with nodes behind NAT. Node1 is directly on the bridge; node3 and node5 are behind the routers node2 and node4,
+ * in networks with the same address range. Like home routers, these let only replies in.
+ */
+final class NatLab {
+    static final int OPEN = 1;
+    static final int BEHIND_A = 3;
+    static final int BEHIND_B = 5;
+    /** A second host on the bridge, which most tests leave without an agent. */
+    static final int SECOND_OPEN = 6;
+
+    static final List<Integer> ALL = List.of(OPEN, BEHIND_A, BEHIND_B);
+
+    static final String WAN_A = "198.18.0.2";
+    static final String WAN_B = "198.18.0.4";
+    private static final int HOSTS = 6;
+    private static final String ROUTER_INSIDE = "198.19.7.1";
+    private static final String NODE_INSIDE = "198.19.7.2";
+    private static final String NODE_ELSEWHERE = "198.19.7.3";
+
+    private static final String SENDER = """
+            use IO::Socket::IP; alarm 25; $| = 1;
+            my $server = IO::Socket::IP->new(LocalHost => "::", V6Only => 0, LocalPort => 7000, Listen => 1, ReuseAddr => 1) or die $@;
+            print "\\n";
+            my $guest = $server->accept; print $guest "x" x $ARGV[0]; close $guest;
+            """;
+    private static final String RECEIVER = """
+            use IO::Socket::IP; alarm 20;
+            my $socket = IO::Socket::IP->new(PeerHost => $ARGV[0], PeerPort => 7000) or die $@;
+            my $bytes = 0; while (my $read = sysread($socket, my $block, 65536)) { $bytes += $read }
+            print $bytes;
+            """;
+
+    /** How a router chooses the external port. */
+    enum Kind {
+        /** The same port for all peers, but not the internal one. A direct path through this NAT is possible. */
+        ENDPOINT_INDEPENDENT,
+        /** A random port for each peer. There is no direct path through two such NATs. */
+        SYMMETRIC
+    }
+
+    final LabFolder folder;
+    final Lab lab;
+    final Mesh mesh;
+    private final Map<Integer, Lab> otherVersions = new HashMap<>();
+
+    private NatLab(LabFolder folder, Lab lab) {
+        this.folder = folder;
+        this.lab = lab;
+        this.mesh = new Mesh(lab);
+    }
+
+    /** Creates the hosts, routers and links, without starting any agent. */
+    static NatLab up(String name, Kind kind) {
+        LabFolder folder = TestLabs.folder(name);
+        NatLab nat = new NatLab(folder, LabUp.bareHosts(folder, HOSTS, line -> {}));
+        nat.putBehind(2, WAN_A, BEHIND_A, kind);
+        nat.putBehind(4, WAN_B, BEHIND_B, kind);
+        return nat;
+    }
+
+    void down() {
+        LabDown.run(folder);
+    }
+
+    private void putBehind(int router, String wan, int node, Kind kind) {
+        run(node, "ip", "link", "delete", "eth0");
+        new Router(host(router))
+                .serve(host(node), ROUTER_INSIDE, NODE_INSIDE, kind == Kind.SYMMETRIC ? Uplink.SYMMETRIC : Uplink.EASY);
+        if (kind == Kind.ENDPOINT_INDEPENDENT) {
+            feed(router, """
+                    insert rule ip nat out oifname "eth0" udp sport 51820 snat to %1$s:41820
+                    insert rule ip nat out oifname "eth0" udp sport 51821 snat to %1$s:41821
+                    """.formatted(wan), "nft", "-f", "-");
+        }
+    }
+
+    /** Moves node3 behind a different NAT: its internal address and external ports change. */
+    void moveBehindAnotherNat() {
+        run(BEHIND_A, "ip", "address", "delete", NODE_INSIDE + "/24", "dev", "eth0");
+        feed(2, """
+                flush chain ip nat out
+                add rule ip nat out oifname "eth0" udp sport 51820 snat to %1$s:43820
+                add rule ip nat out oifname "eth0" udp sport 51821 snat to %1$s:43821
+                add rule ip nat out oifname "eth0" masquerade
+                """.formatted(WAN_A), "nft", "-f", "-");
+        run(BEHIND_A, "ip", "address", "add", NODE_ELSEWHERE + "/24", "dev", "eth0");
+        run(BEHIND_A, "ip", "route", "replace", "default", "via", ROUTER_INSIDE);
+    }
+
+    /** Has a host drop what it should forward, as the policy that Docker sets does. */
+    void dropForwarded(int node) {
+        feed(node, """
+                table ip docker {
+                  chain forwarding {
+                    type filter hook forward priority 0; policy drop;
+                  }
+                }
+                """, "nft", "-f", "-");
+    }
+
+    /** Blocks traffic between the two routers. */
+    void block() {
+        run(2, "nft", "insert", "rule", "ip", "guard", "through", "ip", "daddr", WAN_B, "drop");
+        run(4, "nft", "insert", "rule", "ip", "guard", "through", "ip", "daddr", WAN_A, "drop");
+    }
+
+    /** Undoes {@link #block}. */
+    void unblock() {
+        for (int router : List.of(2, 4)) {
+            run(router, "nft", "flush", "chain", "ip", "guard", "through");
+            run(
+                    router, "nft", "add", "rule", "ip", "guard", "through", "iifname", "eth0", "ct", "state", "new",
+                    "drop");
+        }
+    }
+
+    /** Has the node run another version's agent. */
+    void use(int node, Path program) {
+        otherVersions.put(node, new Lab(folder, new Launcher(program)));
+    }
+
+    /** Founds the network on the open node and starts its agent. */
+    void found(String settings) {
+        settings(OPEN, settings);
+        Enrolment.found(lab.folder().node("node" + OPEN).state(), "lab", Ipv4Range.DEFAULT);
+        otherVersions.getOrDefault(OPEN, lab).start(List.of(OPEN));
+    }
+
+    /** Joins a node to the network, starts its agent, and waits until it responds. */
+    void join(int node, String settings) {
+        settings(node, settings);
+        Enrolment.join(lab.folder().node("node" + node).state(), lab.agents().invite(lab.node(OPEN), 1));
+        otherVersions.getOrDefault(node, lab).start(List.of(node));
+    }
+
+    private void settings(int node, String settings) {
+        PrivateFiles.write(
+                lab.folder().node("node" + node).config().resolve("weft.toml"),
+                settings.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The first mesh address. */
+    String address(int node) {
+        return mesh.addresses(node).get(0);
+    }
+
+    boolean pings(int from, int to) {
+        return pings(from, address(to));
+    }
+
+    boolean pings(int from, String address) {
+        return lab.attempt(from, List.of("ping", "-n", "-c1", "-W1", address)).exitCode() == 0;
+    }
+
+    /** Has {@code node} fetch that many bytes by TCP from {@code server}, at one of its addresses. */
+    void transfer(int node, int server, String address, long bytes) throws IOException {
+        Process sender =
+                new ProcessBuilder(lab.inNode(server, List.of("perl", "-e", SENDER, Long.toString(bytes)))).start();
+        try {
+            assertThat(sender.getInputStream().read()).as("the server listens").isEqualTo('\n');
+            assertThat(lab.attempt(node, List.of("perl", "-e", RECEIVER, address))
+                            .output())
+                    .as(() -> "bytes from " + address + story())
+                    .isEqualTo(Long.toString(bytes));
+        } finally {
+            sender.destroyForcibly();
+        }
+    }
+
+    /** The state of the tunnel to {@code to}, as reported by {@code from}. */
+    String tunnel(int from, int to) {
+        return mesh.member(from, to)
+                .map(member -> member.tunnel() == null ? "" : member.tunnel().state())
+                .orElse("");
+    }
+
+    /** How {@code weft members} on {@code from} describes the tunnel to {@code to}, among the rest of its line. */
+    String line(int from, int to) {
+        return weft(from, "members")
+                .lines()
+                .filter(line -> line.startsWith("node" + to + " "))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Enables IPv6 forwarding as an operator would, because the agent does not change machine-wide settings. */
+    void forwardIpv6(int node) {
+        feed(node, "1", "tee", "/proc/sys/net/ipv6/conf/all/forwarding");
+    }
+
+    /** Whether a probe inside the tunnel was answered. */
+    boolean roundTrip(int from, int to) {
+        return mesh.member(from, to)
+                .filter(member -> member.tunnel() != null && member.tunnel().roundTripMillis() != null)
+                .isPresent();
+    }
+
+    /** Collects diagnostics for a failure message. */
+    String story() {
+        StringBuilder story = new StringBuilder("\n");
+        for (int node : ALL) {
+            story.append("== node").append(node).append('\n');
+            for (String command : List.of("weft status", "weft members", "weft plan", "ip rule", "wg show wg0 dump")) {
+                LabTool.Outcome outcome = lab.attempt(node, List.of(command.split(" ")));
+                // The first line of a dump has the private key.
+                String output =
+                        command.startsWith("wg") ? outcome.output().replaceFirst("[^\n]*\n", "") : outcome.output();
+                story.append("$ ").append(command).append('\n').append(output).append(outcome.errors());
+            }
+            story.append(LogTail.of(folder.node("node" + node).agentLog()));
+        }
+        return story.toString();
+    }
+
+    String weft(int node, String command) {
+        LabTool.Outcome outcome = lab.attempt(node, List.of("weft", command));
+        assertThat(outcome.errors()).isEmpty();
+        return outcome.output();
+    }
+
+    String run(int node, String... command) {
+        return feed(node, "", command);
+    }
+
+    String feed(int node, String input, String... command) {
+        return LabTool.run(Namespaces.inNode(host(node), List.of(command)), input);
+    }
+
+    private ProcessMark host(int node) {
+        return Lab.usable(lab.node(node).host(), "node" + node);
+    }
+}

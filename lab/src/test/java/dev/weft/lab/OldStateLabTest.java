@@ -1,0 +1,72 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.testing.StateOfVersion01;
+import dev.weft.lab.process.LabFolder;
+import dev.weft.lab.process.LabTool;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A machine that version 0.1 ran on gets this one: what was there is there still. */
+@Tag("lab")
+@Timeout(120)
+class OldStateLabTest {
+    private static final LabFolder FOLDER = TestLabs.folder("old");
+
+    private static Lab lab;
+
+    @BeforeAll
+    static void up() throws IOException {
+        lab = LabUp.bareHosts(FOLDER, 1, line -> {});
+        StateOfVersion01.copy("weft", FOLDER.node("node1").states());
+        StateOfVersion01.copy("weft-chat", FOLDER.node("node1").chatState());
+        LabTool.run(
+                List.of(
+                        "chown",
+                        "-R",
+                        Integer.toString(Chats.USER),
+                        FOLDER.node("node1").chatState().toString()),
+                "");
+        lab.start(List.of(1));
+        lab.startChats(List.of(1));
+    }
+
+    @AfterAll
+    static void down() {
+        LabDown.run(FOLDER);
+    }
+
+    @Test
+    void membersAddressesLedgerAndChatAreTheSame() {
+        String members = output("weft", "members");
+        for (String member : StateOfVersion01.MEMBERS) {
+            assertThat(members.replaceAll(" +", " "))
+                    .contains(member.split(" ", 2)[0] + " ", " " + member.split(" ", 2)[1] + " ");
+        }
+        assertThat(output("weft", "ledger", "--json")).contains("founded the network lab");
+        assertThat(output("weft-chat", "log")).contains("node2: hello from two", "node1: kept from before");
+    }
+
+    @Test
+    void theNetworkBesideItAndTheOldNamesOfThePlacesStay() {
+        assertThat(output("weft", "--instance", "lab", "whoami")).contains(StateOfVersion01.NETWORK_OF_INSTANCE_LAB);
+        assertThat(output("weft", "--state", "/var/lib/weft", "--socket", "/run/weft/weft.sock", "status"))
+                .contains("10.86.30.120");
+        assertThat(FOLDER.node("node1").states().resolve("network.json")).doesNotExist();
+        assertThat(Path.of(FOLDER.node("node1").state().toString(), "network.json"))
+                .exists();
+    }
+
+    private static String output(String... command) {
+        LabTool.Outcome outcome = lab.attempt(1, List.of(command));
+        assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
+        return outcome.output();
+    }
+}

@@ -1,0 +1,77 @@
+package dev.weft.lab;
+
+import static dev.weft.lab.NatLab.BEHIND_A;
+import static dev.weft.lab.NatLab.BEHIND_B;
+import static dev.weft.lab.NatLab.OPEN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.lab.process.Deadline;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Paths that drop large packets and tell nobody. */
+@Tag("lab")
+@Timeout(240)
+class PacketSizeLabTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final long BYTES = 1_000_000;
+
+    private final NatLab nat = NatLab.up("sizes", NatLab.Kind.SYMMETRIC);
+
+    @AfterEach
+    void down() {
+        nat.down();
+    }
+
+    @Test
+    void aTunnelUsesTheSizeThatPassesAndLeavesTheOthersAlone() throws IOException {
+        nat.feed(2, """
+                table ip narrow {
+                  chain through {
+                    type filter hook forward priority 0; policy accept;
+                    meta length > 1400 drop
+                  }
+                }
+                """, "nft", "-f", "-");
+        nat.found("relay = true\n");
+        nat.join(BEHIND_A, "");
+        nat.join(BEHIND_B, "");
+
+        // WireGuard adds 60 bytes, and pads to multiples of 16.
+        carries(OPEN, BEHIND_A, 1_328);
+        carries(OPEN, BEHIND_B, 1_420);
+        carries(BEHIND_A, BEHIND_B, 1_248);
+    }
+
+    @Test
+    void aNestedTunnelFitsThroughARelayWithASmallerMtu() throws IOException {
+        nat.found("relay = true\nmtu = 1280\n");
+        nat.join(BEHIND_A, "");
+        nat.join(BEHIND_B, "");
+
+        carries(BEHIND_A, BEHIND_B, 1_216);
+    }
+
+    /** Waits until both ends have found a size, of at least that many bytes, and moves data each way. */
+    private void carries(int one, int other, int bytes) throws IOException {
+        assertThat(Deadline.of(LIMIT).until(() -> passing(one, other) >= bytes && passing(other, one) >= bytes))
+                .as(() -> passing(one, other) + " and " + passing(other, one) + " bytes pass" + nat.story())
+                .isTrue();
+        for (String address : nat.mesh.addresses(other)) {
+            nat.transfer(one, other, address, BYTES);
+        }
+        nat.transfer(other, one, nat.address(one), BYTES);
+    }
+
+    private int passing(int from, int to) {
+        return nat.mesh
+                .member(from, to)
+                .map(member -> member.tunnel())
+                .map(tunnel -> tunnel.packetBytes())
+                .orElse(0);
+    }
+}

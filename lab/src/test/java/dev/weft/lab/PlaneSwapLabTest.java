@@ -1,0 +1,125 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.lab.network.LabState;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabFolder;
+import dev.weft.lab.process.LabTool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The control plane of a whole mesh is exchanged, again and again, while traffic runs between all its nodes. */
+@Tag("lab")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PlaneSwapLabTest {
+    private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
+    private static final List<Integer> CHATTING = List.of(1, 2);
+    private static final int ABSENT = 5;
+    private static final Duration LIMIT = Duration.ofSeconds(40);
+
+    private static final LabFolder FOLDER = TestLabs.folder("planes");
+
+    @TempDir
+    private static Path scratch;
+
+    private static Lab lab;
+    private static Mesh mesh;
+    private static LabCoordinator coordinator;
+    private static ChatPosts posts;
+    private static ChatJudge judge;
+
+    @BeforeAll
+    static void up() {
+        Assumptions.assumeTrue(Requirements.isInstalled("iperf3"), "iperf3 is not installed: ./run test installs it");
+        lab = LabUp.run(FOLDER, ALL.size(), false, true, line -> {});
+        lab.startChats(CHATTING);
+        mesh = new Mesh(lab);
+        coordinator = new LabCoordinator(lab);
+        posts = new ChatPosts(lab);
+        assertThat(Deadline.of(LIMIT)
+                        .until(() -> CHATTING.stream()
+                                .allMatch(
+                                        node -> posts.status(node).path("ready").asBoolean())))
+                .isTrue();
+        judge = new ChatJudge(CHATTING, posts, scratch);
+        judge.awaitSettled();
+    }
+
+    @AfterAll
+    static void down() {
+        LabDown.run(FOLDER);
+    }
+
+    private static RunningTraffic startTraffic() {
+        assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(ALL))).isTrue();
+        assertThat(mesh.pingAllPairs(ALL, LIMIT)).allMatch(Mesh.Ping::answered);
+        return RunningTraffic.start(lab, ALL, CHATTING, posts, judge);
+    }
+
+    private static void stopTraffic(RunningTraffic traffic, String meanwhile) {
+        assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(ALL))).isTrue();
+        RunningTraffic.Outcome outcome = traffic.stop();
+        Figures.tell(meanwhile + ": " + outcome);
+        assertThat(outcome.pingsAnswered()).isPositive();
+        assertThat(outcome.messages()).isPositive();
+        assertThat(outcome.pingsLost()).isZero();
+        assertThat(outcome.sessionsBroken()).isZero();
+        assertThat(outcome.peersChanged()).isZero();
+    }
+
+    @Test
+    @Order(1)
+    void nothingIsLostWhenTheControlPlaneChanges() throws IOException {
+        LabTool.Outcome members = lab.attempt(1, List.of("weft", "export"));
+        assertThat(members.exitCode()).as(members.errors()).isZero();
+        for (int node : ALL) {
+            Files.writeString(FOLDER.node("node" + node).config().resolve("members"), members.output());
+        }
+        RunningTraffic traffic = startTraffic();
+
+        coordinator.use("gossip");
+        traffic.look();
+        coordinator.useAgain();
+        traffic.look();
+        coordinator.use("static");
+        traffic.look();
+        coordinator.use("gossip");
+
+        stopTraffic(traffic, "coordinator → gossip → coordinator → static → gossip");
+    }
+
+    /** One machine is off while the others change, and the coordinator dies before all have changed back. */
+    @Test
+    @Order(2)
+    void whoWasOffFollowsAndADyingCoordinatorHoldsNobodyBack() {
+        RunningTraffic traffic = startTraffic();
+
+        lab.end(List.of(ABSENT), true);
+        coordinator.useAgain();
+        lab.start(List.of(ABSENT));
+        assertThat(Deadline.of(LIMIT)
+                        .until(() -> coordinator.plane(ABSENT).plane().equals("coordinator")))
+                .as("it follows when it is back")
+                .isTrue();
+        traffic.look();
+
+        coordinator.order("gossip");
+        lab.end(List.of(LabState.COORDINATOR), true);
+        coordinator.awaitLead("gossip");
+
+        stopTraffic(traffic, "one node off, and a coordinator that dies in the middle of a change");
+    }
+}

@@ -1,0 +1,134 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.portmap.FakeRouter;
+import dev.weft.lab.network.Namespaces;
+import dev.weft.lab.network.Uplink;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabFolder;
+import dev.weft.lab.process.LabTool;
+import dev.weft.lab.process.LogTail;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Three machines behind symmetric NATs, with no setting and no public member. Only the founder's router maps ports. */
+@Tag("lab")
+class PortMappingLabTest {
+    private static final int HOME = 1;
+    private static final int LAPTOP = 2;
+    private static final int OFFICE = 3;
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    private final LabFolder folder = TestLabs.folder("mapping");
+    private final Lab lab = LabUp.bareHosts(folder, OFFICE, line -> {});
+    private final Mesh mesh = new Mesh(lab);
+
+    @AfterEach
+    void down() {
+        LabDown.run(folder);
+    }
+
+    @Test
+    void aHomeServerIsReachedThroughItsMappingAndRelaysByDefault() throws IOException {
+        Stream.of(HOME, LAPTOP, OFFICE).forEach(node -> lab.connect(node, Uplink.SYMMETRIC));
+        serve(HOME, "UPnP");
+        serve(OFFICE, "PCP");
+        decline(OFFICE, "portMapping");
+        weft(HOME, "init");
+        lab.start(List.of(HOME));
+        await(() -> mesh.member(HOME, HOME).stream()
+                .flatMap(self -> self.endpoints().stream())
+                .anyMatch(endpoint -> endpoint.startsWith("198.18.0.1:")));
+
+        LabTool.Outcome invite = weft(HOME, "invite", "--uses", "2");
+        assertThat(invite.errors()).doesNotContain("local network");
+        weft(LAPTOP, "join", invite.output().strip());
+        weft(OFFICE, "join", invite.output().strip());
+        lab.start(List.of(LAPTOP, OFFICE));
+
+        await(() -> pings(LAPTOP, HOME) && pings(LAPTOP, OFFICE));
+        await(() -> weft(LAPTOP, "members").output().contains("relayed (node1)"));
+        await(() -> lab.attempt(HOME, List.of("weft", "doctor"))
+                .output()
+                .replaceAll("\\s+", " ")
+                .contains("by UPnP, and a peer has got through"));
+        assertThat(weft(HOME, "status").output()).contains("[relays-by-default]");
+        assertThat(forwards(OFFICE)).as("its router is not asked").isZero();
+
+        assertThat(forwards(HOME)).isEqualTo(2);
+        weft(HOME, "down");
+        assertThat(forwards(HOME)).isZero();
+    }
+
+    private void decline(int node, String key) throws IOException {
+        Files.writeString(folder.node("node" + node).config().resolve("weft.toml"), key + " = false\n");
+    }
+
+    /** The fake ends with the lab, since it shares a router's namespace. */
+    private void serve(int node, String protocol) throws IOException {
+        Process router = new ProcessBuilder(inRouter(
+                        node,
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        FakeRouter.class.getName(),
+                        lab.node(node).address(),
+                        "192.168.1.10" + node,
+                        protocol))
+                .redirectErrorStream(true)
+                .start();
+        assertThat(router.inputReader().readLine()).as("the router listens").isEmpty();
+    }
+
+    private long forwards(int node) {
+        return LabTool.run(inRouter(node, "nft", "list", "chain", "ip", "nat", "in"), "")
+                .lines()
+                .filter(line -> line.contains("dnat"))
+                .count();
+    }
+
+    private List<String> inRouter(int node, String... command) {
+        return Namespaces.inNetwork(lab.node(node).routers().get(0), List.of(command));
+    }
+
+    private boolean pings(int from, int to) {
+        return lab.attempt(
+                                from,
+                                List.of(
+                                        "ping",
+                                        "-n",
+                                        "-c1",
+                                        "-W1",
+                                        mesh.addresses(to).get(0)))
+                        .exitCode()
+                == 0;
+    }
+
+    private LabTool.Outcome weft(int node, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("weft"));
+        command.addAll(List.of(arguments));
+        LabTool.Outcome outcome = lab.attempt(node, command);
+        assertThat(outcome.exitCode()).as(outcome.errors()).isZero();
+        return outcome;
+    }
+
+    private void await(BooleanSupplier condition) {
+        assertThat(Deadline.of(LIMIT).until(condition))
+                .as(() -> lab.state().nodes().stream()
+                        .map(node -> "\n== " + node.name() + "\n"
+                                + LogTail.of(folder.node(node.name()).agentLog()))
+                        .collect(Collectors.joining()))
+                .isTrue();
+    }
+}

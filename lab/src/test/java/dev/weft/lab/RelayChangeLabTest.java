@@ -1,0 +1,97 @@
+package dev.weft.lab;
+
+import static dev.weft.lab.NatLab.BEHIND_A;
+import static dev.weft.lab.NatLab.BEHIND_B;
+import static dev.weft.lab.NatLab.OPEN;
+import static dev.weft.lab.NatLab.SECOND_OPEN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.lab.process.Deadline;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A pair behind symmetric NATs, and two relays of which one fails. */
+@Tag("lab")
+@Tag("timing")
+@Timeout(240)
+class RelayChangeLabTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final long REPLACED_MILLIS = 10_000;
+    private static final String RELAY = "relay = true\n";
+
+    private final NatLab nat = NatLab.up("relays", NatLab.Kind.SYMMETRIC);
+
+    @AfterEach
+    void down() {
+        nat.down();
+    }
+
+    @Test
+    void aRelayThatBeginsToDropIsReplaced() {
+        replace("began to drop", nat::dropForwarded);
+    }
+
+    @Test
+    void aRelayThatVanishesIsReplaced() {
+        replace("vanished", relay -> {
+            nat.run(relay, "ip", "link", "set", "eth0", "down");
+        });
+    }
+
+    @Test
+    void aRelayThatNeverForwardedIsLeftForOneThatComesLater() {
+        nat.dropForwarded(OPEN);
+        nat.found(RELAY);
+        nat.join(BEHIND_A, "");
+        nat.join(BEHIND_B, "");
+        await("the relay is blamed", () -> nat.weft(BEHIND_A, "status").contains("through the relay node1"));
+
+        nat.join(SECOND_OPEN, RELAY);
+
+        await("the second relay carries", () -> nat.pings(BEHIND_A, BEHIND_B) && relay() == SECOND_OPEN);
+    }
+
+    private void replace(String what, IntConsumer failure) {
+        nat.found(RELAY);
+        nat.join(SECOND_OPEN, RELAY);
+        nat.join(BEHIND_A, "");
+        nat.join(BEHIND_B, "");
+        await(
+                "the pair is relayed",
+                () -> nat.roundTrip(BEHIND_A, BEHIND_B)
+                        && nat.roundTrip(BEHIND_B, BEHIND_A)
+                        && nat.pings(BEHIND_A, BEHIND_B)
+                        && relay() != 0);
+        int first = relay();
+
+        failure.accept(first);
+
+        Deadline clock = Deadline.of(LIMIT);
+        await("pings go on", () -> nat.pings(BEHIND_A, BEHIND_B));
+        long millis = clock.elapsedMillis();
+        Figures.tell("a relay %s: pings go on by another after %d ms".formatted(what, millis));
+        assertThat(millis).as(nat::story).isLessThan(REPLACED_MILLIS);
+        await("the other relay is shown", () -> relay() == OPEN + SECOND_OPEN - first);
+    }
+
+    /** The number of the node that relays for the pair; 0 if none does. */
+    private int relay() {
+        return nat.mesh
+                .member(BEHIND_A, BEHIND_B)
+                .map(member -> member.tunnel())
+                .map(tunnel -> tunnel.relay())
+                .map(relay -> Integer.parseInt(relay.name().substring("node".length())))
+                .orElse(0);
+    }
+
+    private void await(String what, BooleanSupplier condition) {
+        assertThat(Deadline.of(LIMIT).until(condition))
+                .as(() -> what + nat.story())
+                .isTrue();
+    }
+}

@@ -1,0 +1,254 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weft.lab.process.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The commands of docs/3-how-to/routes.md on real agents. node2 and node3 are in the network of a NAS, and node4 in
+ * that of a printer, which has the same range and address.
+ */
+@Tag("lab")
+@Timeout(600)
+class RoutesLabTest {
+    private static final int NAS = 5;
+    private static final int PRINTER = 6;
+
+    /** Far above the aim of 5 s, since other labs run beside this one. The measured gap is printed. */
+    private static final double LONGEST_GAP_SECONDS = 15;
+
+    @TempDir
+    private Path scratch;
+
+    @Test
+    void hostsBehindRoutersAreReachedAsOwnersAndRulesAllow() throws IOException {
+        try (LivingNetwork network = new LivingNetwork("routes", 6, scratch);
+                Sites sites = new Sites(network)) {
+            HowTo page = new HowTo(network, "routes.md");
+            sites.lan(NAS, "192.168.1.20/24", "192.168.1.21/24", "192.168.2.20/24", "fd00:1::20/64");
+            sites.plug(2, NAS, "192.168.1.2/24", "192.168.2.2/24", "fd00:1::2/64");
+            sites.plug(3, NAS, "192.168.1.3/24");
+            sites.lan(PRINTER, "192.168.1.20/24", "192.168.4.20/24");
+            sites.plug(4, PRINTER, "192.168.1.4/24", "192.168.4.4/24");
+            sites.serve(NAS, "nas", 80, 445);
+            sites.serve(PRINTER, "printer", 80);
+            String untouched = sites.settings(4);
+            List.of(2, 3, 4).forEach(node -> network.install(node, 1, false));
+            network.settle(List.of(1, 2, 3, 4));
+
+            List<String> before = Stream.of(1, 2).map(sites::settings).toList();
+            assertThat(page.run(2, "weft route add 192.168.1.0/24"))
+                    .contains("not approved", "weft route approve node2 192.168.1.0/24");
+            assertThat(sites.refused(2, "weft route approve node2 192.168.1.0/24"))
+                    .contains("only an owner");
+            network.settle(List.of(1, 2, 3, 4));
+            assertThat(Stream.of(1, 2).map(sites::settings))
+                    .as("an offer alone changes nothing")
+                    .isEqualTo(before);
+            assertThat(sites.sh(1, "wg show wg0 allowed-ips")).doesNotContain("192.168");
+
+            page.run(1, "weft route approve node2 192.168.1.0/24");
+            sites.awaitPage(1, "192.168.1.20", "nas sees 192.168.1.2");
+            network.weft(1, "name", "add", "nas", "192.168.1.20");
+            sites.awaitPage(1, "nas.weft", "nas");
+            assertThat(page.run(1, "weft route")).containsPattern("192.168.1.0/24 +node2 +carrying +node1");
+            assertThat(sites.fetch(4, "192.168.1.20"))
+                    .as("its own network wins")
+                    .startsWith("printer");
+
+            page.run(4, "weft route add 192.168.1.0/24 --as 10.201.1.0/24");
+            network.settle(List.of(1, 4));
+            page.run(1, "weft route approve node4 10.201.1.0/24");
+            sites.awaitPage(1, "10.201.1.20", "printer");
+            sites.awaitPage(2, "10.201.1.20", "printer");
+
+            forwardsNothingElse(network, sites);
+            routesIpv6(network, sites);
+            enforcesRules(network, sites, page);
+            failsOver(network, sites);
+
+            assertThat(network.lab.addLan(List.of(1))).contains("192.168.1.20");
+            assertThatThrownBy(() -> network.lab.addLan(List.of(1))).hasMessageContaining("already");
+            sites.awaitClosed(1, "192.168.1.20:445");
+            sites.sh(1, "ping -c 1 -w 20 192.168.1.20");
+            network.await(
+                    1,
+                    "node1 has moved into a network with the same range",
+                    () -> network.weft(1, "route").contains("unused: local network"));
+
+            page.run(1, "weft route remove node2 192.168.1.0/24");
+            List.of(1, 4).forEach(sites::awaitCalm);
+            network.weft(4, "down");
+            assertThat(sites.settings(4)).isEqualTo(untouched);
+            page.assertAllRun();
+        }
+    }
+
+    @Test
+    void anAgentOfVersion02GoesOnAsBeforeAndIsNamed() {
+        Assumptions.assumeTrue(Files.isExecutable(TestLabs.VERSION_02), "./run test builds version 0.2");
+        try (LivingNetwork network = new LivingNetwork("oldroutes", 2, scratch);
+                Sites sites = new Sites(network)) {
+            network.runFromNowOn(new Launcher(TestLabs.VERSION_02));
+            network.install(2, 1, false);
+            network.runFromNowOn(Launcher.find());
+            network.awaitOpen(1, 2, "7001/tcp", "7001/udp", "7002/tcp", "7002/udp");
+            String show = "ip rule; ip -4 route show table all; wg show wg0 allowed-ips";
+            String before = sites.sh(2, show);
+
+            assertThat(List.of(
+                            network.weft(1, "route", "add", "192.168.1.0/24"),
+                            network.weft(1, "exit", "offer"),
+                            network.weft(1, "guest", "add", "phone")))
+                    .allMatch(answer -> answer.contains("too old to take part in routes, exits and guests: node2"));
+            assertThat(sites.refused(1, "weft guest add anna --via node2")).contains("node2 is too old");
+            network.weft(
+                    1,
+                    "rules",
+                    "apply",
+                    network.file(
+                            "allow phone to 192.168.1.20", "deny all to route:exit", "allow node1 to node2 port 7001"));
+
+            network.settle(List.of(1, 2));
+            network.awaitOpen(1, 2, "7001/tcp", "7001/udp");
+            assertThat(sites.sh(2, show)).isEqualTo(before);
+        }
+    }
+
+    /** A member can send its router whatever it likes, and so can a host behind it. */
+    private static void forwardsNothingElse(LivingNetwork network, Sites sites) {
+        String client = network.identity(1).meshIp4();
+        String router = network.identity(2).meshIp4();
+        sites.sh(NAS, "ip route add 10.86.0.0/16 via 192.168.1.2");
+        assertThat(LabDoors.tried(network.lab, NAS, LabDoors.doors(List.of(client), 7001)))
+                .isEmpty();
+        network.stop(1);
+        sites.sh(1, """
+                key=$(wg show wg0 allowed-ips | grep -F %1$s/ | cut -f1)
+                wg set wg0 peer "$key" allowed-ips %1$s,192.168.1.0/24,192.168.2.0/24
+                ip route add 192.168.2.0/24 dev wg0
+                """.formatted(router));
+        assertThat(sites.fetch(1, "192.168.2.20")).isEmpty();
+        sites.awaitPage(1, "192.168.1.20", "nas");
+        sites.sh(1, "ip route delete 192.168.2.0/24 dev wg0");
+        network.start(1);
+
+        // Site to site: the hosts see each other's addresses, and either may begin.
+        network.weft(2, "route", "add", "192.168.2.0/24", "--site-to-site");
+        network.weft(4, "route", "add", "192.168.4.0/24", "--site-to-site");
+        network.settle(List.of(1, 2, 4));
+        network.weft(1, "route", "approve", "node2", "192.168.2.0/24");
+        network.weft(1, "route", "approve", "node4", "192.168.4.0/24");
+        sites.sh(NAS, "ip route add 192.168.4.0/24 via 192.168.2.2");
+        sites.sh(PRINTER, "ip route add 192.168.2.0/24 via 192.168.4.4");
+        sites.awaitPage(NAS, "192.168.4.20", "printer sees 192.168.2.20");
+        sites.awaitPage(PRINTER, "192.168.2.20", "nas sees 192.168.4.20");
+    }
+
+    private static void routesIpv6(LivingNetwork network, Sites sites) {
+        network.weft(2, "route", "add", "fd00:1::/64");
+        network.settle(List.of(1, 2));
+        network.weft(1, "route", "approve", "node2", "fd00:1::/64");
+        network.await(
+                2, "status names the setting", () -> network.weft(2, "status").contains("all.forwarding=1"));
+        sites.sh(2, "echo 1 >/proc/sys/net/ipv6/conf/all/forwarding");
+        sites.awaitPage(1, "[fd00:1::20]", "nas sees fd00:1::2");
+    }
+
+    private static void enforcesRules(LivingNetwork network, Sites sites, HowTo page) {
+        network.weft(
+                1,
+                "rules",
+                "apply",
+                network.file(
+                        "allow node1 to 192.168.1.20 port 445", "deny node2 to 10.201.1.0/24", "deny node4 to node1"));
+        sites.awaitClosed(1, "192.168.1.20");
+        assertThat(sites.fetch(1, "192.168.1.21:445"))
+                .as("the rest of that network")
+                .isEmpty();
+        sites.awaitPage(1, "192.168.1.20:445", "nas");
+        sites.awaitClosed(2, "10.201.1.20");
+        sites.awaitPage(1, "10.201.1.20", "printer");
+        assertThat(page.run(1, "weft explain node1 --to 192.168.1.20:445"))
+                .contains(
+                        "may reach 192.168.1.20",
+                        "Path: through node2",
+                        "node1 approved it",
+                        "line 1, allow node1 to 192.168.1.20 port 445");
+
+        assertThat(network.weft(1, "explain", "node1", "--to", "nas.weft:80")).contains("may not reach 192.168.1.20");
+
+        List<String> doors = LabDoors.doors(List.of(network.identity(1).meshIp4()), 7001);
+        sites.sh(PRINTER, "ip route add 10.86.0.0/16 via 192.168.4.4");
+        sites.sh(NAS, "ip route replace 10.86.0.0/16 via 192.168.2.2");
+        network.await(
+                1,
+                "a site has its router's rights",
+                () -> LabDoors.tried(network.lab, NAS, doors).size() == doors.size());
+        assertThat(LabDoors.tried(network.lab, PRINTER, doors))
+                .as("and its router's restrictions")
+                .isEmpty();
+        List.of(1, 2)
+                .forEach(node -> sites.sh(
+                        node, "nft list ruleset >/run/saved; (echo flush ruleset; cat /run/saved) | nft --check -f -"));
+    }
+
+    private static void failsOver(LivingNetwork network, Sites sites) throws IOException {
+        network.weft(3, "route", "add", "192.168.1.0/24");
+        network.settle(List.of(1, 2, 3));
+        network.weft(1, "route", "approve", "node3", "192.168.1.0/24");
+        network.settle(List.of(1, 2, 3));
+        sites.awaitCalm(2);
+
+        network.stop(2);
+        network.await(
+                1,
+                "node2 is dead",
+                () -> Objects.equals(network.status(1).members().get("dead"), 1L));
+        sites.sh(1, "ping -c 20 -i 0.2 192.168.1.20");
+        assertThat(sites.fetch(1, "192.168.1.20:445"))
+                .as("a router without its agent")
+                .isEqualTo("nas sees 192.168.1.2");
+
+        Process ping = sites.start(1, "sh", "-c", "exec ping -D -i 0.1 192.168.1.20 >/run/ping");
+        network.await(
+                1, "the ping runs", () -> sites.sh(1, "cat /run/ping || true").contains("bytes from"));
+        network.powerOff(2);
+        sites.awaitPage(1, "192.168.1.20:445", "nas sees 192.168.1.3");
+        long answers = answerTimes(sites).size();
+        network.await(1, "the ping goes on", () -> answerTimes(sites).size() > answers);
+        ping.destroy();
+        List<Double> times = answerTimes(sites);
+        double gap = IntStream.range(1, times.size())
+                .mapToDouble(at -> times.get(at) - times.get(at - 1))
+                .max()
+                .orElseThrow();
+        Figures.tell(String.format(Locale.ROOT, "a router is powered off: no answer for %.1f s", gap));
+        assertThat(gap).isLessThan(LONGEST_GAP_SECONDS);
+        assertThat(sites.fetch(1, "192.168.1.20"))
+                .as("the second router enforces the same rules")
+                .isEmpty();
+    }
+
+    private static List<Double> answerTimes(Sites sites) {
+        return sites.sh(1, "cat /run/ping")
+                .lines()
+                .filter(line -> line.contains("bytes from"))
+                .map(line -> Double.valueOf(line.substring(1, line.indexOf(']'))))
+                .toList();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.LabFolder;
+import dev.weft.lab.process.LabTool;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Further networks on a machine that is in one already. */
+@Tag("lab")
+class SecondNetworkLabTest {
+    private static final LabFolder FOLDER = TestLabs.folder("second");
+
+    @AfterEach
+    void down() {
+        LabDown.run(FOLDER);
+    }
+
+    @Test
+    void theyTakeWhatIsFreeWhetherTheOthersRunOrNot() {
+        Lab lab = LabUp.run(FOLDER, 1, line -> {});
+
+        assertThat(shell(lab, "weft --instance shop init").output())
+                .contains(
+                        "in 10.87.0.0/16",
+                        "interface = \"wg1\", listenPort = 51830, controlPort = 51831, httpListen = \"127.0.0.1:51832\"");
+        assertThat(shell(lab, "weft --instance club init --range 10.87.4.0/24").errors())
+                .contains("overlaps 10.87.0.0/16 of the instance shop");
+        assertThat(shell(lab, "weft --instance club init").output()).contains("in 10.88.0.0/16", "\"wg2\"", "51840");
+
+        shell(lab, "weft --instance shop agent </dev/null >/run/shop.log 2>&1 &");
+        assertThat(Deadline.of(Duration.ofSeconds(60))
+                        .until(() -> shell(lab, "ip -4 -o address")
+                                        .output()
+                                        .matches("(?s).*wg0 +inet 10\\.86\\..*wg1 +inet 10\\.87\\..*")
+                                && shell(lab, "weft --instance shop status && weft status")
+                                                .exitCode()
+                                        == 0))
+                .as(() -> shell(lab, "cat /run/shop.log").output())
+                .isTrue();
+    }
+
+    private static LabTool.Outcome shell(Lab lab, String script) {
+        return lab.attempt(1, List.of("sh", "-c", script));
+    }
+}

@@ -1,0 +1,27 @@
+package dev.weft.lab.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GrowingLogTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void onlyWholeLinesComeAndEachOnce() throws IOException {
+        Path file = folder.resolve("agent.log");
+        GrowingLog log = new GrowingLog(file);
+        assertThat(log.news()).isEmpty();
+        Files.writeString(file, "one\ntwö\nthr");
+        assertThat(log.news()).containsExactly("one", "twö");
+        Files.writeString(file, "ee\n", StandardOpenOption.APPEND);
+        assertThat(log.news()).containsExactly("three");
+        assertThat(log.news()).isEmpty();
+    }
+}
