@@ -176,12 +176,13 @@ final class ClientCore {
         registerAt = now.millis() + SILENT_MILLIS + random.nextLong(SILENT_MILLIS);
         isGone |= update.notice() == Notice.FORGOTTEN;
         theirDigest = update.digest();
+        // Entries are signed, and count even after a gap. A machine that they revoke could not ask for them again.
+        entryExchange.take(update.entries(), outgoing);
         Map<NodeId, Heard> changes = namesOf(update);
         if (changes == null) {
             // This machine has gained entries since its last report; the next report reflects them.
             current.soon(now.millis());
         } else if (current.follow(update, now.millis())) {
-            entryExchange.take(update.entries(), outgoing);
             hasStatusNews |= isFirst;
             for (Map.Entry<NodeId, Heard> each : changes.entrySet()) {
                 hasStatusNews |= apply(each.getKey(), each.getValue());

@@ -3,6 +3,8 @@ package dev.weft.controlplane.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.ledger.event.Event;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Machines and their coordinator in virtual time, when all is well and when machines fail. */
@@ -34,6 +36,24 @@ class CoordinatorTest {
                 () -> world.machines.stream()
                         .allMatch(machine -> machine.ledger.feeds().holds(entry)));
         assertThat(millis).isLessThan(300);
+    }
+
+    /** Its reports are refused from then on, so it cannot ask for what it missed before. */
+    @Test
+    void aMachineLearnsOfItsRevocationAlthoughItMissedTheUpdateBefore() {
+        world.runUntil(10_000, world::allInStep);
+        world.run(3_000);
+        SimulatedMachine founder = world.machine(1);
+        SimulatedMachine revoked = world.machine(2);
+        world.lost = revoked.address::equals;
+        world.machine(3).announce("renamed", world.now());
+        world.run(200);
+        world.lost = address -> false;
+
+        founder.take(List.of(founder.author.write(new Event.Revoked(revoked.id(), revoked.author.feed.size()))));
+        founder.core.entriesChanged(world.now());
+
+        world.runUntil(2_000, () -> revoked.ledger.overruledBy(revoked.id()).isPresent());
     }
 
     @Test
