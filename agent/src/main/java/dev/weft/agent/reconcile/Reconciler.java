@@ -428,8 +428,10 @@ public final class Reconciler implements AutoCloseable {
         } catch (RuntimeException e) {
             failures++;
             problem = e.getMessage();
-            reconcilePass.log().failed(e, retryMillis(failures));
+            // The link is recorded before the failure is logged: a repair that follows the log line must count as a
+            // change.
             reconcilePass.failed(snapshot, String.valueOf(e.getMessage()));
+            reconcilePass.log().failed(e, retryMillis(failures));
         }
         isJoining = Desired.isUnknown(snapshot);
         long end = clock.monotonicMillis();
