@@ -69,6 +69,7 @@ class PlantedOffendersTest {
                         "agent.hosts",
                         "agent.reconcile",
                         "agent.doctor",
+                        "agent.cli",
                         "chat.core",
                         "chat.agent",
                         "chat.net",

@@ -29,7 +29,7 @@ class PackagedCommandTest {
     }
 
     private int completion(File output) throws IOException, InterruptedException {
-        return run(new ProcessBuilder(List.of("src/main/dist/weft", "completion", "bash"))
+        return run(new ProcessBuilder(List.of("../agent/src/main/dist/weft", "completion", "bash"))
                 .redirectOutput(output)
                 .redirectError(ProcessBuilder.Redirect.INHERIT));
     }
@@ -57,7 +57,8 @@ class PackagedCommandTest {
     /** What the lab formats becomes addresses, names of interfaces and arguments. */
     @Test
     void numbersHaveTheDigitsThatProgramsRead() throws IOException, InterruptedException {
-        ProcessBuilder command = new ProcessBuilder(List.of("src/main/dist/weft", "lab", "up", "--nodes", "251"))
+        ProcessBuilder command = new ProcessBuilder(
+                        List.of("../agent/src/main/dist/weft", "lab", "up", "--nodes", "251"))
                 .redirectError(file.toFile());
         command.environment().put("JAVA_TOOL_OPTIONS", "-Duser.language=ar -Duser.region=EG");
 
@@ -69,7 +70,7 @@ class PackagedCommandTest {
     @Test
     void anArgumentKeepsItsLettersInThePlainLocale() throws IOException, InterruptedException {
         ProcessBuilder command =
-                new ProcessBuilder(List.of("src/main/dist/weft", "Zo\u00eb")).redirectError(file.toFile());
+                new ProcessBuilder(List.of("../agent/src/main/dist/weft", "Zo\u00eb")).redirectError(file.toFile());
         command.environment().put("LC_ALL", "C");
 
         assertThat(run(command)).isEqualTo(ExitCode.WRONG_USAGE);
