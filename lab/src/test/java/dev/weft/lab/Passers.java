@@ -17,11 +17,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** A standalone program, run in a lab node, whose members join a network and leave as soon as they see it. */
+/** A standalone program, run in a lab node, whose members join a network and leave soon after they see it. */
 final class Passers {
     private static final int AT_A_TIME = 4;
     private static final int FIRST_PORT = 42_000;
     private static final int SIGHT_SECONDS = 20;
+
+    /** A member that joins and leaves between two passes of another's reconciler never becomes its peer. */
+    private static final long STAY_MILLIS = 400;
 
     private Passers() {}
 
@@ -63,6 +66,7 @@ final class Passers {
                 throw new IllegalStateException("passer" + number + " sees "
                         + plane.snapshot().view().members().size() + " members");
             }
+            Thread.sleep(STAY_MILLIS);
             var left = plane.leave().get(SIGHT_SECONDS, TimeUnit.SECONDS);
             if (left.view().members().isEmpty()) {
                 throw new IllegalStateException("nobody is there");
