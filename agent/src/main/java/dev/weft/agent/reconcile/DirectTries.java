@@ -7,6 +7,7 @@ import dev.weft.agent.reconcile.plan.DesiredPeer;
 import dev.weft.agent.tcp.TcpEndpoints;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
+import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -94,7 +95,12 @@ final class DirectTries {
         }
     }
 
-    private void tryOne(DesiredPeer peer, Endpoint direct, Endpoint relay) {
+    /** Reads WireGuard's state while no peer is pointed at an endpoint on trial, which would pass for a direct path. */
+    synchronized WireGuardState readBetweenTries() {
+        return reader.wireguard();
+    }
+
+    private synchronized void tryOne(DesiredPeer peer, Endpoint direct, Endpoint relay) {
         boolean hasMoved = false;
         try {
             applier.point(peer.key(), direct);

@@ -545,6 +545,6 @@ public final class ReconcilePass {
 
     /** See {@link InterfaceGuard#ownPeers}. */
     SortedMap<PublicKey32, PeerState> ownPeers() {
-        return guard.ownPeers(reader.wireguard());
+        return guard.ownPeers(tunnels.shownState());
     }
 }

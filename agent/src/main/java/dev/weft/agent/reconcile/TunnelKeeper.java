@@ -23,6 +23,7 @@ import dev.weft.agent.tcp.TcpEndpoints;
 import dev.weft.agent.tcp.TcpTunnels;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
+import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -358,6 +359,11 @@ final class TunnelKeeper {
     void addressChanged(Desired desired) {
         applier.rewriteEndpoints(reader.wireguard().peers().values());
         send(desired.peers().values().stream().filter(peer -> !idle.idle().contains(peer.key())));
+    }
+
+    /** WireGuard's state as users should see it; safe to call from any thread. */
+    WireGuardState shownState() {
+        return directTries.readBetweenTries();
     }
 
     /** Corrects WireGuard's account of the tunnels by what is known here. */
