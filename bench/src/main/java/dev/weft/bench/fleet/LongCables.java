@@ -11,6 +11,7 @@ import dev.weft.lab.process.ProcessMark;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -37,37 +38,28 @@ final class LongCables {
                     link set cable%1$d up
                     """.formatted(number));
             Path socket = lab.folder().path().resolve("cable" + number);
-            // Without --nostdin and --daemon, both would end with their input.
-            LabTool.background(
-                    Namespaces.inNetwork(
-                            bridge,
-                            List.of(
-                                    "vde_switch",
-                                    "--nostdin",
-                                    "--hub",
-                                    "--tap",
-                                    "near" + number,
-                                    "--sock",
-                                    socket.toString())),
-                    lab.environment(),
-                    log);
+            start(lab, log, "vde_switch", "--hub", "--tap", "near" + number, "--sock", socket.toString());
             if (!Deadline.of(LIMIT).until(() -> Files.exists(socket.resolve("ctl")))) {
                 throw new LabException("vde_switch does not start: " + LogTail.of(log));
             }
-            LabTool.background(
-                    Namespaces.inNetwork(
-                            bridge,
-                            List.of(
-                                    "wirefilter",
-                                    "--daemon",
-                                    "-v",
-                                    socket + ":tap://far" + number,
-                                    "-d",
-                                    delayMillis + "+" + jitterMillis,
-                                    "-l",
-                                    Integer.toString(lossPercent))),
-                    lab.environment(),
-                    log);
+            start(
+                    lab,
+                    log,
+                    "wirefilter",
+                    "-v",
+                    socket + ":tap://far" + number,
+                    "-d",
+                    delayMillis + "+" + jitterMillis,
+                    "-l",
+                    Integer.toString(lossPercent));
         }
+    }
+
+    /** VDE's programs end with their input, so they get one that stays open. */
+    private static void start(Lab lab, Path log, String... command) {
+        List<String> words = new ArrayList<>(List.of("sh", "-c", "sleep infinity | \"$@\"", "sh"));
+        words.addAll(List.of(command));
+        ProcessMark bridge = Objects.requireNonNull(lab.state().switchHost());
+        LabTool.background(Namespaces.inNetwork(bridge, words), lab.environment(), log);
     }
 }
