@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /** One program on each host of a lab. It is watched through its logs, since asking would add to its load. */
 abstract class Fleet implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final Duration LOOK = Duration.ofMillis(50);
 
     protected final Lab lab;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Whole agents with their default settings, each with its WireGuard. */
 final class WeftFleet extends Fleet {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Duration SWEEP_PAUSE = Duration.ofMillis(500);
 
     private final Map<String, Long> counts = new HashMap<>();

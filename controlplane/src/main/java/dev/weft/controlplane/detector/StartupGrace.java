@@ -24,7 +24,11 @@ final class StartupGrace {
 
     static final long JOINING_MILLIS = 30_000;
 
+    /** How long a node of a large mesh waits for members that may be starting with it, times its own slowness. */
+    private static final long OTHERS_STARTING_MILLIS = 30_000;
+
     private final DetectorConfig config;
+    private final Strain strain;
     private final Membership members;
     private final Set<NodeId> heard = new HashSet<>();
     /** Newcomers, and when they were first missed. */
@@ -33,9 +37,10 @@ final class StartupGrace {
     /** Members of a large mesh that were seen joining, and when they finished; {@link Long#MAX_VALUE} until then. */
     private final Map<NodeId, Long> joinedAt = bounded();
 
-    private long until;
+    private long startedAt;
 
-    StartupGrace(DetectorConfig config, Membership members) {
+    StartupGrace(DetectorConfig config, Membership members, Strain strain) {
+        this.strain = strain;
         this.config = config;
         this.members = members;
     }
@@ -71,21 +76,34 @@ final class StartupGrace {
     }
 
     void start(long now) {
-        until = now + config.startQuietMillis();
+        startedAt = now;
         heard.clear();
         missedAt.clear();
     }
 
     void heardFrom(NodeId node, long now) {
-        if (now >= until) {
+        if (now - startedAt >= Math.max(config.startQuietMillis(), Strain.MAX_PATIENCE * OTHERS_STARTING_MILLIS)) {
             heard.clear();
         } else if (heard.size() < MAX_NODES) {
             heard.add(node);
         }
     }
 
+    /**
+     * When a whole rack comes back, the first machines would accuse all others, at the worst time for so much work.
+     * Members that have been running for longer do not wait, so a single start delays no verdict.
+     */
+    private boolean mayBeStartingToo(NodeId node, long now) {
+        return members.present().size() >= MeshSize.SMALL
+                && !heard.contains(node)
+                && now - startedAt < Math.min(Strain.MAX_PATIENCE, strain.slowness()) * OTHERS_STARTING_MILLIS;
+    }
+
     boolean mayAccuse(NodeId node, Evidence evidence, long now) {
-        if (now < until && (evidence != Evidence.REFUSED || !heard.contains(node))) {
+        if (now - startedAt < config.startQuietMillis() && (evidence != Evidence.REFUSED || !heard.contains(node))) {
+            return false;
+        }
+        if (mayBeStartingToo(node, now)) {
             return false;
         }
         if (evidence != Evidence.REFUSED && isSettlingIn(node, now)) {

@@ -2,6 +2,7 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.simulator.mesh.SimulatedNode;
@@ -61,6 +62,25 @@ class OverloadTest {
         mesh.heal();
 
         assertOneViewWithin(mesh, 45_000);
+    }
+
+    @Test
+    void afterARestartOfAllOnlyTheMissingOneIsPronouncedDead() {
+        int size = 60;
+        VirtualMesh mesh = settled(size, new SharedProcessors(1));
+        mesh.nodes.forEach(SimulatedNode::halt);
+        SimulatedNode missing = mesh.nodes.get(size - 1);
+        for (SimulatedNode node : mesh.nodes.subList(0, size - 1)) {
+            mesh.boot(node);
+            mesh.run(400);
+        }
+        assertThat(mesh.counted("verdicts.written")).as("seed %d", SEED).isZero();
+
+        long millis =
+                mesh.runUntil(() -> mesh.allShow(missing, MemberStatus.DEAD) && mesh.allShowAlive(size - 1), 60_000);
+        System.out.printf(
+                "measured: the missing one of %d simulated nodes is shown as dead after %d ms%n", size, millis);
+        assertThat(millis).as("seed %d", SEED).isLessThan(60_000);
     }
 
     /** Announces the end of each finished join, as an agent does, and counts the others. */
