@@ -15,8 +15,8 @@ import dev.weft.simulator.scale.weft.Population;
  */
 public record ScalePlan(
         RuleSet rules, int nodes, int lossPercent, int restSeconds, int kills, int killGapMillis, long seed) {
-    /** Nothing is counted during the warm-up. */
-    static final long WARM_UP_MILLIS = 10_000;
+    /** Nothing is counted during the warm-up, which outlasts the wait of a new node for others that may be starting. */
+    static final long WARM_UP_MILLIS = 35_000;
 
     public static final int MIN_NODES = 3;
 
