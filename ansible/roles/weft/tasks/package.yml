@@ -16,8 +16,10 @@
     mode: "0644"
   register: weft_copied
 
-- name: Learn what can be installed # noqa: no-handler
+# A host that reaches no mirror may already have all that the package needs. If not, the next task names what is missing.
+- name: Learn what can be installed # noqa: no-handler ignore-errors
   ansible.builtin.import_tasks: lists.yml
+  ignore_errors: true
   when: weft_is_new or weft_copied is changed
 
 - name: Install the package
