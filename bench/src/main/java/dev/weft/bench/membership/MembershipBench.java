@@ -75,6 +75,12 @@ final class MembershipBench extends BenchCommand {
     @Option(names = "--no-serf", description = "Leave Serf out even if it is installed.")
     private boolean noSerf;
 
+    @Option(
+            names = "--serf-profile",
+            defaultValue = "lan",
+            description = "Serf's timers: lan, wan, or local, which has its shortest (default: ${DEFAULT-VALUE}).")
+    private String serfProfile;
+
     @Option(names = "--counters", description = "Print what Weft's nodes counted, by node; at rest by node and second.")
     private boolean counters;
 
@@ -95,6 +101,7 @@ final class MembershipBench extends BenchCommand {
                     "bench: sizes are 3 to " + MAX_NODES + "; at least one start; runs and seconds not below 0");
             return CommandLine.ExitCode.USAGE;
         }
+        require(List.of("lan", "wan", "local").contains(serfProfile), "--serf-profile takes lan, wan or local");
         boolean serf = !noSerf && serfIsInstalled();
         if (!serf) {
             say("Serf is left out: " + (noSerf ? "as told." : "no serf program is installed."));
@@ -122,7 +129,7 @@ final class MembershipBench extends BenchCommand {
             say(outcome.heading() + ": start " + start + " of " + starts);
             Path place = Files.createDirectory(folder.resolve(system + "-" + size + "-" + start));
             try (Fleet fleet = system.equals("serf")
-                    ? new SerfFleet(place, size)
+                    ? new SerfFleet(place, size, serfProfile)
                     : new WeftFleet(place, size, size >= sharedFrom)) {
                 Scenario scenario = new Scenario(fleet, outcome, new SplittableRandom(), MembershipBench::say);
                 scenario.start();

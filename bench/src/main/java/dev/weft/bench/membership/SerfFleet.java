@@ -7,18 +7,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Serf agents with the default LAN profile. */
+/** Real Serf agents, each in a process of its own. */
 final class SerfFleet implements Fleet {
     private static final Duration FIRST_LIMIT = Duration.ofSeconds(20);
 
     private final Path folder;
     private final int nodes;
+    private final String profile;
     private final Journal journal = new Journal();
     private final SerfLog log = new SerfLog();
     private final Children children = new Children();
     private int made;
 
-    SerfFleet(Path folder, int nodes) {
+    SerfFleet(Path folder, int nodes, String profile) {
+        this.profile = profile;
         this.folder = folder;
         this.nodes = nodes;
         this.made = nodes;
@@ -36,8 +38,13 @@ final class SerfFleet implements Fleet {
 
     private void spawn(String name) {
         log.forget(name);
-        List<String> command = new ArrayList<>(
-                List.of("serf", "agent", "-node=" + name, "-bind=" + addressOf(name) + ":7946", rpc(name)));
+        List<String> command = new ArrayList<>(List.of(
+                "serf",
+                "agent",
+                "-profile=" + profile,
+                "-node=" + name,
+                "-bind=" + addressOf(name) + ":7946",
+                rpc(name)));
         if (!name.equals("n0")) {
             command.add("-join=" + addressOf("n0") + ":7946");
         }
