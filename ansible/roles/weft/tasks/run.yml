@@ -25,3 +25,10 @@
   retries: "{{ 1 if ansible_check_mode else 10 }}"
   delay: 2
   failed_when: false
+
+- name: Stop when the agent does not answer
+  ansible.builtin.assert:
+    that: weft_answer.rc == 0
+    fail_msg: "{{ weft_answer.stderr }}"
+    quiet: true
+  when: not ansible_check_mode

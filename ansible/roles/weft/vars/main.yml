@@ -6,7 +6,9 @@ weft_ask: >-
   elif [ -n "$(ls -A /var/lib/weft 2>/dev/null)" ]; then
   echo "there is state in /var/lib/weft, but no weft command that could read it: install the package first" >&2; exit 1;
   else echo '{"inNetwork": false, "isInstalled": false}'; fi
-weft_me: "{{ weft_answer.stdout | from_json }}"
+# A slow machine's agent may be too busy to answer; its standing is then unknown.
+weft_me: >-
+  {{ weft_answer.stdout | default('{"standing": null}', true) | from_json }}
 weft_is_installed: "{{ weft_me.isInstalled | default(true) }}"
 weft_is_new: "{{ not weft_command.stat.exists }}"
 weft_tarball_file: "{{ query('ansible.builtin.fileglob', weft_tarball) | first }}"
