@@ -24,7 +24,7 @@ final class Passers {
     private static final int SIGHT_SECONDS = 20;
 
     /** A member that joins and leaves between two passes of another's reconciler never becomes its peer. */
-    private static final long STAY_MILLIS = 400;
+    private static final Duration STAY = Duration.ofMillis(400);
 
     private Passers() {}
 
@@ -66,7 +66,8 @@ final class Passers {
                 throw new IllegalStateException("passer" + number + " sees "
                         + plane.snapshot().view().members().size() + " members");
             }
-            Thread.sleep(STAY_MILLIS);
+            Deadline stay = Deadline.of(STAY);
+            stay.until(stay::isOver);
             var left = plane.leave().get(SIGHT_SECONDS, TimeUnit.SECONDS);
             if (left.view().members().isEmpty()) {
                 throw new IllegalStateException("nobody is there");

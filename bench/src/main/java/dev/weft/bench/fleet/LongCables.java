@@ -8,10 +8,10 @@ import dev.weft.lab.process.LabException;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.LogTail;
 import dev.weft.lab.process.ProcessMark;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -55,11 +55,17 @@ final class LongCables {
         }
     }
 
-    /** VDE's programs end with their input, so they get one that stays open. */
+    /** VDE's programs end with their input, so they get a pipe, which stays open as long as the bench runs. */
     private static void start(Lab lab, Path log, String... command) {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", "sleep infinity | \"$@\"", "sh"));
-        words.addAll(List.of(command));
         ProcessMark bridge = Objects.requireNonNull(lab.state().switchHost());
-        LabTool.background(Namespaces.inNetwork(bridge, words), lab.environment(), log);
+        ProcessBuilder builder = new ProcessBuilder(Namespaces.inNetwork(bridge, List.of(command)))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.environment().putAll(lab.environment());
+        try {
+            builder.start();
+        } catch (IOException e) {
+            throw new LabException("cannot start " + command[0], e);
+        }
     }
 }
