@@ -116,7 +116,12 @@ public final class FailureDetector {
 
     /** Whether the mesh or this machine seems overloaded; see {@link Strain}. */
     public boolean isStrained(long now) {
-        return strain.patience(now) > 1;
+        return patience(now) > 1;
+    }
+
+    /** The factor by which timeouts have grown under {@link Strain}; 1 in a calm mesh. */
+    public int patience(long now) {
+        return strain.patience(now);
     }
 
     /** The time at which {@link #wake} is next due; {@link Long#MAX_VALUE} if never. */

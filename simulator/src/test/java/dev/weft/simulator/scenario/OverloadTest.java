@@ -1,5 +1,12 @@
 package dev.weft.simulator.scenario;
 
+import java.util.function.BooleanSupplier;
+import java.util.TreeMap;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.DataPath;
+import java.util.TreeSet;
+import java.util.SortedMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.MemberStatus;
@@ -46,6 +53,27 @@ class OverloadTest {
 
         assertOneViewWithin(mesh, 10_000);
         assertThat(mesh.counted("verdicts.written")).as("seed %d", SEED).isZero();
+    }
+
+    @Test
+    void anAgentThatStallsInAStarvedMeshKeepsItsTunnel() {
+        VirtualMesh mesh = settled(30, new SharedProcessors(0.03));
+        SimulatedNode caller = mesh.nodes.get(4);
+        SimulatedNode stalling = mesh.nodes.get(15);
+        SortedMap<NodeId, Endpoint> session = new TreeMap<>(Map.of(stalling.id, Endpoint.of(stalling.address)));
+        mesh.tunnel(caller, stalling, true);
+        mesh.see(caller, new DataPath(session, new TreeSet<>(), new TreeSet<>()));
+        mesh.run(20_000);
+        BooleanSupplier isSilent = () -> !caller.core().reachability().reach().silent().isEmpty();
+        DataPath unanswered = new DataPath(session, new TreeSet<>(), new TreeSet<>(session.keySet()));
+
+        mesh.suspend(stalling, 9_000);
+        mesh.see(caller, unanswered);
+        assertThat(mesh.runUntil(isSilent, 30_000)).as("seed %d", SEED).isGreaterThanOrEqualTo(30_000);
+
+        mesh.tunnel(caller, stalling, false);
+        mesh.see(caller, unanswered);
+        assertThat(mesh.runUntil(isSilent, 120_000)).as("a dead tunnel, seed %d", SEED).isLessThan(120_000);
     }
 
     @Test

@@ -191,7 +191,7 @@ public final class NodeCore {
                 members,
                 new ProbeActions(self, clock, ledger, transmitter, intake, outbox, random),
                 random);
-        TunnelProbes probes = new TunnelProbes(ledger, tunnels, transmitter, random);
+        TunnelProbes probes = new TunnelProbes(ledger, tunnels, transmitter, detector::patience, random);
         RelayChoice relays = new RelayChoice(self, ledger, members, tunnels, transmitter);
         this.reachability = new Reachability(
                 clock,

@@ -20,6 +20,7 @@ import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongToIntFunction;
 import java.util.random.RandomGenerator;
 
 /**
@@ -55,6 +56,7 @@ public final class TunnelProbes {
     private final Ledger ledger;
     private final TunnelPaths tunnels;
     private final Transmitter transmitter;
+    private final LongToIntFunction patience;
     private final RandomGenerator random;
     private final Map<NodeId, State> states = new HashMap<>();
     private final SortedSet<NodeId> silent = new TreeSet<>();
@@ -73,10 +75,15 @@ public final class TunnelProbes {
         private List<Endpoint> announced = List.of();
     }
 
-    public TunnelProbes(Ledger ledger, TunnelPaths tunnels, Transmitter transmitter, RandomGenerator random) {
+    /**
+     * @param patience the factor by which the failure detector's timeouts have grown at a time. The peer's agent answers
+     *     these probes, so one that is too busy must not pass for a dead tunnel before it would be suspected.
+     */
+    public TunnelProbes(Ledger ledger, TunnelPaths tunnels, Transmitter transmitter, LongToIntFunction patience, RandomGenerator random) {
         this.ledger = ledger;
         this.tunnels = tunnels;
         this.transmitter = transmitter;
+        this.patience = patience;
         this.random = random;
         this.sizes = new PacketSizes(ledger, tunnels, transmitter, random);
     }
@@ -244,7 +251,7 @@ public final class TunnelProbes {
         if (!soon && state.roundTripMillis.isPresent()) {
             silent.add(peer);
         }
-        state.nextAt = now + (soon && !isDead(peer) ? timeoutMillis(state) : PERIOD_MILLIS / 5);
+        state.nextAt = now + (soon && !isDead(peer) ? timeoutMillis(state) * patience.applyAsInt(now) : PERIOD_MILLIS / 5);
         Optional<InetSocketAddress> to = tunnels.to(peer);
         if (to.isPresent()) {
             state.sentAt = now;
