@@ -49,6 +49,7 @@ bench() {
     [[ $class != *.MatrixBench ]] || hash nebula fping 2>/dev/null || install_programs nebula fping
     [[ $class != *.StrainBench ]] || hash vde_switch wirefilter 2>/dev/null || install_programs vde-switch vde-wirefilter
     [[ $class != *.PathsBench ]] || tool versions
+    [[ " ${absolute[*]-} " != *" --earlier "* ]] || require_earlier
     compile_tool bench
     folder=$(mktemp -d)
     if [[ $class == *.ChatBench ]]; then # its stores are to wait for a disk; /tmp and /run may be memory
@@ -70,6 +71,14 @@ bench() {
     as_root rm -rf "$folder"
     trap - EXIT
     return "$code"
+}
+
+# With its archive of classes, as it was shipped.
+require_earlier() {
+    local agent=target/version-0.2/agent
+    tool versions
+    [[ ! -d $agent ]] || step "Preparing quick starts of version 0.2" prepare-0.2 "see the lines above" \
+        "$agent/src/main/dist/prepare" "$agent/src/main/dist/weft" "$agent/target/weft.jar" "$agent/src/main/dist/classes"
 }
 
 check_limits() {

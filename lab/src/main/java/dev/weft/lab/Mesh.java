@@ -122,6 +122,16 @@ public final class Mesh {
         }
     }
 
+    /** Whether one ping to a node's first mesh address is answered within a second. */
+    boolean pings(int from, int to) {
+        return pings(from, addresses(to).get(0));
+    }
+
+    /** Whether one ping is answered within a second. */
+    public boolean pings(int from, String address) {
+        return lab.attempt(from, List.of("ping", "-n", "-c1", "-W1", address)).exitCode() == 0;
+    }
+
     /** Pings between all pairs over all mesh addresses, retrying until a reply or the timeout. */
     public List<Ping> pingAllPairs(List<Integer> nodes, Duration limit) {
         return pingPairs(nodes, limit, pair -> true);
@@ -152,9 +162,7 @@ public final class Mesh {
     }
 
     private Ping ping(Ping pair, Deadline deadline) {
-        boolean answered = deadline.until(() -> lab.attempt(pair.from(), List.of("ping", "-c1", "-W1", pair.address()))
-                        .exitCode()
-                == 0);
+        boolean answered = deadline.until(() -> pings(pair.from(), pair.address()));
         return new Ping(pair.from(), pair.to(), pair.address(), answered ? deadline.elapsedMillis() : -1);
     }
 }

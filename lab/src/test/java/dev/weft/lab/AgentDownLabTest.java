@@ -105,6 +105,11 @@ class AgentDownLabTest {
 
         String address = address(3);
         awaitTrue("programs fail at once", () -> failsAtOnce(address));
+        if (lab.attempt(1, List.of("ip", "route", "del", "unreachable", address))
+                        .exitCode()
+                == 0) {
+            awaitTrue("the route that wireguard-go needs for that is repaired", () -> failsAtOnce(address));
+        }
         lab.start(List.of(3));
         List<Mesh.Ping> pings = mesh.pingPairsOf(3, OTHERS, LIMIT);
         Figures.tell("power is back: all pairs ping after "

@@ -54,26 +54,14 @@ class CopiedDiskLabTest {
                 .isTrue();
         lab.start(List.of(3));
 
-        assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(List.of(1, 2, 3)) && pings(3, 2) && pings(1, 2)))
+        assertThat(Deadline.of(LIMIT)
+                        .until(() -> mesh.allAlive(List.of(1, 2, 3)) && mesh.pings(3, 2) && mesh.pings(1, 2)))
                 .as(() -> warnings(1) + warnings(2) + warnings(3))
                 .isTrue();
     }
 
     private Path state(int node) {
         return FOLDER.node("node" + node).state();
-    }
-
-    private boolean pings(int from, int to) {
-        return lab.attempt(
-                                from,
-                                List.of(
-                                        "ping",
-                                        "-n",
-                                        "-c1",
-                                        "-W1",
-                                        mesh.addresses(to).get(0)))
-                        .exitCode()
-                == 0;
     }
 
     private void awaitWarning(int node, String text) {

@@ -58,20 +58,20 @@ class LargeMeshLabTest {
                 HOME,
                 "the NATs are opened unasked",
                 () -> tunnel(mesh, HOME, OTHER_HOME).equals("up"));
-        assertThat(pingOnce(lab, mesh, HOME, OTHER_HOME)).isTrue();
+        assertThat(mesh.pings(HOME, OTHER_HOME)).isTrue();
         LabWait.await(lab, 5, "also for the others", () -> tunnel(mesh, 5, HOME).equals("up"));
 
         int idle = idleTo(mesh, OPEN);
         assertThat(lab.attempt(OPEN, List.of("weft", "status")).output())
                 .contains(" idle")
                 .doesNotContain(" down");
-        assertThat(pingOnce(lab, mesh, idle, OPEN)).isTrue();
+        assertThat(mesh.pings(idle, OPEN)).isTrue();
         assertThat(tunnel(mesh, idle, OPEN)).isEqualTo("up");
 
         int caller = idleTo(mesh, FIREWALLED);
         Deadline clock = Deadline.unlimited();
         // A newcomer's failed handshakes are excused at first.
-        assertThat(Deadline.of(Duration.ofSeconds(90)).until(() -> pingOnce(lab, mesh, caller, FIREWALLED)))
+        assertThat(Deadline.of(Duration.ofSeconds(90)).until(() -> mesh.pings(caller, FIREWALLED)))
                 .as("the firewall is opened from inside")
                 .isTrue();
         Figures.tell("first ping to a member behind a firewall after " + clock.elapsedMillis() + " ms");
@@ -85,7 +85,7 @@ class LargeMeshLabTest {
                 .isTrue();
         assertThat(tunnel(mesh, caller, FIREWALLED)).isEqualTo("up");
         assertThat(tunnel(mesh, HOME, OTHER_HOME)).isEqualTo("up");
-        assertThat(pingOnce(lab, mesh, OPEN, idle)).isTrue();
+        assertThat(mesh.pings(OPEN, idle)).isTrue();
     }
 
     /** A late probe may have woken a few tunnels. */
@@ -101,18 +101,5 @@ class LargeMeshLabTest {
                 .map(MemberJson::tunnel)
                 .map(TunnelJson::state)
                 .orElse("");
-    }
-
-    private static boolean pingOnce(Lab lab, Mesh mesh, int from, int to) {
-        return lab.attempt(
-                                from,
-                                List.of(
-                                        "ping",
-                                        "-n",
-                                        "-c1",
-                                        "-W2",
-                                        mesh.addresses(to).get(0)))
-                        .exitCode()
-                == 0;
     }
 }

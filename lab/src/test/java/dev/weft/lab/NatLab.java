@@ -168,11 +168,11 @@ final class NatLab {
     }
 
     boolean pings(int from, int to) {
-        return pings(from, address(to));
+        return mesh.pings(from, to);
     }
 
     boolean pings(int from, String address) {
-        return lab.attempt(from, List.of("ping", "-n", "-c1", "-W1", address)).exitCode() == 0;
+        return mesh.pings(from, address);
     }
 
     /** Has {@code node} fetch that many bytes by TCP from {@code server}, at one of its addresses. */

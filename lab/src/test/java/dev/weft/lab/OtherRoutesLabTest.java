@@ -31,7 +31,8 @@ class OtherRoutesLabTest {
         shell(lab, "ip address add 192.0.2.1/32 dev vpn0; ip route add 10.0.0.0/8 dev vpn0");
         lab.end(List.of(1), false);
         lab.start(List.of(1));
-        assertThat(Deadline.of(LIMIT).until(() -> pings(lab, other))).isTrue();
+        assertThat(Deadline.of(LIMIT).until(() -> new Mesh(lab).pings(1, other)))
+                .isTrue();
         assertThat(status(lab)).doesNotContain("route");
 
         shell(lab, "ip route add " + other + "/32 dev vpn0");
@@ -43,11 +44,12 @@ class OtherRoutesLabTest {
         await(lab, "the route 10.0.0.0/8 dev vpn0 of table 52 takes it");
         String remedy = "ip rule add to 10.86.0.0/16 lookup main";
         assertThat(status(lab)).contains(remedy).doesNotContain("firewall");
-        assertThat(pings(lab, other)).isFalse();
+        assertThat(new Mesh(lab).pings(1, other)).isFalse();
 
         shell(lab, remedy);
         assertThat(Deadline.of(LIMIT)
-                        .until(() -> pings(lab, other) && !status(lab).contains("route")))
+                        .until(() ->
+                                new Mesh(lab).pings(1, other) && !status(lab).contains("route")))
                 .as(() -> status(lab))
                 .isTrue();
     }
@@ -60,10 +62,6 @@ class OtherRoutesLabTest {
 
     private static String status(Lab lab) {
         return shell(lab, "weft status || true").replaceAll("\\s+", " ");
-    }
-
-    private static boolean pings(Lab lab, String address) {
-        return lab.attempt(1, List.of("ping", "-n", "-c1", "-W1", address)).exitCode() == 0;
     }
 
     private static String shell(Lab lab, String script) {

@@ -57,7 +57,7 @@ class PortMappingLabTest {
         weft(OFFICE, "join", invite.output().strip());
         lab.start(List.of(LAPTOP, OFFICE));
 
-        await(() -> pings(LAPTOP, HOME) && pings(LAPTOP, OFFICE));
+        await(() -> mesh.pings(LAPTOP, HOME) && mesh.pings(LAPTOP, OFFICE));
         await(() -> weft(LAPTOP, "members").output().contains("relayed (node1)"));
         await(() -> lab.attempt(HOME, List.of("weft", "doctor"))
                 .output()
@@ -100,19 +100,6 @@ class PortMappingLabTest {
 
     private List<String> inRouter(int node, String... command) {
         return Namespaces.inNetwork(lab.node(node).routers().get(0), List.of(command));
-    }
-
-    private boolean pings(int from, int to) {
-        return lab.attempt(
-                                from,
-                                List.of(
-                                        "ping",
-                                        "-n",
-                                        "-c1",
-                                        "-W1",
-                                        mesh.addresses(to).get(0)))
-                        .exitCode()
-                == 0;
     }
 
     private LabTool.Outcome weft(int node, String... arguments) {

@@ -263,9 +263,7 @@ class TrustLabTest {
                 () -> status(4).node().standing().equals("member")
                         && mesh.sameView(FIRST)
                         && mesh.hasPeers(4, STAYING));
-        List<String> ping =
-                List.of("ping", "-c", "1", "-W", "1", mesh.addresses(1).get(0));
-        awaitTrue("its tunnel works", LIMIT, () -> lab.attempt(4, ping).exitCode() == 0);
+        awaitTrue("its tunnel works", LIMIT, () -> mesh.pings(4, 1));
     }
 
     private static void staysOut() {

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,9 +57,7 @@ final class NarrowRoutes {
         unwanted = surplus(wanted, actual);
         written = wanted;
         try {
-            machine.ip(Stream.concat(
-                            plan.only(Step.RemoveTableRoute.class).map(step -> "route del " + step.route()),
-                            plan.only(Step.AddTableRoute.class).map(step -> "route replace " + step.route()))
+            machine.ip(plan.routeCommands()
                     .map(command -> command + " metric " + METRIC)
                     .toList());
         } catch (MachineException e) {

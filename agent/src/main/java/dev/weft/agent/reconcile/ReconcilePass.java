@@ -175,6 +175,7 @@ public final class ReconcilePass {
         if (config.relay()) {
             relayTable.plan(ports(snapshot.view()), snapshot.self()).ifPresent(steps::add);
         }
+        steps.addAll(refused.plan(snapshot.view(), desired));
         steps.addAll(narrow.plan(snapshot.view(), snapshot.reach().packetLimits(), actual));
         return new Plan(steps);
     }

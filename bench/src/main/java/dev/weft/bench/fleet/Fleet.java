@@ -53,6 +53,9 @@ abstract class Fleet implements AutoCloseable {
     /** Makes a network of the first nodes. */
     abstract void found(int count);
 
+    /** Does what a node needs before it can join, and what is not timed. */
+    void enrol(int number) {}
+
     abstract void join(int number);
 
     /** Sends SIGKILL, and waits until the processes are gone. */

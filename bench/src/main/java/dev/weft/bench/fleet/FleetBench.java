@@ -1,8 +1,10 @@
 package dev.weft.bench.fleet;
 
 import dev.weft.bench.BenchCommand;
+import dev.weft.bench.EarlierVersion;
 import dev.weft.bench.Figures;
 import dev.weft.bench.ProcessUse;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.lab.LabUp;
 import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
@@ -63,6 +65,11 @@ final class FleetBench extends BenchCommand {
     private String only = "";
 
     @Option(
+            names = "--earlier",
+            description = "Also measure version 0.2, which holds no more than about 50 on 2 cores.")
+    private boolean earlier;
+
+    @Option(
             names = "--settle",
             defaultValue = "180",
             description =
@@ -90,7 +97,13 @@ final class FleetBench extends BenchCommand {
         require(List.of("", "weft", "serf").contains(only), "--only takes weft or serf");
         require(settleSeconds >= 0 && restSeconds > 0, "--settle and --rest take a number of seconds");
         require(!only.equals("serf") || SerfFleet.isInstalled(), "serf is not installed: apt-get install serf");
+        require(!earlier || EarlierVersion.isBuilt(), "--earlier needs version 0.2, which a shallow clone lacks");
         for (int size : sizes) {
+            if (earlier) {
+                try (EarlierFleet fleet = new EarlierFleet(size + RUNS)) {
+                    new Run(fleet, size).all();
+                }
+            }
             if (!only.equals("serf")) {
                 try (WeftFleet fleet = new WeftFleet(size + 2 * RUNS)) {
                     new Run(fleet, size).all();
@@ -145,7 +158,7 @@ final class FleetBench extends BenchCommand {
         }
 
         private void up() {
-            if (fleet instanceof WeftFleet weft) {
+            if (fleet instanceof WeftFleet weft && !(fleet instanceof EarlierFleet)) {
                 for (int run = 1; run <= RUNS; run++) {
                     double floor = weft.loneStartCpuSeconds(size + RUNS + run)
                             * size
@@ -187,9 +200,13 @@ final class FleetBench extends BenchCommand {
         private void joins() {
             List<Long> pids = fleet.pids(nodes);
             for (int number = size + 1; number <= size + RUNS; number++) {
+                fleet.enrol(number);
                 double cpu = Fleet.cpuSeconds(pids);
                 long start = Fleet.nowMillis();
                 fleet.join(number);
+                if (fleet instanceof WeftFleet weft) {
+                    addSeconds("joinPing", "one more starts -> its first ping", start, weft.awaitFirstPing(number, 1));
+                }
                 nodes = Fleet.numbers(1, number);
                 addSeconds(
                         "join",
@@ -226,9 +243,11 @@ final class FleetBench extends BenchCommand {
             int half = nodes.size() / 2;
             List<Integer> one = nodes.subList(0, half);
             List<Integer> other = nodes.subList(half, nodes.size());
+            // Each ping is work for the processors that all share.
+            Duration interval = Duration.ofMillis(size <= MeshSize.SMALL ? 100 : 1_000);
             List<Pings> pings = fleet instanceof WeftFleet weft
                     ? one.stream()
-                            .map(number -> weft.ping(number, number + half, PING_LIMIT))
+                            .map(number -> weft.ping(number, number + half, interval, PING_LIMIT))
                             .toList()
                     : List.of();
             pings.forEach(ping -> ping.awaitReply(0));

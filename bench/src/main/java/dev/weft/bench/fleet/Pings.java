@@ -25,11 +25,18 @@ final class Pings {
     private final List<Long> replyMillis = new ArrayList<>();
     private long lastNumber;
 
-    /** Sends one request a second, for at most that long. */
-    Pings(Lab lab, int from, String address, Duration limit) {
+    /** Sends requests at that interval, for at most that long. */
+    Pings(Lab lab, int from, String address, Duration interval, Duration limit) {
         Path file = lab.folder().path().resolve("ping-%d-%d.log".formatted(from, Fleet.nowMillis()));
         // Without -w, which would end it at the first error.
-        List<String> command = List.of("ping", "-nD", "-c", Long.toString(limit.toSeconds()), address);
+        List<String> command = List.of(
+                "ping",
+                "-nD",
+                "-i",
+                Double.toString(interval.toMillis() / 1e3),
+                "-c",
+                Long.toString(limit.dividedBy(interval)),
+                address);
         process = LabTool.background(lab.inNode(from, command), lab.environment(), file);
         log = new GrowingLog(file);
     }

@@ -78,7 +78,7 @@ final class StrainBench extends BenchCommand {
     /** Each node pings the next. */
     private static List<Pings> ring(WeftFleet fleet, int nodes, Duration limit) {
         List<Pings> pings = Fleet.numbers(1, nodes).stream()
-                .map(number -> fleet.ping(number, number % nodes + 1, limit))
+                .map(number -> fleet.ping(number, number % nodes + 1, Duration.ofSeconds(1), limit))
                 .toList();
         pings.forEach(ping -> ping.awaitReply(0));
         return pings;

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Whole agents with their default settings, each with its WireGuard. */
-final class WeftFleet extends Fleet {
+class WeftFleet extends Fleet {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Duration SWEEP_PAUSE = Duration.ofMillis(500);
 
@@ -139,9 +139,22 @@ final class WeftFleet extends Fleet {
                 .orElse(0);
     }
 
-    Pings ping(int from, int to, Duration limit) {
-        String address = lab.agents().status(lab.node(to)).orElseThrow().node().meshIp4();
-        return new Pings(lab, from, Objects.requireNonNull(address), limit);
+    Pings ping(int from, int to, Duration interval, Duration limit) {
+        return new Pings(lab, from, address(to), interval, limit);
+    }
+
+    /** Pings until a reply comes, even from a node that has no interface yet, and returns when it came. */
+    long awaitFirstPing(int from, int to) {
+        List<String> ping = List.of("ping", "-n", "-c1", "-W0.1", address(to));
+        if (!Deadline.of(LIMIT).until(() -> lab.attempt(from, ping).exitCode() == 0)) {
+            throw new LabException("no ping was answered in %d s".formatted(LIMIT.toSeconds()));
+        }
+        return nowMillis();
+    }
+
+    private String address(int number) {
+        return Objects.requireNonNull(
+                lab.agents().status(lab.node(number)).orElseThrow().node().meshIp4());
     }
 
     /** The CPU time of an agent that starts alone on this host, until it answers. It founds a network of its own. */

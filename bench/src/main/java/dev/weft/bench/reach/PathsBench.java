@@ -1,14 +1,14 @@
 package dev.weft.bench.reach;
 
 import dev.weft.bench.BenchCommand;
+import dev.weft.bench.EarlierVersion;
 import dev.weft.bench.Figures;
 import dev.weft.lab.Lab;
+import dev.weft.lab.Mesh;
 import dev.weft.lab.network.Uplink;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabException;
-import dev.weft.lab.process.Launcher;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,8 +29,6 @@ import picocli.CommandLine.Parameters;
         sortOptions = false)
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs the command
 final class PathsBench extends BenchCommand {
-    private static final Path VERSION_02 =
-            Path.of("target/version-0.2/agent/src/main/dist/weft").toAbsolutePath();
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int MAX_RUNS = 100;
     private static final int SECONDS = 5;
@@ -70,7 +68,7 @@ final class PathsBench extends BenchCommand {
     @Override
     public Integer call() throws IOException {
         require(runs >= 1 && runs <= MAX_RUNS, "--runs takes 1 to " + MAX_RUNS);
-        require(Files.isExecutable(VERSION_02), "the readable relay needs version 0.2, which a shallow clone lacks");
+        require(EarlierVersion.isBuilt(), "the readable relay needs version 0.2, which a shallow clone lacks");
         List<Way> ways = List.of(Way.values());
         int server = Hosts.node(ways.size());
         Figures figures = new Figures();
@@ -108,7 +106,7 @@ final class PathsBench extends BenchCommand {
         weft.foundWithoutTcp();
         weft.enrol(old);
         weft.offerTcp();
-        lab.runBy(new Launcher(VERSION_02)).start(List.of(old));
+        lab.runBy(EarlierVersion.LAUNCHER).start(List.of(old));
         for (int node = Hosts.node(0); node <= server; node++) {
             if (node != old) {
                 weft.enrol(node);
@@ -120,9 +118,7 @@ final class PathsBench extends BenchCommand {
         for (Way way : ways) {
             int client = Hosts.node(ways.indexOf(way));
             if (!Deadline.of(LIMIT)
-                    .until(() -> lab.attempt(client, List.of("ping", "-n", "-c1", "-W1", address))
-                                            .exitCode()
-                                    == 0
+                    .until(() -> new Mesh(lab).pings(client, address)
                             && lab.attempt(server, List.of("weft", "members"))
                                     .output()
                                     .lines()

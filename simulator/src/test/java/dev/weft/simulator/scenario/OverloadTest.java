@@ -1,20 +1,20 @@
 package dev.weft.simulator.scenario;
 
-import java.util.function.BooleanSupplier;
-import java.util.TreeMap;
-import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.DataPath;
-import java.util.TreeSet;
-import java.util.SortedMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +64,8 @@ class OverloadTest {
         mesh.tunnel(caller, stalling, true);
         mesh.see(caller, new DataPath(session, new TreeSet<>(), new TreeSet<>()));
         mesh.run(20_000);
-        BooleanSupplier isSilent = () -> !caller.core().reachability().reach().silent().isEmpty();
+        BooleanSupplier isSilent =
+                () -> !caller.core().reachability().reach().silent().isEmpty();
         DataPath unanswered = new DataPath(session, new TreeSet<>(), new TreeSet<>(session.keySet()));
 
         mesh.suspend(stalling, 9_000);
@@ -73,7 +74,9 @@ class OverloadTest {
 
         mesh.tunnel(caller, stalling, false);
         mesh.see(caller, unanswered);
-        assertThat(mesh.runUntil(isSilent, 120_000)).as("a dead tunnel, seed %d", SEED).isLessThan(120_000);
+        assertThat(mesh.runUntil(isSilent, 120_000))
+                .as("a dead tunnel, seed %d", SEED)
+                .isLessThan(120_000);
     }
 
     @Test

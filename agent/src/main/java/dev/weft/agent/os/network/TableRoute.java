@@ -10,10 +10,18 @@ import dev.weft.controlplane.identity.IpPrefix;
 public record TableRoute(IpPrefix destination, String device, int table, int mtu) {
     public static final int MAIN = 254;
 
+    private static final String NO_DEVICE = "";
+
+    /** A route that makes every connection to the destination fail at once. */
+    public static TableRoute unreachable(IpPrefix destination) {
+        return new TableRoute(destination, NO_DEVICE, MAIN, 0);
+    }
+
     /** The arguments of {@code ip route}. */
     @Override
     public String toString() {
-        return destination + " dev " + device + (table == MAIN ? "" : " table " + table)
+        return (device.equals(NO_DEVICE) ? "unreachable " + destination : destination + " dev " + device)
+                + (table == MAIN ? "" : " table " + table)
                 + (mtu == 0 ? "" : " mtu " + mtu);
     }
 }

@@ -42,6 +42,13 @@ public record Plan(List<Step> steps) {
                 || (step instanceof Step.AddRule rule && !rule.rule().ipv4());
     }
 
+    /** The commands of {@code ip} that remove and add its routes in tables. */
+    public Stream<String> routeCommands() {
+        return Stream.concat(
+                only(Step.RemoveTableRoute.class).map(step -> "route del " + step.route()),
+                only(Step.AddTableRoute.class).map(step -> "route replace " + step.route()));
+    }
+
     public <T extends Step> Stream<T> only(Class<T> kind) {
         return steps.stream().filter(kind::isInstance).map(kind::cast);
     }

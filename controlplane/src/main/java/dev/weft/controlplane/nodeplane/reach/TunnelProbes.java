@@ -76,10 +76,15 @@ public final class TunnelProbes {
     }
 
     /**
-     * @param patience the factor by which the failure detector's timeouts have grown at a time. The peer's agent answers
-     *     these probes, so one that is too busy must not pass for a dead tunnel before it would be suspected.
+     * @param patience the factor by which the failure detector's timeouts have grown at a time. The peer's agent
+     *     answers these probes, so one that is too busy must not pass for a dead tunnel before it would be suspected.
      */
-    public TunnelProbes(Ledger ledger, TunnelPaths tunnels, Transmitter transmitter, LongToIntFunction patience, RandomGenerator random) {
+    public TunnelProbes(
+            Ledger ledger,
+            TunnelPaths tunnels,
+            Transmitter transmitter,
+            LongToIntFunction patience,
+            RandomGenerator random) {
         this.ledger = ledger;
         this.tunnels = tunnels;
         this.transmitter = transmitter;
@@ -251,7 +256,8 @@ public final class TunnelProbes {
         if (!soon && state.roundTripMillis.isPresent()) {
             silent.add(peer);
         }
-        state.nextAt = now + (soon && !isDead(peer) ? timeoutMillis(state) * patience.applyAsInt(now) : PERIOD_MILLIS / 5);
+        state.nextAt =
+                now + (soon && !isDead(peer) ? timeoutMillis(state) * patience.applyAsInt(now) : PERIOD_MILLIS / 5);
         Optional<InetSocketAddress> to = tunnels.to(peer);
         if (to.isPresent()) {
             state.sentAt = now;

@@ -1,0 +1,54 @@
+package dev.weft.bench.fleet;
+
+import dev.weft.bench.EarlierVersion;
+import dev.weft.lab.Lab;
+import dev.weft.lab.process.LabException;
+import dev.weft.lab.process.LabTool;
+import java.util.List;
+
+/** Whole agents of version 0.2, whose own commands make the state folders. */
+final class EarlierFleet extends WeftFleet {
+    private final Lab earlier = lab.runBy(EarlierVersion.LAUNCHER);
+
+    EarlierFleet(int hosts) {
+        super(hosts);
+    }
+
+    @Override
+    String name() {
+        return "Weft 0.2";
+    }
+
+    @Override
+    void found(int count) {
+        run(1, "weft", "init", "--network", "lab");
+        earlier.start(List.of(1));
+        for (int number = 2; number <= count; number++) {
+            enrol(number);
+            join(number);
+        }
+    }
+
+    @Override
+    void enrol(int number) {
+        run(number, "weft", "join", run(1, "weft", "invite").strip());
+    }
+
+    @Override
+    void join(int number) {
+        restart(List.of(number));
+    }
+
+    @Override
+    void restart(List<Integer> nodes) {
+        earlier.start(nodes);
+    }
+
+    private String run(int number, String... command) {
+        LabTool.Outcome outcome = earlier.attempt(number, List.of(command));
+        if (outcome.exitCode() != 0) {
+            throw new LabException("weft %s of version 0.2 failed: %s".formatted(command[1], outcome.errors()));
+        }
+        return outcome.output();
+    }
+}
