@@ -35,11 +35,6 @@ final class EarlierFleet extends WeftFleet {
     }
 
     @Override
-    void join(int number) {
-        restart(List.of(number));
-    }
-
-    @Override
     void restart(List<Integer> nodes) {
         earlier.start(nodes);
     }

@@ -44,8 +44,14 @@ class WeftFleet extends Fleet {
     }
 
     @Override
-    void join(int number) {
-        new MeshStart(lab, line -> {}).join(number, number);
+    void enrol(int number) {
+        Enrolment.join(
+                lab.folder().node(LabState.nameOf(number)).state(), lab.agents().invite(lab.node(1), 1));
+    }
+
+    @Override
+    final void join(int number) {
+        restart(List.of(number));
     }
 
     @Override
