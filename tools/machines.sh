@@ -56,7 +56,7 @@ scrap_machine() { # name: the disk is gone; the machine is off
 }
 
 inside() { # name, command…
-    nsenter -t "${leaders[$1]}" -a "${@:2}"
+    env -u JAVA_HOME nsenter -t "${leaders[$1]}" -a "${@:2}" # that machine has a Java of its own
 }
 
 find_leader() { # name

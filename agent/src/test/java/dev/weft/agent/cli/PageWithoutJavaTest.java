@@ -89,6 +89,15 @@ class PageWithoutJavaTest {
     }
 
     @Test
+    void theJavaOnThePathStandsInForAJavaHomeThatIsGone() throws Exception {
+        environment.put("WEFT_JAVA", "");
+        environment.put("JAVA_HOME", folder.resolve("removed").toString());
+        environment.put("PATH", folder + ":" + System.getenv("PATH"));
+
+        assertThat(launched("plan")).isEqualTo(JAVA);
+    }
+
+    @Test
     void whoGetsNoPageAsksJava() throws Exception {
         server.close();
 
