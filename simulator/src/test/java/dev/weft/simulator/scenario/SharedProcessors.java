@@ -14,13 +14,15 @@ import java.util.PriorityQueue;
 final class SharedProcessors {
     private static final double SLICE_MILLIS = 1;
     private static final double TURN_MILLIS = 0.3;
-    private static final Map<String, Double> MILLIS_BY_COUNTER = Map.of(
-            "datagrams.received", 0.3,
-            "datagrams.sent", 0.2,
-            "entries.accepted", 2.0,
-            "entries.duplicate", 0.2,
-            "received.introduction", 2.0,
-            "sent.introduction", 2.0);
+
+    /** Whole numbers: the order of this map differs between JVMs, and a sum of fractions would differ with it. */
+    private static final Map<String, Long> MICROS_BY_COUNTER = Map.of(
+            "datagrams.received", 300L,
+            "datagrams.sent", 200L,
+            "entries.accepted", 2_000L,
+            "entries.duplicate", 200L,
+            "received.introduction", 2_000L,
+            "sent.introduction", 2_000L);
 
     /** What a changed view costs for each member. */
     private static final double VIEW_MILLIS = 0.1;
@@ -52,9 +54,10 @@ final class SharedProcessors {
 
     private static double total(SimulatedNode node) {
         Map<String, Long> counters = node.core().counters();
-        return MILLIS_BY_COUNTER.entrySet().stream()
-                .mapToDouble(cost -> cost.getValue() * counters.getOrDefault(cost.getKey(), 0L))
+        long micros = MICROS_BY_COUNTER.entrySet().stream()
+                .mapToLong(cost -> cost.getValue() * counters.getOrDefault(cost.getKey(), 0L))
                 .sum();
+        return micros / 1_000.0;
     }
 
     /** Returns when a turn that began now is over. */
