@@ -76,7 +76,7 @@ public final class FailureDetector {
         this.actions = actions;
         this.random = random;
         this.rounds = new Rounds(self, config, members);
-        this.startQuiet = new StartupGrace(config, members, strain);
+        this.startQuiet = new StartupGrace(self, config, members, strain);
         this.probes = new Probes(config, members, actions, random, health, strain, startQuiet);
         this.suspicions = new Suspicions(self, config, members, strain);
         this.isolation = new Isolation(config);

@@ -13,7 +13,8 @@ import java.util.Set;
  * about to start too, and running ones may not know it yet. Neither reason explains a refusal from the host of a member
  * that it has already heard from, so that case is exempt. A newly admitted member that has not announced itself gets
  * the same grace period, because usually no member knows yet where to ping it, and one that is fetching the ledger gets
- * a longer one, because it cannot answer members that it does not know yet.
+ * a longer one, because it cannot answer members that it does not know yet. For as long, such a node accuses nobody of
+ * silence itself: it knows too few members to choose its timeouts, to find helpers, or to hear of a refutation.
  */
 final class StartupGrace {
     /**
@@ -27,6 +28,7 @@ final class StartupGrace {
     /** How long a node of a large mesh waits for members that may be starting with it, times its own slowness. */
     private static final long OTHERS_STARTING_MILLIS = 30_000;
 
+    private final NodeId self;
     private final DetectorConfig config;
     private final Strain strain;
     private final Membership members;
@@ -39,7 +41,8 @@ final class StartupGrace {
 
     private long startedAt;
 
-    StartupGrace(DetectorConfig config, Membership members, Strain strain) {
+    StartupGrace(NodeId self, DetectorConfig config, Membership members, Strain strain) {
+        this.self = self;
         this.strain = strain;
         this.config = config;
         this.members = members;
@@ -106,7 +109,8 @@ final class StartupGrace {
         if (mayBeStartingToo(node, now)) {
             return false;
         }
-        if (evidence != Evidence.REFUSED && isSettlingIn(node, now)) {
+        boolean lacksLedger = members.isJoining(self) && now - startedAt < JOINING_MILLIS;
+        if (evidence != Evidence.REFUSED && (lacksLedger || isSettlingIn(node, now))) {
             return false;
         }
         if (members.hasAnnounced(node) && (evidence == Evidence.REFUSED || !members.isJoining(node))) {

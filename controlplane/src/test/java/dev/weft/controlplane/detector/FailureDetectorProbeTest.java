@@ -248,6 +248,19 @@ class FailureDetectorProbeTest {
     }
 
     @Test
+    void aNodeThatIsFetchingTheLedgerDoesNotAccuseItsBusyInviter() {
+        DetectorStage newcomer = new DetectorStage(3, 2);
+        newcomer.members.isSelfJoining = true;
+        newcomer.silent.add(id(0));
+        newcomer.start().run(StartupGrace.JOINING_MILLIS - 1);
+        assertThat(newcomer.deeds(Deed.Ask.class, id(0))).isNotEmpty();
+        assertThat(newcomer.deeds(Deed.Suspect.class)).isEmpty();
+
+        newcomer.run(3 * CONFIG.isolationMillis());
+        assertThat(newcomer.deeds(Deed.Suspect.class, id(0))).isNotEmpty();
+    }
+
+    @Test
     void whoLeavesMeanwhileIsNotSuspected() {
         pingOfSilentTarget();
         stage.become(target, MemberStatus.LEFT);

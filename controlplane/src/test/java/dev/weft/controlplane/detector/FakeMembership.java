@@ -16,6 +16,8 @@ final class FakeMembership implements Membership {
     private final NodeId self;
     private final SortedMap<NodeId, State> states = new TreeMap<>();
 
+    boolean isSelfJoining;
+
     private static final class State {
         MemberStatus status = MemberStatus.ALIVE;
         long life = 1;
@@ -100,5 +102,10 @@ final class FakeMembership implements Membership {
                 .flatMap(state -> state.accusers.values().stream())
                 .filter(Evidence.REFUSED::equals)
                 .count();
+    }
+
+    @Override
+    public boolean isJoining(NodeId node) {
+        return isSelfJoining && node.equals(self);
     }
 }
