@@ -52,6 +52,7 @@ final class ClientCore {
     private final EntryExchange entryExchange;
     private final CoordinatorStateTracker standing;
     private final Outgoing outgoing = new Outgoing();
+    private final AuthorIndex authors = new AuthorIndex();
     private final Backoff registering;
     private final Backoff comparing;
     private final Map<NodeId, MemberStatus> statuses;
@@ -207,7 +208,7 @@ final class ClientCore {
         if (byPlace.isEmpty()) {
             return update.statuses().changes();
         }
-        AuthorIndex places = local.read(feeds -> feeds.digest() == update.digest() ? AuthorIndex.of(feeds) : null);
+        AuthorIndex places = local.read(feeds -> feeds.digest() == update.digest() ? authors.update(feeds) : null);
         if (places == null || byPlace.keySet().stream().anyMatch(place -> place >= places.size())) {
             return null;
         }

@@ -113,10 +113,7 @@ final class RegistrationClient {
 
     /** The recovery key's feed. The coordinator refuses a machine that a thief has revoked until it has seen that. */
     private static Stream<byte[]> recovery(FeedSet feeds) {
-        return feeds.authors().stream()
-                .filter(author -> feeds.first(author)
-                        .filter(first -> first.kind() == EventCodec.RECOVERY_BEGUN)
-                        .isPresent())
+        return feeds.authorsBeginningWith(EventCodec.RECOVERY_BEGUN).stream()
                 .flatMap(key -> feeds.counting(key).stream())
                 .map(Entry::wire);
     }

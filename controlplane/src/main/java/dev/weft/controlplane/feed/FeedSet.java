@@ -1,5 +1,9 @@
 package dev.weft.controlplane.feed;
 
+import java.util.SortedSet;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.HashMap;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.Collection;
 import java.util.Collections;
@@ -31,6 +35,9 @@ public final class FeedSet {
     private final NavigableMap<NodeId, Feed> feeds = new TreeMap<>();
     /** Feeds with no visible entries. */
     private final NavigableMap<NodeId, Feed> hidden = new TreeMap<>();
+
+    /** The authors by the kinds of their first entries, of which one that forked has several. */
+    private final Map<Integer, SortedSet<NodeId>> byFirstKind = new HashMap<>();
 
     private final DigestTree digests = new DigestTree();
     private final FeedRules rules;
@@ -95,6 +102,9 @@ public final class FeedSet {
     /** Adds a previously held entry or a proof of a fork, even if its predecessor is missing. */
     public void restore(Entry entry) {
         change(entry.author(), feed -> feed.add(entry));
+        if (entry.sequence() == 1) {
+            byFirstKind.computeIfAbsent(entry.kind(), kind -> new TreeSet<>()).add(entry.author());
+        }
     }
 
     /**
@@ -115,7 +125,9 @@ public final class FeedSet {
 
     /** Drops a feed in which no entry counts. */
     public void forget(NodeId author) {
-        hidden.remove(author);
+        if (hidden.remove(author) != null) {
+            byFirstKind.values().forEach(authors -> authors.remove(author));
+        }
     }
 
     /**
@@ -352,6 +364,14 @@ public final class FeedSet {
     /** The authors between two ids, inclusive, in order. */
     public Collection<NodeId> authors(NodeId from, NodeId to) {
         return Collections.unmodifiableSet(feeds.subMap(from, true, to, true).keySet());
+    }
+
+    /** The authors whose {@link #first} entry is of that kind, in order. */
+    public List<NodeId> authorsBeginningWith(int kind) {
+        return byFirstKind.getOrDefault(kind, Collections.emptySortedSet()).stream()
+                .filter(feeds::containsKey)
+                .filter(author -> first(author).filter(first -> first.kind() == kind).isPresent())
+                .toList();
     }
 
     /** Every visible entry, author by author. */

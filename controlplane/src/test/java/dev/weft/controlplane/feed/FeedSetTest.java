@@ -99,6 +99,20 @@ class FeedSetTest {
     }
 
     @Test
+    void authorsAreFoundByTheKindOfTheirFirstEntryWhileItCounts() {
+        Entry first = new Chain(random).write(1).entries.get(0);
+        FeedSet feeds = new FeedSet();
+        feeds.add(first);
+        assertThat(feeds.authorsBeginningWith(first.kind())).containsExactly(first.author());
+        assertThat(feeds.authorsBeginningWith(first.kind() + 1)).isEmpty();
+
+        feeds.cut(first.author(), 0);
+        assertThat(feeds.authorsBeginningWith(first.kind())).isEmpty();
+        feeds.cut(first.author(), Feed.NO_CUT);
+        assertThat(feeds.authorsBeginningWith(first.kind())).containsExactly(first.author());
+    }
+
+    @Test
     void whatIsBeyondACutIsHeldAndNotSeen() {
         Chain chain = new Chain(random).write(5);
         NodeId author = chain.entries.get(0).author();

@@ -10,14 +10,16 @@ import java.util.OptionalInt;
  * 16-byte id, which matters when thousands of machines each receive thousands of statuses.
  */
 public final class AuthorIndex {
-    private final NodeId[] authors;
+    private NodeId[] authors = new NodeId[0];
+    private long digest;
 
-    private AuthorIndex(NodeId[] authors) {
-        this.authors = authors;
-    }
-
-    public static AuthorIndex of(FeedSet feeds) {
-        return new AuthorIndex(feeds.authors().toArray(new NodeId[0]));
+    /** Follows the feeds. That takes time only if they have changed since the last call. */
+    public AuthorIndex update(FeedSet feeds) {
+        if (digest != feeds.digest() || authors.length != feeds.authors().size()) {
+            authors = feeds.authors().toArray(new NodeId[0]);
+            digest = feeds.digest();
+        }
+        return this;
     }
 
     /** Empty when the node has written nothing. */

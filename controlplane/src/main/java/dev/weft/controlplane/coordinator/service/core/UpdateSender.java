@@ -34,9 +34,8 @@ final class UpdateSender {
     private final StatusLog statuses;
     private final Effects effects;
     private final long run;
+    private final AuthorIndex places = new AuthorIndex();
     private long counter;
-    private AuthorIndex places;
-    private long placesDigest;
 
     UpdateSender(Crypto crypto, Ledger ledger, EntryLog log, StatusLog statuses, Effects effects, long run) {
         this.crypto = crypto;
@@ -45,8 +44,6 @@ final class UpdateSender {
         this.statuses = statuses;
         this.effects = effects;
         this.run = run;
-        this.places = AuthorIndex.of(ledger.feeds());
-        this.placesDigest = ledger.digest();
     }
 
     /** Whether the machine should be sent an update now. */
@@ -106,10 +103,7 @@ final class UpdateSender {
         if (!byId.window().hasMore() || machine.digest != ledger.digest()) {
             return byId;
         }
-        if (placesDigest != ledger.digest()) {
-            places = AuthorIndex.of(ledger.feeds());
-            placesDigest = ledger.digest();
-        }
+        places.update(ledger.feeds());
         StatusChanges many = statuses.after(machine.statuses, Update.BUDGET_BYTES / StatusChanges.BYTES_BY_PLACE);
         Map<Integer, Heard> byPlace = new LinkedHashMap<>();
         many.changes().forEach((node, heard) -> places.of(node).ifPresent(place -> byPlace.put(place, heard)));
