@@ -6,8 +6,9 @@ source "$root/tools/base.sh"
 vm_usage() {
     local part
     cat <<'TEXT'
-Usage: ./run vm [--containers] [--json FILE] [--from PACKAGE] [PART…]
+Usage: ./run vm [--one | --containers] [--json FILE] [--from PACKAGE] [PART…]
 
+  --one            only node2 is a virtual machine, and the others are booted containers: the quickest way to the kernel's WireGuard
   --containers     booted containers instead of virtual machines, which take minutes to boot where the processor has to be
                    emulated; with this machine's kernel, so without the parts that ask for one of their own
   --json FILE      the figures, for programs
@@ -63,7 +64,7 @@ install_packages() { # folder of the image, the package to begin with, the one t
 }
 
 vm() {
-    local base image=target/vm json="" from="" work code=0 wanted=() latest packages_hash kind=machines
+    local base image=target/vm json="" from="" work code=0 wanted=() latest packages_hash virtual="node1 node2 node3"
     # shellcheck source=/dev/null
     source "$root/tools/vm/parts.sh"
     while (($# > 0)); do
@@ -73,7 +74,8 @@ vm() {
                 printf -v "${1#--}" %s "$(cd "$caller" && realpath -m -- "$2")"
                 shift
                 ;;
-            --containers) kind=containers ;;
+            --one) virtual=node2 ;;
+            --containers) virtual="" ;;
             --help | -h) vm_usage; return ;;
             *)
                 [[ -n ${about[$1]:-} ]] || fail "vm has no part \"$1\"" "./run vm --help lists them"
@@ -93,7 +95,7 @@ vm() {
     fi
     work=$(mktemp -d "$image/run.XXXXXX")
     as_root unshare --net --mount --pid --fork --kill-child --mount-proc \
-        tools/vm/check "$kind" "$image" "$work" "$json" ${wanted[@]+"${wanted[@]}"} || code=$?
+        tools/vm/check "$virtual" "$image" "$work" "$json" ${wanted[@]+"${wanted[@]}"} || code=$?
     as_root rm -rf "$work"
     give_back
     return "$code"

@@ -1,17 +1,13 @@
 # shellcheck shell=bash
-# The machines of machines.sh as booted containers: up within seconds without any acceleration, but with this machine's kernel and
-# clock. Replaces the functions that differ.
+# A node as a booted container: up within seconds without any acceleration, but with this machine's kernel and clock.
 
 # shellcheck source=/dev/null
 source "$here/../boot.sh"
 
-boot_seconds=100
-only_machines=(reboot taken-port loss clock) # parts that ask for a kernel and a clock of their own
 group=weft-vm-$$
 
 lay_disk() { # node: a fresh layer over the disk that all share
     local folder=$machines/$1
-    mountpoint -q "$machines" || mount -t tmpfs none "$machines" # an overlay over an overlay would not work
     if [[ ! -d $machines/disk ]]; then
         mkdir "$machines/disk" "$machines/next"
         mount -o loop,ro "$image/installed" "$machines/disk"
@@ -22,34 +18,28 @@ lay_disk() { # node: a fresh layer over the disk that all share
     echo "$1" >"$folder/root/etc/hostname"
 }
 
-power_on() { # nodes…
-    local node
-    for node; do
-        mountpoint -q "$machines/$node/root" || lay_disk "$node"
-        boot_container "$node" "$machines/$node" lan0 "$group" --bind="$machines/next:/mnt"
-        echo "$booted" >"$machines/$node/pid"
-    done
+container_power_on() { # node
+    mountpoint -q "$machines/$1/root" || lay_disk "$1"
+    boot_container "$1" "$machines/$1" lan0 "$group" --bind="$machines/next:/mnt"
+    echo "$booted" >"$machines/$1/pid"
 }
 
 leader() { pgrep -P "$(<"$machines/$1/pid")" | head -n 1; }
 
-feed() { # node, command for its shell, which reads our input
+container_feed() { # node, command for its shell, which reads our input
     local node=$1
     shift
     nsenter -t "$(leader "$node")" -a sh -c "$*"
 }
 
-hang_up() { :; }
+container_hang_up() { :; }
 
-power_cut() { # nodes…
-    local node
-    for node; do
-        kill -9 "$(leader "$node")"
-        timeout 20 tail --pid="$(<"$machines/$node/pid")" -f /dev/null
-    done
+container_power_cut() { # node
+    kill -9 "$(leader "$1")"
+    timeout 20 tail --pid="$(<"$machines/$1/pid")" -f /dev/null
 }
 
-answers_ssh() { # here: has booted; then it is plugged in
+container_is_up() { # node: once it has booted, it is plugged in
     [[ $(on "$1" "systemctl is-system-running" 2>/dev/null) =~ ^(running|degraded)$ ]] || return
     on "$1" "ip link show eth0" >/dev/null 2>&1 || on "$1" "ip link set host0 name eth0 && ip addr add $(address "$1")/24 dev eth0 \
         && ip link set eth0 up && ip route add default via 198.18.0.1"
@@ -57,9 +47,8 @@ answers_ssh() { # here: has booted; then it is plugged in
 
 give_groups_back() { # the namespaces end what still runs; the control groups would stay
     local node tree
-    for node in "${nodes[@]}"; do power_cut "$node" || true; done
+    for node in "${nodes[@]}"; do is_virtual "$node" || container_power_cut "$node" || true; done
     for tree in /sys/fs/cgroup/{systemd,unified}; do
         [[ ! -d $tree ]] || find "$tree" -depth -type d -path "$tree/$group-*" -exec rmdir {} \; 2>/dev/null || true
     done
 }
-trap give_groups_back EXIT

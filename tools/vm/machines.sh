@@ -1,21 +1,11 @@
 # shellcheck shell=bash
-# Virtual machines node1, node2, … on a bridge of this network namespace: switched on, off, and asked over ssh.
-# Everything about them lies in files below $machines, so that several processes can use them.
+# A node as a virtual machine: switched on, off, and asked over ssh.
+# Everything about it lies in files below $machines, so that several processes can use it.
 # $image: the folder with kernel, initrd, disks and key; $machines: a folder for what runs.
 
 memory_mib=${WEFT_VM_MEMORY:-512}
-boot_seconds=600 # emulated, on a busy machine; some 10 s on one with nothing else to do
 no_need_of=(systemd-udev{d,-trigger}.service systemd-udevd-{kernel,control}.socket systemd-networkd.{service,socket}
     systemd-logind.service dbus.{service,socket}) # each takes seconds of a boot
-
-address() { printf '198.18.0.1%d' "${1#node}"; } # of node1: 198.18.0.11
-
-make_network() {
-    ip link set lo up
-    ip link add lan0 type bridge
-    ip addr add 198.18.0.1/24 dev lan0
-    ip link set lan0 up
-}
 
 # Inside another virtual machine, KVM may be there and still never get a kernel going. Without a disk this one ends by itself.
 kvm_works() {
@@ -23,39 +13,35 @@ kvm_works() {
         -no-reboot -kernel "$image/kernel" -append panic=-1 &>/dev/null
 }
 
-power_on() { # nodes…
-    local node folder processor=(-accel 'tcg,thread=multi,tb-size=256' -cpu max) settings
+vm_power_on() { # node
+    local node=$1 folder processor=(-accel 'tcg,thread=multi,tb-size=256' -cpu max) settings
     [[ -n ${has_kvm:-} ]] || has_kvm=$(kvm_works && echo true || echo false)
     ! $has_kvm || processor=(-accel kvm -cpu host)
-    for node; do
-        folder=$machines/$node
-        if [[ ! -d $folder ]]; then
-            mkdir -p "$folder"
-            qemu-img create -q -f qcow2 -F raw -b "$(realpath "$image/installed")" "$folder/disk"
-            ip tuntap add "tap${node#node}" mode tap
-            ip link set "tap${node#node}" master lan0 up
-        fi
-        settings="console=ttyS0 quiet mitigations=off tsc=reliable random.trust_cpu=on no_timer_check panic=1 net.ifnames=0"
-        settings+=" systemd.hostname=$node address=$(address "$node") systemd.getty_auto=no"
-        settings+=$(printf ' systemd.mask=%s' "${no_need_of[@]}")
-        nice -n 5 qemu-system-x86_64 -M q35 "${processor[@]}" -smp 1 -m "$memory_mib" -nodefaults -no-user-config \
-            -display none -daemonize -pidfile "$folder/pid" -serial "file:$folder/console" \
-            -kernel "$image/kernel" -initrd "$image/initrd" -append "$settings" \
-            -drive "if=none,id=disk,format=qcow2,file=$folder/disk,cache=unsafe" -device virtio-blk-pci,drive=disk \
-            -drive "if=none,id=next,format=raw,file=$image/next,readonly=on" -device virtio-blk-pci,drive=next \
-            -netdev "tap,id=lan,ifname=tap${node#node},script=no,downscript=no" \
-            -device "virtio-net-pci,netdev=lan,romfile=,mac=52:54:00:00:00:0${node#node}"
-    done
+    folder=$machines/$node
+    if [[ ! -d $folder ]]; then
+        mkdir -p "$folder"
+        qemu-img create -q -f qcow2 -F raw -b "$(realpath "$image/installed")" "$folder/disk"
+        ip tuntap add "tap${node#node}" mode tap
+        ip link set "tap${node#node}" master lan0 up
+    fi
+    settings="console=ttyS0 quiet mitigations=off tsc=reliable random.trust_cpu=on no_timer_check panic=1 net.ifnames=0"
+    settings+=" systemd.hostname=$node address=$(address "$node") systemd.getty_auto=no"
+    settings+=$(printf ' systemd.mask=%s' "${no_need_of[@]}")
+    nice -n 5 qemu-system-x86_64 -M q35 "${processor[@]}" -smp 1 -m "$memory_mib" -nodefaults -no-user-config \
+        -display none -daemonize -pidfile "$folder/pid" -serial "file:$folder/console" \
+        -kernel "$image/kernel" -initrd "$image/initrd" -append "$settings" \
+        -drive "if=none,id=disk,format=qcow2,file=$folder/disk,cache=unsafe" -device virtio-blk-pci,drive=disk \
+        -drive "if=none,id=next,format=raw,file=$image/next,readonly=on" -device virtio-blk-pci,drive=next \
+        -netdev "tap,id=lan,ifname=tap${node#node},script=no,downscript=no" \
+        -device "virtio-net-pci,netdev=lan,romfile=,mac=52:54:00:00:00:0${node#node}"
 }
 
-power_cut() { # nodes…: what the disk was not told to keep is lost
-    local node pid
-    for node; do
-        pid=$(<"$machines/$node/pid")
-        kill -9 "$pid"
-        while kill -0 "$pid" 2>/dev/null && [[ $(ps -o state= -p "$pid") != Z ]]; do sleep 0.05; done
-        hang_up "$node"
-    done
+vm_power_cut() { # node: what the disk was not told to keep is lost
+    local node=$1 pid
+    pid=$(<"$machines/$node/pid")
+    kill -9 "$pid"
+    while kill -0 "$pid" 2>/dev/null && [[ $(ps -o state= -p "$pid") != Z ]]; do sleep 0.05; done
+    vm_hang_up "$node"
 }
 
 # One connection a node, which all commands share: emulated, the beginning of one takes a second.
@@ -65,39 +51,15 @@ ssh_options=(-i "$image/key" -o StrictHostKeyChecking=no -o UserKnownHostsFile=/
 # Relative, because the path of a socket is limited to about 100 bytes, and ssh splits the option at a blank.
 ssh_socket() { realpath --relative-to=. "$machines/$1/ssh"; } # node
 
-feed() { # node, command for its shell, which reads our input
+vm_feed() { # node, command for its shell, which reads our input
     local node=$1
     shift
     ssh "${ssh_options[@]}" -o ControlPath="$(ssh_socket "$node")" "root@$(address "$node")" "$*"
 }
 
-on() { # node, command for its shell
-    feed "$@" </dev/null
-}
-
-hang_up() { # node
+vm_hang_up() { # node
     ssh -O exit -o ControlPath="$(ssh_socket "$1")" "root@$(address "$1")" 2>/dev/null || true
     rm -f "$machines/$1/ssh"
 }
 
-within() { # seconds, command…
-    local end=$((SECONDS + $1))
-    shift
-    until "$@"; do
-        ((SECONDS < end)) || return 1
-        sleep 0.5
-    done
-}
-
-answers_ssh() { on "$1" true 2>/dev/null; }
-
-await_boot() { # nodes…
-    local node
-    for node; do
-        within "$boot_seconds" answers_ssh "$node" || {
-            printf '%s does not answer; the end of its console:\n' "$node" >&2
-            tail -n 20 "$machines/$node/console" >&2
-            return 1
-        }
-    done
-}
+vm_is_up() { on "$1" true 2>/dev/null; }

@@ -35,8 +35,7 @@ part_mesh() {
     done
     await_whole
     figure "two joins, until every pair pings" "$(elapsed)" s ""
-    [[ $kind == machines ]] || return 0
-    for node in "${nodes[@]}"; do
+    for node in $virtual; do
         check "$node uses the kernel's WireGuard" on "$node" "ip -d link show wg0 | grep -w wireguard && ! pgrep wireguard-go"
     done
 }
@@ -157,7 +156,7 @@ part_drift() {
     repaired "the interface" "ip link del wg0" '[ "$(wg show wg0 peers | wc -l)" = 2 ]'
     await_whole
     check "the journal tells of drift" on node2 "journalctl --no-pager -o cat -u $unit | grep event=drift"
-    [[ $kind == machines ]] || return 0
+    is_virtual node2 || return 0
     runs=$(runs_of_wg)
     sleep 10
     check "at rest the agent does not start wg" [ "${runs:-none}" = "$(runs_of_wg)" ]

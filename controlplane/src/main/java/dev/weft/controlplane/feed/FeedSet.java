@@ -1,18 +1,18 @@
 package dev.weft.controlplane.feed;
 
-import java.util.SortedSet;
-import java.util.Map;
-import java.util.TreeSet;
-import java.util.HashMap;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -370,7 +370,8 @@ public final class FeedSet {
     public List<NodeId> authorsBeginningWith(int kind) {
         return byFirstKind.getOrDefault(kind, Collections.emptySortedSet()).stream()
                 .filter(feeds::containsKey)
-                .filter(author -> first(author).filter(first -> first.kind() == kind).isPresent())
+                .filter(author ->
+                        first(author).filter(first -> first.kind() == kind).isPresent())
                 .toList();
     }
 

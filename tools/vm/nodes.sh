@@ -1,0 +1,49 @@
+# shellcheck shell=bash
+# The nodes node1, node2, … on a bridge of this network namespace. Those in $virtual are virtual machines, the others containers.
+
+boot_seconds=600 # emulated, on a busy machine; some 10 s on one with nothing else to do
+
+address() { printf '198.18.0.1%d' "${1#node}"; } # of node1: 198.18.0.11
+
+make_network() {
+    ip link set lo up
+    ip link add lan0 type bridge
+    ip addr add 198.18.0.1/24 dev lan0
+    ip link set lan0 up
+}
+
+is_virtual() { [[ " $virtual " == *" $1 "* ]]; } # node
+
+by_kind() { # action, node, arguments…
+    if is_virtual "$2"; then "vm_$1" "${@:2}"; else "container_$1" "${@:2}"; fi
+}
+
+power_on() { # nodes…
+    local node
+    for node; do by_kind power_on "$node"; done
+}
+
+power_cut() { by_kind power_cut "$1"; } # node
+hang_up() { by_kind hang_up "$1"; }     # node
+feed() { by_kind feed "$@"; }           # node, command for its shell, which reads our input
+on() { feed "$@" </dev/null; }          # node, command for its shell
+
+within() { # seconds, command…
+    local end=$((SECONDS + $1))
+    shift
+    until "$@"; do
+        ((SECONDS < end)) || return 1
+        sleep 0.5
+    done
+}
+
+await_boot() { # nodes…
+    local node
+    for node; do
+        within "$boot_seconds" by_kind is_up "$node" || {
+            printf '%s does not answer; the end of its console:\n' "$node" >&2
+            tail -n 20 "$machines/$node/console" >&2
+            return 1
+        }
+    done
+}
