@@ -18,21 +18,16 @@ import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.portmap.PortMapKeeper;
-import dev.weft.agent.portmap.PortMapping;
-import dev.weft.agent.reconcile.tunnel.StandingWish;
-import dev.weft.agent.routing.GuestControl;
 import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MeshSize;
-import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,11 +36,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +58,6 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     static final int ADDRESSES_SETTLE_MILLIS = 300;
     static final int NAMES_SETTLE_MILLIS = 200;
     static final int NAMES_REST_MILLIS = 5_000;
-    static final int ANNOUNCE_SECONDS = 5;
     static final int INTERFACE_LOOK_MILLIS = 200;
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentDaemon.class);
@@ -109,27 +101,23 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-    private final Object announcing = new Object();
     private final Object showing = new Object();
     private @Nullable Snapshot shown;
     private final KeyRotation rotation;
     private ControlPlane.@Nullable Subscription subscription;
     private @Nullable AgentServer server;
     private volatile @Nullable PortMapKeeper portMaps;
-    /** Changed by one request at a time, read by all. */
-    private volatile List<Service> services = List.of();
-
     private volatile Set<NodeId> unreached = Set.of();
 
-    private volatile Reach reach = Reach.NONE;
     private final OwnAddresses addresses;
+    private final OwnAnnouncement announcement;
     private volatile Runnable loopListener = () -> {};
     /** One network change causes several notifications; a single check after the last one covers them all. */
     private final DelayedTask addressesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::announceIfChanged);
 
     private final DelayedTask routesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::lookAtRoutes);
     private final DelayedTask announceNow = new DelayedTask(worker, 0, this::announceIfChanged);
-    private final DelayedTask stateNow = new DelayedTask(worker, 0, this::stateFacts);
+    private final DelayedTask stateNow;
     private final DelayedTask namesSoon =
             new DelayedTask(worker, NAMES_SETTLE_MILLIS, this::namesRestMillis, this::updateNames);
     private boolean closed;
@@ -137,7 +125,9 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private AgentDaemon(Parts parts, String version, AnswerText text, String interfaceName) {
         this.parts = parts;
         this.addresses = new OwnAddresses(parts.dataplane(), parts.facts());
-        this.rotation = new KeyRotation(parts, announcing, this::announceFacts);
+        this.announcement = new OwnAnnouncement(parts, addresses);
+        this.stateNow = new DelayedTask(worker, 0, announcement::stateFacts);
+        this.rotation = new KeyRotation(parts, announcement);
         this.version = version;
         this.text = text;
         this.interfaceName = interfaceName;
@@ -159,12 +149,10 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private void begin(ListenAddresses listen) {
         // Restore the last known peers first, so the machine is back in its mesh before it hears from anyone.
         Snapshot lastKnown = controlPlane().snapshot();
-        services = announcedBefore(lastKnown);
-        // Before the first pass, which would otherwise take a relay's rules away for a moment.
-        decideRelay(lastKnown, List.of(), true);
+        announcement.resume(lastKnown);
         parts.dataplane().start(lastKnown);
-        parts.planes().onChange(this::announcePlane);
-        parts.starter().accept(currentFacts());
+        parts.planes().onChange(announcement::announcePlane);
+        parts.starter().accept(announcement.currentFacts());
         parts.dataplane().onNetworkChange(() -> {
             lookAtAddressesSoon();
             routesSoon.ask();
@@ -198,26 +186,12 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         worker.scheduleWithFixedDelay(task, seconds, seconds, TimeUnit.SECONDS);
     }
 
-    /** The services that this node announced earlier; the ledger keeps them across restarts. */
-    private static List<Service> announcedBefore(Snapshot snapshot) {
-        return snapshot.view()
-                .member(snapshot.self())
-                .map(self -> self.services().stream()
-                        .filter(service -> !FOLLOWING_SETTINGS.contains(service.name()))
-                        .toList())
-                .orElse(List.of());
-    }
-
     /** Runs on the control plane's thread. */
     private void changed(Snapshot snapshot) {
         show(snapshot);
         parts.planes().follow(snapshot);
         namesSoon.ask();
-        Reach before = reach;
-        reach = snapshot.reach();
-        if (!before.observed().equals(reach.observed())
-                || !before.observedControl().equals(reach.observedControl())
-                || !before.sightings().equals(reach.sightings())) {
+        if (announcement.see(snapshot.reach())) {
             announceNow.ask();
         }
     }
@@ -248,24 +222,6 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
                 });
     }
 
-    /** @param isStarting whether this machine's addresses are still unknown */
-    private void decideRelay(Snapshot snapshot, List<InetAddress> local, boolean isStarting) {
-        FactsSource facts = parts.facts();
-        boolean isOffered = DefaultRelay.ofThisMachine(facts.config())
-                .isOffered(
-                        snapshot,
-                        local,
-                        isStarting ? PortMapping.PENDING : facts.mapping(),
-                        !isStarting && parts.dataplane().attributes().containsKey(Service.MESH_RULES));
-        facts.relaysByDefault(isOffered);
-        parts.dataplane().relays(facts.isRelay());
-    }
-
-    private LocalFacts currentFacts() {
-        decideRelay(controlPlane().snapshot(), addresses.now(), false);
-        return parts.facts().facts(addresses.now(), reach, services);
-    }
-
     private void lookAtAddressesSoon() {
         addresses.mayHaveChanged();
         addressesSoon.ask();
@@ -278,7 +234,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private void lookAround() {
         parts.facts().runsTwice(cloneWatch.look(controlPlane().status().counters()));
         announceIfChanged();
-        stateFacts();
+        announcement.stateFacts();
         // Another program may have changed the hosts file.
         namesSoon.ask();
     }
@@ -287,7 +243,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private void announceIfChanged() {
         try {
             long asked = loopWatch.asked();
-            announceFacts().whenComplete((snapshot, failure) -> {
+            announcement.announceFacts().whenComplete((snapshot, failure) -> {
                 loopWatch.answered(asked);
                 loopListener.run();
                 if (failure != null) {
@@ -296,24 +252,6 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             });
         } catch (RuntimeException e) {
             LOG.warn("cannot look at the addresses of this machine", e);
-        }
-    }
-
-    /** Serialized, so that older facts are never announced after newer ones. */
-    private CompletableFuture<Snapshot> announceFacts() {
-        synchronized (announcing) {
-            return controlPlane().announce(currentFacts());
-        }
-    }
-
-    /** Other members judge this machine by the plane that it announces. */
-    private void announcePlane() {
-        try {
-            announceFacts().get(ANNOUNCE_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException | RuntimeException e) {
-            LOG.warn("cannot announce the control plane of this machine yet", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -332,26 +270,6 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         return parts.dataplane().routing();
     }
 
-    /** States what others must know of the data plane: the port for guests, and which tunnels are standing. */
-    private void stateFacts() {
-        try {
-            stateWish(controlPlane().snapshot());
-            new GuestControl(controlPlane(), routing()).announceGateway();
-        } catch (RuntimeException e) {
-            LOG.debug("cannot state the facts of the data plane yet", e);
-        }
-    }
-
-    private void stateWish(Snapshot snapshot) {
-        StandingWish wish = parts.dataplane().wish();
-        StandingWish stated = StandingWish.in(snapshot.view()).getOrDefault(snapshot.self(), StandingWish.NONE);
-        if (wish != null && !wish.equals(stated) && snapshot.standing() == Snapshot.Standing.MEMBER) {
-            controlPlane()
-                    .governance()
-                    .state(StandingWish.TOPIC, StandingWish.KEY, wish.equals(StandingWish.NONE) ? null : wish);
-        }
-    }
-
     @Override
     public CompletableFuture<RotationJson> rotateKey() {
         return rotation.rotate(controlPlane().snapshot().standing());
@@ -359,23 +277,17 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     @Override
     public List<Service> services() {
-        return services;
+        return announcement.services();
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> announceServices(List<Service> wanted) {
+        return announcement.announceServices(wanted);
     }
 
     @Override
     public int maxServices() {
         return parts.facts().maxServices();
-    }
-
-    @Override
-    public CompletableFuture<Snapshot> announceServices(List<Service> wanted) {
-        List<Service> before = services;
-        services = List.copyOf(wanted);
-        return announceFacts().whenComplete((snapshot, failure) -> {
-            if (failure != null) {
-                services = before;
-            }
-        });
     }
 
     @Override

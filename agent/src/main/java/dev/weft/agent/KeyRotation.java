@@ -7,7 +7,6 @@ import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,20 +26,12 @@ final class KeyRotation {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRotation.class);
 
     private final AgentDaemon.Parts parts;
-    private final Object announcing;
-    private final Supplier<CompletableFuture<Snapshot>> announce;
+    private final OwnAnnouncement announcement;
     private final AtomicBoolean running = new AtomicBoolean();
 
-    /**
-     * Takes its dependencies from the daemon.
-     *
-     * @param announcing the lock that excludes other announcements
-     * @param announce announces the current facts
-     */
-    KeyRotation(AgentDaemon.Parts parts, Object announcing, Supplier<CompletableFuture<Snapshot>> announce) {
+    KeyRotation(AgentDaemon.Parts parts, OwnAnnouncement announcement) {
         this.parts = parts;
-        this.announcing = announcing;
-        this.announce = announce;
+        this.announcement = announcement;
     }
 
     /** Completes when the entry that announces the new key is stored. */
@@ -67,10 +58,10 @@ final class KeyRotation {
     private CompletableFuture<RotationJson> begin() {
         NodePlane.KeyChange change;
         CompletableFuture<Snapshot> announced;
-        synchronized (announcing) {
+        synchronized (announcement) {
             change = parts.keys().get();
             use(change.after());
-            announced = announce.get();
+            announced = announcement.announceFacts();
         }
         return announced
                 .whenComplete((snapshot, failure) -> {
@@ -79,10 +70,10 @@ final class KeyRotation {
                     }
                     running.set(false);
                 })
-                .thenApply(snapshot -> told(change, snapshot));
+                .thenApply(snapshot -> report(change, snapshot));
     }
 
-    private static RotationJson told(NodePlane.KeyChange change, Snapshot snapshot) {
+    private static RotationJson report(NodePlane.KeyChange change, Snapshot snapshot) {
         String cause = snapshot.view()
                 .member(snapshot.self())
                 .map(own -> own.cause().shortText())
@@ -97,7 +88,7 @@ final class KeyRotation {
 
     /** Restores the old key; no peer has seen the new one. */
     private void undo(NodePlane.KeyChange change) {
-        synchronized (announcing) {
+        synchronized (announcement) {
             use(change.before());
             change.undo().run();
         }

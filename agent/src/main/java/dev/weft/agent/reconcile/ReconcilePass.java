@@ -2,12 +2,9 @@ package dev.weft.agent.reconcile;
 
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.reconcile.plan.AccessTable;
 import dev.weft.agent.reconcile.plan.Actual;
 import dev.weft.agent.reconcile.plan.Desired;
-import dev.weft.agent.reconcile.plan.DesiredPeer;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
-import dev.weft.agent.reconcile.plan.Paths;
 import dev.weft.agent.reconcile.plan.Plan;
 import dev.weft.agent.reconcile.plan.Planner;
 import dev.weft.agent.reconcile.plan.RoutingBuilder;
@@ -19,15 +16,11 @@ import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
-import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
-import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,8 +38,7 @@ public final class ReconcilePass {
     private static final int MAX_ROUNDS = 3;
 
     private final Machine machine;
-    private InterfaceConfig config;
-    private volatile boolean relays;
+    private final String interfaceName;
     private final SteadyTime clock;
     private final ActualReader reader;
     private final InterfaceGuard guard;
@@ -60,14 +52,8 @@ public final class ReconcilePass {
     private final NarrowRoutes narrow;
     private final RelayTable relayTable;
     private final RoutingReconciler routing;
-    /** What was last derived for {@link #routing}, along with a desired state. */
-    private @Nullable RoutingBuilder routed;
-
-    private RelayPorts ports = RelayPorts.NONE;
-    private @Nullable View portsFrom;
-    private final LastDesired lastDesired = new LastDesired();
+    private final DesiredSource source;
     private @Nullable View lastView;
-    private final NextKey nextKey = new NextKey();
     /** The last desired state attempted. */
     private @Nullable Desired tried;
     /** The last desired state reached; any difference from it is drift. */
@@ -82,8 +68,7 @@ public final class ReconcilePass {
 
     public ReconcilePass(Machine machine, InterfaceConfig config, SteadyTime clock) {
         this.machine = machine;
-        this.config = config;
-        relays = config.relay();
+        this.interfaceName = config.name();
         this.clock = clock;
         access = new AccessControl(machine, config, clock);
         reader = new ActualReader(machine, config.name(), clock);
@@ -97,15 +82,16 @@ public final class ReconcilePass {
         underlay = new Underlay(machine, config.name(), clock);
         routing = new RoutingReconciler(machine, config, access, underlay, clock);
         tunnels = new TunnelKeeper(machine, config, reader, applier, underlay, log, clock);
+        source = new DesiredSource(config, clock, reader, guard, access, tunnels, underlay, routing);
     }
 
     /** See {@link Reconciler#useKey}. */
     void useKey(PublicKey32 key) {
-        nextKey.use(key);
+        source.useKey(key);
     }
 
     void relays(boolean now) {
-        relays = now;
+        source.relays(now);
     }
 
     ChangeLog log() {
@@ -152,7 +138,7 @@ public final class ReconcilePass {
     }
 
     boolean interfaceExists() {
-        return machine.link(config.name()).isPresent();
+        return machine.link(interfaceName).isPresent();
     }
 
     /** @throws MachineException if this machine's state keeps the agent from starting */
@@ -167,13 +153,13 @@ public final class ReconcilePass {
         if (Desired.isUnknown(snapshot)) {
             return Plan.empty();
         }
-        Desired desired = desired(snapshot);
+        Desired desired = source.desired(snapshot);
         Actual actual = read();
         List<Step> steps = new ArrayList<>(plan(desired, actual, snapshot.view(), tunnels.dead(snapshot, actual))
                 .steps());
-        steps.addAll(routing.plan(Objects.requireNonNull(routed)));
-        if (config.relay()) {
-            relayTable.plan(ports(snapshot.view()), snapshot.self()).ifPresent(steps::add);
+        steps.addAll(routing.plan(Objects.requireNonNull(source.routing())));
+        if (source.isRelay()) {
+            relayTable.plan(source.ports(snapshot.view()), snapshot.self()).ifPresent(steps::add);
         }
         steps.addAll(refused.plan(snapshot.view(), desired));
         steps.addAll(narrow.plan(snapshot.view(), snapshot.reach().packetLimits(), actual));
@@ -183,9 +169,9 @@ public final class ReconcilePass {
     /** Whether a new snapshot asks for anything that was not applied yet. */
     synchronized boolean isNews(Snapshot snapshot) {
         return !Desired.isUnknown(snapshot)
-                && (tunnels.follow(snapshot, topology(snapshot))
-                        || !desired(snapshot).equals(applied)
-                        || !routing.isCurrent(Objects.requireNonNull(routed))
+                && (tunnels.follow(snapshot, source.topology(snapshot))
+                        || !source.desired(snapshot).equals(applied)
+                        || !routing.isCurrent(Objects.requireNonNull(source.routing()))
                         || !enforcement.isUpToDate(snapshot.view())
                         || !snapshot.reach().silent().isEmpty());
     }
@@ -218,18 +204,18 @@ public final class ReconcilePass {
         Actual before = Objects.requireNonNullElseGet(checked, reader::readOften);
         checked = null;
         if (isUneventful(snapshot, before)) {
-            keepBeyond(snapshot, Objects.requireNonNull(routed));
+            keepBeyond(snapshot, Objects.requireNonNull(source.routing()));
             return;
         }
         passed = null;
         settled = before;
         guard.check(snapshot, before);
-        Topology topology = topology(snapshot);
+        Topology topology = source.topology(snapshot);
         tunnels.follow(snapshot, topology);
         tunnels.begin(view, before.peers());
         routing.look(view, topology, before.peers(), tunnels.quiet());
-        Desired desired = desired(snapshot);
-        RoutingBuilder beyond = Objects.requireNonNull(routed);
+        Desired desired = source.desired(snapshot);
+        RoutingBuilder beyond = Objects.requireNonNull(source.routing());
         if (routing.closes(beyond)) {
             routing.update(beyond);
         }
@@ -246,7 +232,7 @@ public final class ReconcilePass {
         boolean first = tried == null;
         tried = desired;
         Set<PublicKey32> added = new TreeSet<>();
-        if (!config.relay() && !actual.forwarding().rules().isEmpty()) {
+        if (!source.isRelay() && !actual.forwarding().rules().isEmpty()) {
             // Before the routing rules go, which are what tells that this machine was a relay.
             relayTable.remove();
         }
@@ -276,8 +262,8 @@ public final class ReconcilePass {
         return snapshot == passed
                 && settled != null
                 && !routing.hasStandby()
-                && desired(snapshot).equals(applied)
-                && routing.isCurrent(Objects.requireNonNull(routed))
+                && source.desired(snapshot).equals(applied)
+                && routing.isCurrent(Objects.requireNonNull(source.routing()))
                 && actual.withAccess(access.read()).isSameAs(settled)
                 && tunnels.staysCalm();
     }
@@ -285,8 +271,8 @@ public final class ReconcilePass {
     /** Keeps what this machine needs to forward for others. */
     private void keepBeyond(Snapshot snapshot, RoutingBuilder beyond) {
         routing.update(beyond);
-        if (config.relay()) {
-            relayTable.update(ports(snapshot.view()), snapshot.self());
+        if (source.isRelay()) {
+            relayTable.update(source.ports(snapshot.view()), snapshot.self());
         }
     }
 
@@ -295,7 +281,7 @@ public final class ReconcilePass {
         if (mayBeOpen(snapshot)) {
             enforcement.missed(reason);
         }
-        RoutingBuilder beyond = routed;
+        RoutingBuilder beyond = source.routing();
         if (beyond != null && beyond.exit() != null) {
             keepConfined(beyond);
         }
@@ -321,7 +307,7 @@ public final class ReconcilePass {
     /** Whether this node's interface has, or for all it knows has, a peer or a table that should be gone. */
     private boolean mayBeOpen(Snapshot snapshot) {
         try {
-            Desired desired = desired(snapshot);
+            Desired desired = source.desired(snapshot);
             Actual actual = read();
             if (!guard.isOurs(snapshot, actual)) {
                 return false;
@@ -353,7 +339,7 @@ public final class ReconcilePass {
             plan = plan(desired, actual, view, Set.of());
         }
         if (!plan.isEmpty()) {
-            throw new MachineException("interface " + config.name() + " is not as it should be after " + MAX_ROUNDS
+            throw new MachineException("interface " + interfaceName + " is not as it should be after " + MAX_ROUNDS
                     + " rounds; missing: " + String.join("; ", plan.describe()));
         }
         guard.applied();
@@ -388,7 +374,7 @@ public final class ReconcilePass {
         if (tunnels.silent().isEmpty() || applied == null || !interfaceExists()) {
             return;
         }
-        Desired all = desired(snapshot, applied.config(), Set.of());
+        Desired all = source.withoutSilence(snapshot, applied.config());
         Plan plan = plan(all, read(), snapshot.view(), Set.of());
         applier.apply(new Plan(plan.only(Step.ChangePeer.class)
                 .filter(step -> step.allowedIps().isPresent())
@@ -405,16 +391,16 @@ public final class ReconcilePass {
             machine.rules(
                     "del",
                     machine.rules().stream()
-                            .filter(rule -> rule.lasts() && rule.input().equals(config.name()))
+                            .filter(rule -> rule.lasts() && rule.input().equals(interfaceName))
                             .toList());
             return;
         }
         Actual actual = read();
         if (!guard.isOurs(lastKnown, actual)) {
             throw new MachineException(
-                    "interface " + config.name() + " is left alone: it does not belong to this agent");
+                    "interface " + interfaceName + " is left alone: it does not belong to this agent");
         }
-        machine.deleteInterface(config.name());
+        machine.deleteInterface(interfaceName);
         access.remove();
         relayTable.remove();
         routing.tearDown();
@@ -428,77 +414,6 @@ public final class ReconcilePass {
         Plan plan = applied == null ? null : plan(applied, actual, view, Set.of());
         log.drift(plan == null ? Plan.empty() : Planner.withoutEndpointHints(plan), actual, view);
         return plan;
-    }
-
-    private Desired desired(Snapshot snapshot) {
-        followKey(snapshot);
-        if (config.relay() != relays) {
-            config = config.withRelay(relays);
-        }
-        return desired(
-                snapshot,
-                config.mtu() == InterfaceConfig.MTU_OF_UNDERLAY ? config.withMtu(underlay.mtu()) : config,
-                tunnels.silent());
-    }
-
-    private Desired desired(Snapshot snapshot, InterfaceConfig chosen, Set<NodeId> silent) {
-        View view = snapshot.view();
-        Topology topology = topology(snapshot);
-        Desired members = Desired.nothing(chosen);
-        if (snapshot.standing() != Snapshot.Standing.REVOKED && snapshot.standing() != Snapshot.Standing.LEFT) {
-            AccessTable table = access.wanted(snapshot, topology);
-            members = lastDesired
-                    .of(admitted(view, table), snapshot.self(), chosen, silent, paths(snapshot))
-                    .withAccess(table);
-        }
-        boolean hasIpv6 = reader.carriesIpv6();
-        RoutingBuilder beyond = routing.wanted(
-                snapshot,
-                members.addresses().isEmpty() || access.cannotFilter() ? topology.empty() : topology,
-                members.addresses().stream()
-                        .filter(address -> hasIpv6 || address.isIpv4())
-                        .map(IpPrefix::address)
-                        .toList(),
-                hasIpv6);
-        routed = beyond;
-        Map<PublicKey32, Set<IpPrefix>> ranges = new HashMap<>();
-        SortedMap<PublicKey32, DesiredPeer> peers = members.peers();
-        // A member that claims another's key has no peer, and must not put its ranges on that one.
-        beyond.rangesByMember()
-                .forEach((id, carried) -> view.member(id)
-                        .filter(member -> peers.containsKey(member.wireguardKey())
-                                && peers.get(member.wireguardKey())
-                                        .allowedIps()
-                                        .contains(IpPrefix.host(member.meshIp6())))
-                        .ifPresent(member -> ranges.put(member.wireguardKey(), carried)));
-        return members.with(ranges, beyond.meshRules());
-    }
-
-    private Topology topology(Snapshot snapshot) {
-        return Topology.of(snapshot.view(), snapshot.self(), clock.systemSeconds());
-    }
-
-    /** Without a packet filter, WireGuard is the only gate, and it admits a member to every port or to none. */
-    private View admitted(View view, AccessTable table) {
-        return table.restricted().isEmpty() || !access.cannotFilter()
-                ? view
-                : view.withMembers(view.members().stream()
-                        .filter(member -> !table.restricted().contains(member.id()))
-                        .toList());
-    }
-
-    private Paths paths(Snapshot snapshot) {
-        RelayPorts needed = snapshot.reach().relays().isEmpty() ? RelayPorts.NONE : ports(snapshot.view());
-        return new Paths(snapshot.reach(), tunnels.unreached(), underlay.onLink(), needed);
-    }
-
-    @SuppressWarnings("ReferenceEquality") // comparing views by content would cost as much as deriving again
-    private RelayPorts ports(View view) {
-        if (view != portsFrom) {
-            ports = RelayPorts.of(view);
-            portsFrom = view;
-        }
-        return ports;
     }
 
     /** See {@link TunnelKeeper#addressChanged}. */
@@ -525,14 +440,6 @@ public final class ReconcilePass {
     /** Maps each peer that is relayed readably to its relay. */
     synchronized SortedMap<PublicKey32, PublicKey32> relays() {
         return applied == null ? new TreeMap<>() : applied.relays();
-    }
-
-    private void followKey(Snapshot snapshot) {
-        nextKey.take(snapshot).ifPresent(next -> {
-            config = config.withOwnKey(next);
-            guard.ownKeyIs(next);
-            tunnels.ownKeyIs(next);
-        });
     }
 
     private Plan plan(Desired desired, Actual actual, View view, Set<PublicKey32> dead) {

@@ -1,0 +1,134 @@
+package dev.weft.agent;
+
+import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.portmap.PortMapping;
+import dev.weft.agent.reconcile.tunnel.StandingWish;
+import dev.weft.agent.routing.GuestControl;
+import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Reach;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.Snapshot;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What this machine tells the other members about itself. Holding its lock keeps any announcement from being made. */
+final class OwnAnnouncement {
+    private static final int ANNOUNCE_SECONDS = 5;
+
+    private static final Logger LOG = LoggerFactory.getLogger(OwnAnnouncement.class);
+
+    private final AgentDaemon.Parts parts;
+    private final ControlPlane controlPlane;
+    private final OwnAddresses addresses;
+
+    /** Changed by one request at a time, read by all. */
+    private volatile List<Service> services = List.of();
+
+    private volatile Reach reach = Reach.NONE;
+
+    OwnAnnouncement(AgentDaemon.Parts parts, OwnAddresses addresses) {
+        this.parts = parts;
+        this.controlPlane = parts.controlPlane();
+        this.addresses = addresses;
+    }
+
+    /** Restores what the last run announced. Must precede the first pass, which would otherwise take a relay's rules away. */
+    void resume(Snapshot lastKnown) {
+        services = announcedBefore(lastKnown);
+        decideRelay(lastKnown, List.of(), true);
+    }
+
+    /** Records how others see this machine, and returns whether that changes the announcement. */
+    boolean see(Reach now) {
+        Reach before = reach;
+        reach = now;
+        return !before.observed().equals(now.observed())
+                || !before.observedControl().equals(now.observedControl())
+                || !before.sightings().equals(now.sightings());
+    }
+
+    List<Service> services() {
+        return services;
+    }
+
+    CompletableFuture<Snapshot> announceServices(List<Service> wanted) {
+        List<Service> before = services;
+        services = List.copyOf(wanted);
+        return announceFacts().whenComplete((snapshot, failure) -> {
+            if (failure != null) {
+                services = before;
+            }
+        });
+    }
+
+    /** The services that this node announced earlier; the ledger keeps them across restarts. */
+    private static List<Service> announcedBefore(Snapshot snapshot) {
+        return snapshot.view()
+                .member(snapshot.self())
+                .map(self -> self.services().stream()
+                        .filter(service -> !AgentNode.FOLLOWING_SETTINGS.contains(service.name()))
+                        .toList())
+                .orElse(List.of());
+    }
+
+    /** @param isStarting whether this machine's addresses are still unknown */
+    private void decideRelay(Snapshot snapshot, List<InetAddress> local, boolean isStarting) {
+        FactsSource facts = parts.facts();
+        boolean isOffered = DefaultRelay.ofThisMachine(facts.config())
+                .isOffered(
+                        snapshot,
+                        local,
+                        isStarting ? PortMapping.PENDING : facts.mapping(),
+                        !isStarting && parts.dataplane().attributes().containsKey(Service.MESH_RULES));
+        facts.relaysByDefault(isOffered);
+        parts.dataplane().relays(facts.isRelay());
+    }
+
+    LocalFacts currentFacts() {
+        decideRelay(controlPlane.snapshot(), addresses.now(), false);
+        return parts.facts().facts(addresses.now(), reach, services);
+    }
+
+    /** Serialized, so that older facts are never announced after newer ones. */
+    synchronized CompletableFuture<Snapshot> announceFacts() {
+        return controlPlane.announce(currentFacts());
+    }
+
+    /** Other members judge this machine by the plane that it announces. */
+    void announcePlane() {
+        try {
+            announceFacts().get(ANNOUNCE_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException | RuntimeException e) {
+            LOG.warn("cannot announce the control plane of this machine yet", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** States what others must know of the data plane: the port for guests, and which tunnels are standing. */
+    void stateFacts() {
+        try {
+            stateWish(controlPlane.snapshot());
+            new GuestControl(controlPlane, parts.dataplane().routing()).announceGateway();
+        } catch (RuntimeException e) {
+            LOG.debug("cannot state the facts of the data plane yet", e);
+        }
+    }
+
+    private void stateWish(Snapshot snapshot) {
+        StandingWish wish = parts.dataplane().wish();
+        StandingWish stated = StandingWish.in(snapshot.view()).getOrDefault(snapshot.self(), StandingWish.NONE);
+        if (wish != null && !wish.equals(stated) && snapshot.standing() == Snapshot.Standing.MEMBER) {
+            controlPlane
+                    .governance()
+                    .state(StandingWish.TOPIC, StandingWish.KEY, wish.equals(StandingWish.NONE) ? null : wish);
+        }
+    }
+}

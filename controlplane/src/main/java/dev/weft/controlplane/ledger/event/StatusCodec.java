@@ -1,0 +1,148 @@
+package dev.weft.controlplane.ledger.event;
+
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.encoding.CborReader;
+import dev.weft.controlplane.encoding.CborWriter;
+import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.feed.EntryRef;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.invite.Contact;
+import dev.weft.controlplane.ledger.event.Event.Announced;
+import dev.weft.controlplane.ledger.event.Event.Dead;
+import dev.weft.controlplane.ledger.event.Event.Evidence;
+import dev.weft.controlplane.ledger.event.Event.Incarnation;
+import dev.weft.controlplane.ledger.event.Event.Left;
+import dev.weft.controlplane.ledger.event.Event.Suspected;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The bodies of the entries that decide a member's status: announcements, leaves, suspicions and verdicts. */
+final class StatusCodec {
+    private StatusCodec() {}
+
+    static void encodeAnnounced(CborWriter writer, Announced announced) {
+        writer.array(5).text(announced.name()).bytes(announced.wireguardKey().toBytes());
+        Contact.encodeEndpoints(writer, announced.endpoints());
+        Contact.encodeEndpoints(writer, announced.controlEndpoints());
+        writer.array(announced.services().size());
+        for (Service service : announced.services()) {
+            writer.array(3)
+                    .text(service.name())
+                    .number(service.port())
+                    .array(service.attributes().size());
+            service.attributes()
+                    .forEach((name, value) ->
+                            writer.array(2).text(name).text(value).end());
+            writer.end().end();
+        }
+        writer.end().end();
+    }
+
+    static Announced decodeAnnounced(CborReader reader) throws MalformedException {
+        reader.array(5);
+        String name = NodeName.check(reader.text(NodeName.MAX_LENGTH));
+        PublicKey32 wireguardKey = EventCodec.key(reader);
+        List<Endpoint> endpoints = Contact.decodeEndpoints(reader, LocalFacts.MAX_ENDPOINTS);
+        List<Endpoint> controlEndpoints = Contact.decodeEndpoints(reader, LocalFacts.MAX_ENDPOINTS);
+        int size = reader.array(0, LocalFacts.MAX_SERVICES);
+        List<Service> services = new ArrayList<>(size);
+        for (int i = 0; i < size; i++) {
+            services.add(decodeService(reader));
+        }
+        reader.end();
+        reader.end();
+        return new Announced(name, wireguardKey, endpoints, controlEndpoints, List.copyOf(services));
+    }
+
+    static Left decodeLeft(CborReader reader) throws MalformedException {
+        reader.array(0);
+        reader.end();
+        return new Left();
+    }
+
+    static void encodeSuspected(CborWriter writer, Suspected suspected) {
+        writer.array(suspected.tellsOfPing() ? 3 : 2);
+        encodeIncarnation(writer, suspected.target());
+        writer.bool(suspected.evidence() == Evidence.REFUSED);
+        if (suspected.tellsOfPing()) {
+            writer.number(suspected.unansweredMillis());
+        }
+        writer.end();
+    }
+
+    static Suspected decodeSuspected(CborReader reader) throws MalformedException {
+        int size = reader.array(2, 3);
+        Incarnation target = decodeIncarnation(reader);
+        Evidence evidence = reader.bool() ? Evidence.REFUSED : Evidence.SILENT;
+        long unanswered = size == 2 ? Suspected.NOT_TOLD : reader.number(0, Suspected.MAX_UNANSWERED_MILLIS);
+        reader.end();
+        return new Suspected(target, evidence, unanswered);
+    }
+
+    static void encodeDead(CborWriter writer, Dead dead) {
+        writer.array(2);
+        encodeIncarnation(writer, dead.target());
+        writer.array(dead.suspicions().size());
+        for (EntryRef ref : dead.suspicions()) {
+            writer.array(2).bytes(ref.author().toBytes()).number(ref.sequence()).end();
+        }
+        writer.end().end();
+    }
+
+    static Dead decodeDead(CborReader reader) throws MalformedException {
+        reader.array(2);
+        Incarnation target = decodeIncarnation(reader);
+        int size = reader.array(1, Dead.MAX_SUSPICIONS);
+        List<EntryRef> suspicions = new ArrayList<>(size);
+        for (int i = 0; i < size; i++) {
+            reader.array(2);
+            suspicions.add(
+                    new EntryRef(NodeId.fromBytes(reader.bytes(NodeId.BYTES)), reader.number(1, Long.MAX_VALUE - 1)));
+            reader.end();
+        }
+        reader.end();
+        reader.end();
+        return new Dead(target, List.copyOf(suspicions));
+    }
+
+    private static Service decodeService(CborReader reader) throws MalformedException {
+        reader.array(3);
+        String name = reader.text(64);
+        int port = (int) reader.number(1, 65535);
+        int size = reader.array(0, Service.MAX_ATTRIBUTES);
+        Map<String, String> attributes = new TreeMap<>();
+        for (int i = 0; i < size; i++) {
+            reader.array(2);
+            attributes.put(reader.text(Service.MAX_KEY_LENGTH), reader.text(Service.MAX_VALUE_LENGTH));
+            reader.end();
+        }
+        reader.end();
+        reader.end();
+        return new Service(name, port, attributes);
+    }
+
+    private static void encodeIncarnation(CborWriter writer, Incarnation target) {
+        writer.array(3)
+                .bytes(target.node().toBytes())
+                .number(target.sequence())
+                .bytes(EventCodec.eight(target.shortHash()))
+                .end();
+    }
+
+    private static Incarnation decodeIncarnation(CborReader reader) throws MalformedException {
+        reader.array(3);
+        Incarnation target = new Incarnation(
+                NodeId.fromBytes(reader.bytes(NodeId.BYTES)),
+                reader.number(1, Long.MAX_VALUE - 1),
+                ByteBuffer.wrap(reader.bytes(8)).getLong());
+        reader.end();
+        return target;
+    }
+}
