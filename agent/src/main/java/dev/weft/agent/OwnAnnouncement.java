@@ -39,7 +39,7 @@ final class OwnAnnouncement {
         this.addresses = addresses;
     }
 
-    /** Restores what the last run announced. Must precede the first pass, which would otherwise take a relay's rules away. */
+    /** Restores what the last run announced. Must precede the first pass, or a relay would lose its rules. */
     void resume(Snapshot lastKnown) {
         services = announcedBefore(lastKnown);
         decideRelay(lastKnown, List.of(), true);
