@@ -254,6 +254,9 @@ public final class FailureDetector {
         } else if (status != MemberStatus.DEAD) {
             deaths.forget(node);
         }
+        if (status == MemberStatus.LEFT || status == MemberStatus.REVOKED) {
+            strain.forget(node);
+        }
         if (node.equals(self) || life == null) {
             return;
         }

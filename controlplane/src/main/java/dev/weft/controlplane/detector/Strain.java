@@ -66,6 +66,11 @@ final class Strain {
         }
     }
 
+    /** Forgets an accusation that can no longer be refuted. */
+    void forget(NodeId member) {
+        accused.remove(member);
+    }
+
     private static void dropOldest(Map<NodeId, Long> times, int maximum) {
         if (times.size() > maximum) {
             times.remove(times.keySet().iterator().next());

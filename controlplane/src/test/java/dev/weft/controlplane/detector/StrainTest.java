@@ -75,4 +75,15 @@ class StrainTest {
         strain.accused(id(member), false, now);
         strain.cleared(id(member), now);
     }
+
+    @Test
+    void anAccusationEndsWithTheMembership() {
+        Strain forgetful = new Strain();
+        for (int number = 0; number < 6; number++) {
+            forgetful.accused(DetectorStage.id(number), false, 0);
+            forgetful.forget(DetectorStage.id(number));
+            forgetful.cleared(DetectorStage.id(number), 1);
+        }
+        assertThat(forgetful.patience(2)).isEqualTo(1);
+    }
 }
