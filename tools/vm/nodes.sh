@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # The nodes node1, node2, … on a bridge of this network namespace. Those in $virtual are virtual machines, the others containers.
 
-boot_seconds=600 # emulated, on a busy machine; some 10 s on one with nothing else to do
+vm_boot_seconds=600 # emulated, on a busy machine; some 10 s on one with nothing else to do
+container_boot_seconds=100
 
 address() { printf '198.18.0.1%d' "${1#node}"; } # of node1: 198.18.0.11
 
@@ -38,9 +39,11 @@ within() { # seconds, command…
 }
 
 await_boot() { # nodes…
-    local node
+    local node seconds
     for node; do
-        within "$boot_seconds" by_kind is_up "$node" || {
+        seconds=$container_boot_seconds
+        ! is_virtual "$node" || seconds=$vm_boot_seconds
+        within "$seconds" by_kind is_up "$node" || {
             printf '%s does not answer; the end of its console:\n' "$node" >&2
             tail -n 20 "$machines/$node/console" >&2
             return 1
