@@ -335,7 +335,8 @@ final class Feed {
      * Returns the entries after a number to send to peers: those that count, with the newest checkpoint before the
      * older entries it keeps. For a closed feed, returns the proofs regardless of the number.
      *
-     * @param turn varies the starting point among the kept entries, which may not all fit into one response
+     * @param turn varies the starting point among the kept entries when the whole feed is requested: they may not all
+     *     fit into one response, and agents before version 0.3 repeat that request to get the rest
      */
     List<Entry> after(long sequence, int limit, long turn) {
         if (closed) {
@@ -362,7 +363,7 @@ final class Feed {
             all.addAll(links);
             kept.removeAll(links);
         }
-        if (kept.size() > MAX_KEPT_AT_ONCE) {
+        if (sequence == 0 && kept.size() > MAX_KEPT_AT_ONCE) {
             Collections.rotate(kept, (int) ((spread(turn) * kept.size()) >>> Integer.SIZE));
         }
         all.addAll(kept);

@@ -3,6 +3,7 @@ package dev.weft.simulator.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.FeedRules;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
@@ -12,13 +13,39 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A newcomer gets all that a checkpoint keeps, however far it lies apart. */
 class SparseFeedSyncTest {
     private static final long SEED = 9;
+    private static final int PASSING = 4_711;
+    private static final int LASTING = 4_712;
+    private static final int CHECKPOINT = 4_713;
+
+    /** As many full lists of forgotten members as 25,000 of them make. */
+    private static final int LISTS = 550;
+
+    private static final FeedRules RULES = new FeedRules() {
+        @Override
+        public Optional<Set<Long>> keeps(Entry entry) {
+            return entry.kind() == CHECKPOINT ? Optional.of(Set.of()) : Optional.empty();
+        }
+
+        @Override
+        public Weight weightOf(Entry entry, List<Entry> first) {
+            return entry.kind() == LASTING ? Weight.FINAL : Weight.PASSING;
+        }
+
+        @Override
+        public long reach() {
+            return Long.MAX_VALUE;
+        }
+    };
 
     private final Random random = new Random(SEED);
     private final StandInCrypto crypto = new StandInCrypto();
@@ -33,10 +60,10 @@ class SparseFeedSyncTest {
         Author author = new Author(crypto, random);
         List<Entry> held = new ArrayList<>();
         List<Long> kept = new ArrayList<>();
-        held.add(author.write(4_711, new byte[100]));
+        held.add(author.write(PASSING, new byte[100]));
         for (int i = 0; i < Checkpoint.MAX_KEPT; i++) {
             for (int j = 0; j < apart; j++) {
-                author.write(4_711, new byte[100]);
+                author.write(PASSING, new byte[100]);
             }
             held.add(author.head());
             kept.add(author.head().sequence());
@@ -51,5 +78,36 @@ class SparseFeedSyncTest {
         long millis = stage.runUntilEqual(20_000, 500);
         System.out.println(apart + " apart: " + millis + " ms, " + newcomer.duplicates + " duplicates");
         assertThat(newcomer.feeds.counting(author.id)).hasSize(held.size());
+    }
+
+    @ParameterizedTest(name = "{0} lists missing from number {1} on, loss {2}")
+    @CsvSource({"550, 0, 0, 2000", "8, 0, 0, 2000", "8, 300, 0, 2000", "1, 549, 0, 2000", "550, 0, 0.05, 5000"})
+    void aGapAmongManyLastingEntriesIsFilledSoon(int missing, int from, double loss, long limitMillis) {
+        Author author = new Author(crypto, random);
+        Entry first = author.write(PASSING, new byte[100]);
+        List<Entry> lists = new ArrayList<>();
+        for (int i = 0; i < LISTS; i++) {
+            author.write(PASSING, new byte[100]);
+            lists.add(author.write(LASTING, new byte[850]));
+        }
+        Entry checkpoint = author.write(CHECKPOINT, new byte[100]);
+        FeedSet full = new FeedSet(RULES);
+        FeedSet partial = new FeedSet(RULES);
+        List.of(first, checkpoint).forEach(full::restore);
+        lists.forEach(full::restore);
+        if (missing < LISTS) {
+            lists.subList(from, from + missing).clear();
+            List.of(first, checkpoint).forEach(partial::restore);
+            lists.forEach(partial::restore);
+        }
+        SyncStage stage = new SyncStage(random, 5, loss);
+        stage.node(full);
+        stage.node(partial);
+
+        long millis = stage.runUntilEqual(60_000, 100);
+
+        System.out.println("measured " + missing + " missing: " + millis + " ms, " + stage.datagrams + " datagrams");
+        assertThat(partial.counting(author.id)).hasSize(LISTS + 2);
+        assertThat(millis).isLessThanOrEqualTo(limitMillis);
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.replication;
 
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.wire.Message.Head;
@@ -58,6 +59,9 @@ public final class Pull {
     /** The per-author limit when the whole feed was requested. */
     static final int MAX_FRUITLESS_FROM_START = 3;
 
+    /** The per-author limit on sweeps through the entries that a checkpoint keeps, since the last new entry. */
+    static final int MAX_FRUITLESS_SWEEPS = 2;
+
     /** How far back the first request for a fork reaches, and the factor for each further request. */
     private static final long FIRST_BACK = 2;
 
@@ -84,8 +88,18 @@ public final class Pull {
         /** The digest of the helper's feed up to there; 0 if it has not told. */
         long digest;
 
-        /** Whether entries from before a checkpoint have come. There may be more of them than one response holds. */
+        /**
+         * Whether entries from before a checkpoint have come. Their numbers have gaps, so a missing one cannot be
+         * named, and they are swept from the first to the last, one response at a time.
+         */
         boolean isSparse;
+
+        /** The number after which the sweep continues. */
+        long sweptTo = 1;
+
+        /** The number of the last entry from before the checkpoint that has come since the request. */
+        long lastKept;
+
         /**
          * Whether its feed has forked. The missing part may then begin anywhere, so the search reaches further and
          * further back.
@@ -240,14 +254,17 @@ public final class Pull {
         helper.question = 0;
         helper.receivedNumbers = 0;
         helper.nextAskAt = helper.askedAt + PERIOD_MILLIS;
+        boolean gained = false;
         boolean progress = false;
         Iterator<Map.Entry<NodeId, Target>> all = helper.targets.entrySet().iterator();
         while (all.hasNext()) {
             Map.Entry<NodeId, Target> one = all.next();
             Target target = one.getValue();
             boolean moved = target.asked && stateOf(one.getKey()) != target.stateWhenAsked;
-            progress |= moved;
-            if (target.asked && complete && !moved) {
+            boolean swept = target.asked && target.isSparse && sweep(one.getKey(), target, complete);
+            gained |= moved;
+            progress |= moved || swept;
+            if (target.asked && complete && !moved && !swept) {
                 target.fruitless++;
                 lookBack(one.getKey(), target);
             } else if (moved) {
@@ -255,18 +272,40 @@ public final class Pull {
                 target.back = 0;
                 target.position = target.seen == 0 ? target.position : target.seen;
             }
-            target.isSparse |= moved && target.after == 0 && feeds.base(one.getKey()) > 1;
+            if (!target.isSparse && target.asked && target.lastKept > 0) {
+                target.isSparse = true;
+                target.fruitless = 0;
+            }
             boolean gathers = gathers(one.getKey(), target);
             boolean merged = target.forked && moved && target.position >= target.upTo && !gathers;
-            int patience = target.after == 0 && !gathers ? MAX_FRUITLESS_FROM_START : MAX_FRUITLESS;
+            int patience =
+                    gathers ? MAX_FRUITLESS_SWEEPS : target.after == 0 ? MAX_FRUITLESS_FROM_START : MAX_FRUITLESS;
             if (merged || isDone(one.getKey(), target) || target.fruitless >= patience) {
                 all.remove();
                 helperOf.remove(one.getKey());
             }
             target.asked = false;
         }
-        helper.gained |= progress;
+        helper.gained |= gained;
         helper.idle = progress ? 0 : helper.idle + 1;
+    }
+
+    /**
+     * Moves the sweep past the entries of the last response, or back to the start if there were none.
+     *
+     * @return whether it has moved forward
+     */
+    private boolean sweep(NodeId author, Target target, boolean complete) {
+        // Only a held entry counts, or a helper could prolong the sweep with invented numbers.
+        boolean forward = target.after == target.sweptTo
+                && target.lastKept > target.sweptTo
+                && feeds.get(new EntryRef(author, target.lastKept)).isPresent();
+        if (forward) {
+            target.sweptTo = target.lastKept;
+        } else if (complete) {
+            target.sweptTo = 1;
+        }
+        return forward;
     }
 
     /** The peer's entries build on a different branch from the local one, so the fork point is further back. */
@@ -298,6 +337,7 @@ public final class Pull {
         Target target = helper == null ? null : helper.targets.get(author);
         if (target != null && helper != null && helper.peer.equals(peer)) {
             target.seen = Math.max(target.seen, sequence);
+            target.lastKept = sequence > 1 && sequence < feeds.base(author) ? sequence : target.lastKept;
         }
     }
 
@@ -338,13 +378,9 @@ public final class Pull {
                 if (target.first == first && ranges.size() < Want.MAX_RANGES) {
                     target.asked = true;
                     target.stateWhenAsked = stateOf(author);
-                    long position = target.forked ? target.position : feeds.headSequence(author);
-                    long after = position - target.back;
-                    // The entries that a checkpoint keeps may be anywhere before it.
-                    target.after = gathers(author, target) || (target.back > 0 && after < feeds.base(author))
-                            ? 0
-                            : Math.max(0, after);
+                    target.after = gathers(author, target) ? target.sweptTo : start(author, target);
                     target.seen = 0;
+                    target.lastKept = 0;
                     ranges.add(new Range(author, target.after, target.upTo));
                 }
             });
@@ -355,6 +391,13 @@ public final class Pull {
         helper.question = ++lastQuestion;
         helper.askedAt = now;
         return Optional.of(new Ask(helper.peer, helper.address, new Want(helper.question, ranges)));
+    }
+
+    /** The number after which the missing part of the feed is thought to begin. */
+    private long start(NodeId author, Target target) {
+        long after = (target.forked ? target.position : feeds.headSequence(author)) - target.back;
+        // The entries that a checkpoint keeps may be anywhere before it.
+        return target.back > 0 && after < feeds.base(author) ? 0 : Math.max(0, after);
     }
 
     /** Removes and returns the helpers with nothing left to request. */
