@@ -235,7 +235,7 @@ final class Convergence {
     }
 
     private Stream<Revoked> revocations(View view) {
-        return wordOfMembers(view)
+        return entriesOfMembers(view)
                 .flatMap(entry ->
                         EventCodec.decode(entry) instanceof Revoked revoked ? Stream.of(revoked) : Stream.empty());
     }
@@ -284,10 +284,15 @@ final class Convergence {
                 && member.endpoints().containsAll(facts.endpoints());
     }
 
-    /** The entries written by running members. */
-    private Stream<Entry> wordOfMembers(View view) {
+    /**
+     * The entries written by running members, except those that may have lost a role: a demotion voids the decisions
+     * that its signer had not seen, or left out on purpose.
+     */
+    private Stream<Entry> entriesOfMembers(View view) {
         return world.nodes.stream()
                 .filter(node -> node.isAtWork() && !node.isClone)
+                .filter(node ->
+                        !world.roleChanged.contains(node.id) || view.owners().contains(node.id))
                 .filter(node -> view.member(node.id)
                         .filter(member -> member.status() == MemberStatus.ALIVE)
                         .isPresent())
@@ -301,7 +306,7 @@ final class Convergence {
             return false;
         }
         PublicKey32 inviteKey = node.token.invite().inviteKey();
-        return wordOfMembers(view)
+        return entriesOfMembers(view)
                 .filter(entry -> EventCodec.decode(entry) instanceof InviteWithdrawn withdrawn
                         && withdrawn.inviteKey().equals(inviteKey))
                 .collect(Collectors.groupingBy(Entry::author))
