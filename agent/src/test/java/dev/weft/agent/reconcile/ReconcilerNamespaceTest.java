@@ -331,11 +331,28 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
                         .filter(peer -> peer.allowedIps().isEmpty())
                         .isPresent());
         assertThat(millis).isBetween(AgentlessTunnels.ANSWER_MILLIS + AgentlessTunnels.HANDSHAKE_MILLIS, 10_000L);
+        if (node(1).hasWireguardGo()) {
+            assertThatAMissingUnreachableRouteIsPlanned(first, "10.86.1.18/32");
+        }
 
         Reconciler second = start(2);
         second.view(snapshot(2, Map.of()));
         Eventually.within(10_000, "heard again", () -> pings(1, 2));
         assertThat(node(1).peer(node(2)).orElseThrow().allowedIps()).hasSize(2);
+        assertThat(node(1).run("ip", "route", "show", "type", "unreachable")).isEmpty();
+    }
+
+    /** A pass may repair the route before the plan is made, so it is deleted again for each attempt. */
+    private void assertThatAMissingUnreachableRouteIsPlanned(Reconciler reconciler, String host) {
+        Eventually.within(
+                5_000,
+                "the route to refuse " + host,
+                () -> !node(1).run("ip", "route", "show", host).isEmpty());
+        Eventually.within(5_000, "the route is in the plan", () -> {
+            node(1).run("ip", "route", "flush", host);
+            return reconciler.plan().steps().stream()
+                    .anyMatch(step -> step.describe().equals("add route unreachable " + host));
+        });
     }
 
     @Test
