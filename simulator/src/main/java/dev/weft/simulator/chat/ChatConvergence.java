@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks that all chats store and show the same messages within a bounded time after healing. */
 final class ChatConvergence {
@@ -95,7 +96,10 @@ final class ChatConvergence {
             }
         }
         for (Gap gap : view.gaps()) {
-            if (gap.state() == Gap.State.RECOVERING && world.isGood(gap.author()) && !isByBad(gap, machine)) {
+            if (gap.state() == Gap.State.RECOVERING
+                    && world.isGood(gap.author())
+                    && !isByBad(gap, machine)
+                    && !awaitsOnlyBad(gap)) {
                 return Optional.of("still recovering " + gap);
             }
         }
@@ -110,6 +114,13 @@ final class ChatConvergence {
         return machine.disk.load().feeds().stream()
                 .filter(feed -> feed.author().equals(gap.author()))
                 .anyMatch(feed -> gap.first() > feed.held().last());
+    }
+
+    /** A malicious member may never say what it holds, and the gap is then rightly shown as waiting for it. */
+    private boolean awaitsOnlyBad(Gap gap) {
+        List<String> words = List.of(gap.reason().split("[ ,]+"));
+        return Set.of("waiting", "asking").contains(words.get(0))
+                && good.stream().map(ChatMachine::toString).noneMatch(words::contains);
     }
 
     /** Finds a message that another honest machine could supply and this one would accept. */

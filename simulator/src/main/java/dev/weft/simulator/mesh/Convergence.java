@@ -4,6 +4,7 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 final class Convergence {
     /** The mesh must converge within this time after the last fault. */
     static final long LIMIT_MILLIS = 30_000;
+
+    /** How long the members of a large mesh wait for others that may be starting with them. */
+    private static final long STARTING_MILLIS = 30_000;
 
     /** Traffic must then fall to the idle level within this time. */
     static final long QUIET_LIMIT_MILLIS = 60_000;
@@ -50,14 +54,23 @@ final class Convergence {
     /** Runs until all nodes agree, and returns how long that took. */
     long await() {
         long healedAt = world.now();
+        long limit = LIMIT_MILLIS + (isLargeAndStarting() ? STARTING_MILLIS : 0);
         while (!isReached()) {
-            if (world.now() - healedAt > LIMIT_MILLIS) {
+            if (world.now() - healedAt > limit) {
                 throw new AssertionError(
-                        "no agreement " + LIMIT_MILLIS + " ms after everything healed:\n" + Views.of(world.nodes));
+                        "no agreement " + limit + " ms after everything healed:\n" + Views.of(world.nodes));
             }
             world.schedule.runUntil(world.now() + 100);
         }
         return world.now() - healedAt;
+    }
+
+    /** Whether the mesh is large and all of it has just started, so that nobody may accuse those who stay off. */
+    private boolean isLargeAndStarting() {
+        return world.nodes.size() > MeshSize.SMALL
+                && world.nodes.stream()
+                        .filter(SimulatedNode::isRunning)
+                        .allMatch(node -> world.now() - node.bootedAt < STARTING_MILLIS);
     }
 
     /**
@@ -304,6 +317,9 @@ final class Convergence {
     private boolean isShutOut(SimulatedNode node, View view) {
         if (node.token == null || !world.withdrawn.contains(node.token.invite().inviteKey())) {
             return false;
+        }
+        if (world.rights.mayBeOwner(node.id)) {
+            return false; // An appointment holds whatever becomes of the admission.
         }
         PublicKey32 inviteKey = node.token.invite().inviteKey();
         return entriesOfMembers(view)

@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Test;
 /** Runs seeds; {@link ManySeeds} says how others are chosen. */
 class SimulatorTest {
     private static final long[] SEEDS_THAT_FAILED_ONCE = {
-        315, 319, 330, 432, 455, 469, 100167, 200346, 300034, 300461, 300908, 302227, 400957, 800302, 801026, 900330,
-        901942, 910406, 1702743, 1711835, 1712948, 1714822, 1720631, 1721393, 1740039, 1751075, 1763448
+        315, 319, 330, 432, 455, 469, 100167, 100547, 100605, 100817, 101437, 200346, 300034, 300461, 300908, 302227,
+        400957, 800302, 801026, 900330, 901942, 910406, 1702743, 1711835, 1712948, 1714822, 1720631, 1721393, 1740039,
+        1751075, 1763448
     };
 
     /** Among so many each kind of fault has to occur; the rarest comes about once in 100 seeds. */
