@@ -413,9 +413,13 @@ public final class Ledger {
     /**
      * Whether the entry expels the node, according to the local admission tree: it revokes the node or an admin that
      * the node's invite leads back to, or it withdraws that invite.
+     *
+     * @param appointments entries that are not held here, and may show that its author has become an owner
      */
-    public boolean isRevocationOf(NodeId node, Entry entry) {
-        return trust.wouldThrowOut(node, entry, EventCodec.decode(entry)) && entry.hasValidSignature(crypto);
+    public boolean isRevocationOf(NodeId node, Entry entry, List<Entry> appointments) {
+        return trust.wouldThrowOut(node, entry, EventCodec.decode(entry), appointments)
+                && entry.hasValidSignature(crypto)
+                && appointments.stream().allMatch(appointment -> appointment.hasValidSignature(crypto));
     }
 
     /** Whether the invite's issuer is an admin, or was one when it issued it. */

@@ -54,6 +54,12 @@ public final class RevocationPlan {
         this.end = Revocation.cut(ledger, target, last);
     }
 
+    /** Whether the cut would void the appointment from which that owner has the right to sign it. */
+    public boolean wouldDepose(NodeId owner) {
+        return now.rights().wasOwner(target)
+                && !now.supposing(Map.of(target, end)).rights().owners().contains(owner);
+    }
+
     /** What would return if nothing but the revocation itself were signed. */
     public Readmissions readmissions() {
         Trust then = now.supposing(Map.of(target, end));

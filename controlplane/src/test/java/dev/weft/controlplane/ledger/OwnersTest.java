@@ -416,6 +416,39 @@ class OwnersTest {
     }
 
     @Test
+    void appointmentsProveARevocationOnlyIfTheyLeadFromAnOwnerAndAreNews() {
+        found(true);
+        Author anna = owner("anna");
+        Author carl = invite(founder, "carl", false);
+        Author dora = invite(founder, "dora", false);
+        Author away = invite(founder, "away", false);
+        Ledger before = ledger();
+        setRole(anna, carl, Role.OWNER);
+        Entry appointment = anna.head();
+        Entry revocation = carl.write(new Revoked(away.id, 1));
+        Entry byMember = dora.write(new RoleSet(carl.id, Role.OWNER, 1, List.of()));
+        Entry forged = Entry.sign(
+                CRYPTO,
+                carl.keys.signing(),
+                anna.publicKey,
+                9,
+                appointment.hash(),
+                appointment.time(),
+                appointment.kind(),
+                appointment.body());
+
+        assertThat(before.isRevocationOf(away.id, revocation, List.of(appointment)))
+                .isTrue();
+        assertThat(before.isRevocationOf(away.id, revocation, List.of())).isFalse();
+        assertThat(before.isRevocationOf(away.id, revocation, List.of(byMember)))
+                .isFalse();
+        assertThat(before.isRevocationOf(away.id, revocation, List.of(forged))).isFalse();
+        setRole(founder, carl, Role.MEMBER);
+        assertThat(ledger().isRevocationOf(away.id, revocation, List.of(appointment)))
+                .isFalse();
+    }
+
+    @Test
     void aDemotionUpholdsWhatWasDecidedAndNothingThatIsBackdated() {
         found(true);
         Author first = invite(founder, "first", false);

@@ -70,7 +70,7 @@ class ExpulsionProofTest extends BadInput {
             for (byte[] wire : packet.entries()) {
                 Entry entry = Entry.decode(wire, LedgerLimits.MAX_ENTRY_BYTES);
                 Verdict verdict = ignorant.offer(entry);
-                sees |= verdict.isEarly() && ignorant.isRevocationOf(last.author.id, entry);
+                sees |= verdict.isEarly() && ignorant.isRevocationOf(last.author.id, entry, List.of());
                 sees |= ignorant.overruledBy(last.author.id).isPresent();
             }
         }

@@ -1,8 +1,10 @@
 package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
@@ -19,6 +21,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -147,5 +150,40 @@ class OwnersScenarioTest {
         assertThat(away.core().ledgerView().owners().bySeniority())
                 .startsWith(heir.id)
                 .doesNotContain(stolen.id);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aMachineThatWasOffLearnsOfItsRevocationByAnOwnerThatWasAppointedMeanwhile(int appointments) {
+        start(appointments);
+        SimulatedNode away = node(6);
+        mesh.losePower(away);
+        mesh.run(10_000);
+        for (int i = 2; i < 2 + appointments; i++) {
+            SimulatedNode next = node(i + 1);
+            // The first entry is one that the absent machine will lack, so that it cannot take the appointment.
+            mesh.invite(node(i), new InviteRequest(Duration.ofHours(1), 1, false));
+            mesh.command(node(i), (core, at) -> core.asOwner(at).setRole(next.id, Role.OWNER));
+            mesh.run(3_000);
+        }
+        SimulatedNode revoker = node(2 + appointments);
+        mesh.invite(revoker, new InviteRequest(Duration.ofHours(1), 1, false));
+        revoke(revoker, away, OptionalLong.empty());
+        mesh.run(60_000);
+
+        mesh.boot(away);
+        mesh.run(15_000);
+
+        assertThat(away.core().standing()).isEqualTo(Snapshot.Standing.REVOKED);
+    }
+
+    @Test
+    void aCutThatWouldVoidTheSignersOwnAppointmentIsRefused() {
+        start(1);
+
+        mesh.command(
+                node(1),
+                (core, at) -> assertThatThrownBy(() -> core.revoke(node(0).id, OptionalLong.of(1), at))
+                        .hasMessageContaining("would void the appointment"));
     }
 }

@@ -14,10 +14,15 @@ import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.Event.RoleSet;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /** Says who may decide what, by role and by place in the tree of admissions. Valid until the next entry. */
 public final class Rights {
@@ -59,6 +64,43 @@ public final class Rights {
     /** Whether the entry has the authority of an owner. */
     public boolean isByOwner(Entry entry) {
         return appointments.mayDecide(entry);
+    }
+
+    /** The latest appointment of the owner, that of its appointer, and so on towards the founder. */
+    public List<Entry> appointmentsOf(NodeId owner) {
+        Map<NodeId, RoleChange> latest = appointments.changes().stream()
+                .filter(change -> change.set().role() == Role.OWNER)
+                .collect(Collectors.toMap(
+                        change -> change.set().target(),
+                        change -> change,
+                        BinaryOperator.maxBy(RoleChange.PRECEDENCE)));
+        List<Entry> chain = new ArrayList<>();
+        for (RoleChange next = latest.remove(owner);
+                next != null;
+                next = latest.remove(next.entry().author())) {
+            chain.add(next.entry());
+        }
+        return chain;
+    }
+
+    /**
+     * Whether entries that are not held here lead from a known owner to the node, and supersede all that is known of
+     * the roles of those whom they appoint.
+     *
+     * @param chain the most senior owner's first
+     */
+    boolean isAppointedBy(List<Entry> chain, NodeId node) {
+        Set<NodeId> appointed = new HashSet<>();
+        for (Entry entry : chain) {
+            if (EventCodec.decode(entry) instanceof RoleSet set
+                    && set.role() == Role.OWNER
+                    && (isByOwner(entry) || appointed.contains(entry.author()))
+                    && set.version() >= nextVersion(set.target())
+                    && !trust.fate(set.target()).isCut()) {
+                appointed.add(set.target());
+            }
+        }
+        return appointed.contains(node);
     }
 
     /** Whether the entry's author may use it against the node, provided that it is not beyond the author's cut. */

@@ -575,20 +575,26 @@ public final class Trust {
                 entry, above.getOrDefault(entry.author(), Fate.MEMBER).end());
     }
 
-    /** Whether the entry alone, which need not be held here, is enough to expel the node. */
-    public boolean wouldThrowOut(NodeId node, Entry entry, Event event) {
+    /**
+     * Whether the entry, which need not be held here, is enough to expel the node.
+     *
+     * @param appointments see {@link Rights#isAppointedBy}
+     */
+    public boolean wouldThrowOut(NodeId node, Entry entry, Event event, List<Entry> appointments) {
         if (!counts(entry, fates)) {
             return false;
         }
+        boolean isByNewOwner = rights().isAppointedBy(appointments, entry.author());
+        Predicate<NodeId> mayOverrule =
+                target -> isByNewOwner ? !target.equals(entry.author()) : rights().mayOverrule(entry, target);
         if (event instanceof Event.Forgotten list) {
-            return rights().isByOwner(entry)
+            return (isByNewOwner || rights().isByOwner(entry))
                     && !rights().wasOwner(node)
                     && list.members().stream().anyMatch(gone -> gone.node().equals(node));
         }
         boolean revokesIt = event instanceof Revoked revoked && revoked.target().equals(node);
         if (rights().wasOwner(node)) {
-
-            return revokesIt && rights().mayOverrule(entry, node);
+            return revokesIt && mayOverrule.test(node);
         }
         Admitted at = tree.get(node);
         Set<NodeId> seen = new HashSet<>();
@@ -596,8 +602,8 @@ public final class Trust {
                 && at.invite() != null
                 && seen.add(at.node())
                 && !rights().wasOwner(at.node())
-                && rights().mayOverrule(entry, at.node())) {
-            if (revokesIt || makesVoid(at.node(), at.invite(), entry, event)) {
+                && mayOverrule.test(at.node())) {
+            if (revokesIt || makesVoid(at.node(), at.invite(), entry, event, mayOverrule)) {
                 return true;
             }
             at = tree.get(at.invite().inviterId());
@@ -605,13 +611,13 @@ public final class Trust {
         return false;
     }
 
-    private boolean makesVoid(NodeId node, Invite invite, Entry entry, Event event) {
+    private boolean makesVoid(NodeId node, Invite invite, Entry entry, Event event, Predicate<NodeId> mayOverrule) {
         if (event instanceof InviteWithdrawn withdrawn) {
             return withdrawn.inviteKey().equals(invite.inviteKey()) && Withdrawals.excludes(List.of(entry), node);
         }
         return event instanceof Revoked revoked
                 && revoked.target().equals(invite.inviterId())
-                && rights().mayOverrule(entry, invite.inviterId())
+                && mayOverrule.test(invite.inviterId())
                 && !wasIssuedBefore(invite, revoked.alone());
     }
 

@@ -83,9 +83,16 @@ public final class Authority {
         boolean isMoreExact = parts.get(0).end().isExact()
                 && cause.filter(Revoked.class::isInstance).isPresent()
                 && !ledger.isCutExactly(target);
-        return cause.isEmpty() || head > last || isMoreExact
-                ? Optional.of(new RevocationPlan(ledger, target, last))
-                : Optional.empty();
+        if (cause.isPresent() && head <= last && !isMoreExact) {
+            return Optional.empty();
+        }
+        RevocationPlan plan = new RevocationPlan(ledger, target, last);
+        if (plan.wouldDepose(self)) {
+            throw new ControlPlaneException(
+                    "this cut would void the appointment that makes this machine an owner, so it"
+                            + " would have no effect: choose a later cut, run this on a more senior owner, or use 'weft recover'");
+        }
+        return Optional.of(plan);
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.nodeplane.step.Outbox;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class Expulsion {
     private final NodeId self;
     private final Ledger ledger;
-    private @Nullable Entry told;
+    private @Nullable Entry reported;
+    private List<Entry> appointments = List.of();
 
     public Expulsion(NodeId self, Ledger ledger) {
         this.self = self;
@@ -21,21 +23,24 @@ public final class Expulsion {
 
     /**
      * Records a revocation sent by a member although its predecessors are missing here; its signature is proof enough.
+     *
+     * @param chain see {@link Ledger#isRevocationOf}
      */
-    public void told(Entry entry) {
-        told = entry;
+    public void report(Entry entry, List<Entry> chain) {
+        reported = entry;
+        appointments = List.copyOf(chain);
     }
 
     /** Forgets that entry if a recovery has voided it. */
     public void recheck() {
-        if (told != null && !ledger.isRevocationOf(self, told)) {
-            told = null;
+        if (reported != null && !ledger.isRevocationOf(self, reported, appointments)) {
+            reported = null;
         }
     }
 
     Optional<Entry> cause() {
         Optional<Entry> inLedger = ledger.overruledBy(self);
-        return inLedger.isPresent() ? inLedger : Optional.ofNullable(told);
+        return inLedger.isPresent() ? inLedger : Optional.ofNullable(reported);
     }
 
     public boolean isExpelled() {

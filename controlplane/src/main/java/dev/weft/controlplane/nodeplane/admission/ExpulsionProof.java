@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 
 /**
  * Proves to a node that it has been expelled: the expelling entry, plus the entries needed to verify it. The node may
- * lack the admissions between the founder's and its own, which show who may revoke it. Too many forks are proved by all
- * the forks, not by the first entry, and a used-up invite by all its valid admissions. A proof too large for one
- * datagram rotates through its parts, one per second and in step on all members, so a node that asks them in turn gets
- * every part.
+ * lack the admissions between the founder's and its own, which show who may revoke it, and the appointment of an owner
+ * that was made in its absence. Too many forks are proved by all the forks, not by the first entry, and a used-up
+ * invite by all its valid admissions. A proof too large for one datagram rotates through its parts, one per second and
+ * in step on all members, so a node that asks them in turn gets every part.
  */
 public final class ExpulsionProof {
     /** How long all members send the same part. */
@@ -42,6 +42,7 @@ public final class ExpulsionProof {
         GossipQueue.pack(forks(overruling, ledger), budget)
                 .forEach(forks -> parts.add(
                         Stream.concat(Stream.of(overruling), forks.stream()).toList()));
+        appointments(overruling, ledger).ifPresent(parts::add);
         parts.addAll(GossipQueue.pack(ledger.guestsUpTo(overruling), BUDGET_BYTES));
         return parts.isEmpty()
                 ? List.of(overruling)
@@ -55,6 +56,19 @@ public final class ExpulsionProof {
         return Stream.concat(genesis, admission.stream().flatMap(own -> AdmissionChain.of(own, ledger).stream()))
                 .filter(entry -> !entry.equals(overruling))
                 .toList();
+    }
+
+    /** As many appointments as fit, in order up to that of the entry's author, and then the entry. */
+    private static Optional<List<Entry>> appointments(Entry overruling, Ledger ledger) {
+        List<Entry> part = new ArrayList<>(List.of(overruling));
+        int bytes = overruling.wireLength();
+        for (Entry appointment : ledger.rights().appointmentsOf(overruling.author())) {
+            bytes += appointment.wireLength();
+            if (bytes <= BUDGET_BYTES) {
+                part.add(0, appointment);
+            }
+        }
+        return part.size() > 1 ? Optional.of(part) : Optional.empty();
     }
 
     private static List<Entry> forks(Entry overruling, Ledger ledger) {

@@ -677,8 +677,8 @@ public final class NodeCore {
         }
 
         @Override
-        public void revokedBy(Entry entry) {
-            expulsion.told(entry);
+        public void revokedBy(Entry entry, List<Entry> appointments) {
+            expulsion.report(entry, appointments);
             expel();
         }
     }

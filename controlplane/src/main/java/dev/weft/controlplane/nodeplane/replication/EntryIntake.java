@@ -68,8 +68,12 @@ public final class EntryIntake {
         /** One of this node's entries arrived that it did not write in this run, or whose predecessors it lacks. */
         void ownEntryFromOutside(Entry entry, Verdict verdict);
 
-        /** A revocation of this node that cannot be put into the ledger, as entries before it are missing. */
-        void revokedBy(Entry entry);
+        /**
+         * A revocation of this node that cannot be put into the ledger, as entries before it are missing.
+         *
+         * @param appointments see {@link Ledger#isRevocationOf}
+         */
+        void revokedBy(Entry entry, List<Entry> appointments);
     }
 
     /**
@@ -152,9 +156,13 @@ public final class EntryIntake {
 
     /** Takes the entries piggybacked on a datagram. */
     public void take(List<byte[]> wires, NodeId sender, InetSocketAddress from) {
+        List<Entry> appointments = new ArrayList<>();
         for (byte[] wire : wires) {
             try {
-                takeOne(Entry.decode(wire, LedgerLimits.MAX_ENTRY_BYTES), sender, from);
+                Entry entry = Entry.decode(wire, LedgerLimits.MAX_ENTRY_BYTES);
+                if (takeOne(entry, sender, from, appointments).isEarly() && entry.kind() == EventCodec.ROLE_SET) {
+                    appointments.add(entry);
+                }
             } catch (MalformedException | IllegalArgumentException e) {
                 outbox.count(DropReason.MALFORMED_ENTRY.counter());
             }
@@ -205,6 +213,12 @@ public final class EntryIntake {
     }
 
     private Verdict takeOne(Entry entry, @Nullable NodeId sender, @Nullable InetSocketAddress from) {
+        return takeOne(entry, sender, from, List.of());
+    }
+
+    /** @param appointments the changes of roles before it in its datagram that the ledger cannot take yet */
+    private Verdict takeOne(
+            Entry entry, @Nullable NodeId sender, @Nullable InetSocketAddress from, List<Entry> appointments) {
         boolean knowsAuthor =
                 ledger.record(entry.author()).flatMap(NodeRecord::announced).isPresent();
         Verdict verdict = ledger.offer(entry);
@@ -263,8 +277,8 @@ public final class EntryIntake {
         }
         if (entry.author().equals(ownFeed.self()) && (verdict.isTaken() || verdict.isEarly())) {
             listener.ownEntryFromOutside(entry, verdict);
-        } else if (verdict.isEarly() && ledger.isRevocationOf(ownFeed.self(), entry)) {
-            listener.revokedBy(entry);
+        } else if (verdict.isEarly() && ledger.isRevocationOf(ownFeed.self(), entry, appointments)) {
+            listener.revokedBy(entry, appointments);
         }
         return verdict;
     }

@@ -10,6 +10,7 @@ import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.ledger.Author;
+import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.LedgerStory;
 import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.Verdict;
@@ -216,35 +217,37 @@ class TrustTest extends LedgerStory {
         grow();
         // Its admission, its announcement, and as number 3 the invite for emil.
         assertThat(carl.feed).hasSize(3);
-        assertThat(ledger.isRevocationOf(emil.id, founder.write(new Revoked(emil.id, 1))))
+        assertThat(isRevocationOf(ledger, emil.id, founder.write(new Revoked(emil.id, 1))))
                 .isTrue();
-        assertThat(ledger.isRevocationOf(emil.id, founder.write(new Revoked(carl.id, 2))))
+        assertThat(isRevocationOf(ledger, emil.id, founder.write(new Revoked(carl.id, 2))))
                 .isTrue();
-        assertThat(ledger.isRevocationOf(emil.id, anna.write(new Revoked(carl.id, 2))))
+        assertThat(isRevocationOf(ledger, emil.id, anna.write(new Revoked(carl.id, 2))))
                 .isTrue();
-        assertThat(ledger.isRevocationOf(emil.id, founder.write(new Revoked(anna.id, 2))))
+        assertThat(isRevocationOf(ledger, emil.id, founder.write(new Revoked(anna.id, 2))))
                 .isTrue();
-        assertThat(ledger.isRevocationOf(
-                        dora.id, anna.write(new InviteWithdrawn(invitesDora.inviteKey(), 1, 1, List.of()))))
+        assertThat(isRevocationOf(
+                        ledger, dora.id, anna.write(new InviteWithdrawn(invitesDora.inviteKey(), 1, 1, List.of()))))
                 .isTrue();
     }
 
     @Test
     void whatThrowsOutAnotherIsNoRevocation() {
         grow();
-        assertThat(ledger.isRevocationOf(emil.id, founder.write(new Revoked(carl.id, 3))))
+        assertThat(isRevocationOf(ledger, emil.id, founder.write(new Revoked(carl.id, 3))))
                 .isFalse();
-        assertThat(ledger.isRevocationOf(emil.id, dora.write(new Revoked(emil.id, 1))))
+        assertThat(isRevocationOf(ledger, emil.id, dora.write(new Revoked(emil.id, 1))))
                 .isFalse();
-        assertThat(ledger.isRevocationOf(emil.id, carl.write(new Revoked(anna.id, 1))))
+        assertThat(isRevocationOf(ledger, emil.id, carl.write(new Revoked(anna.id, 1))))
                 .isFalse();
-        assertThat(ledger.isRevocationOf(founder.id, anna.write(new Revoked(founder.id, 1))))
+        assertThat(isRevocationOf(ledger, founder.id, anna.write(new Revoked(founder.id, 1))))
                 .isFalse();
-        assertThat(ledger.isRevocationOf(
-                        dora.id, anna.write(new InviteWithdrawn(invitesDora.inviteKey(), 1, 1, List.of(dora.id)))))
+        assertThat(isRevocationOf(
+                        ledger,
+                        dora.id,
+                        anna.write(new InviteWithdrawn(invitesDora.inviteKey(), 1, 1, List.of(dora.id)))))
                 .isFalse();
-        assertThat(ledger.isRevocationOf(
-                        dora.id, anna.write(new InviteWithdrawn(invitesDora.inviteKey(), 1, 2, List.of()))))
+        assertThat(isRevocationOf(
+                        ledger, dora.id, anna.write(new InviteWithdrawn(invitesDora.inviteKey(), 1, 2, List.of()))))
                 .isFalse();
     }
 
@@ -253,7 +256,7 @@ class TrustTest extends LedgerStory {
         grow();
         long cut = carl.feed.size();
         revoke(founder, carl, cut);
-        assertThat(ledger.isRevocationOf(emil.id, carl.write(new Revoked(emil.id, 1))))
+        assertThat(isRevocationOf(ledger, emil.id, carl.write(new Revoked(emil.id, 1))))
                 .isFalse();
     }
 
@@ -274,5 +277,9 @@ class TrustTest extends LedgerStory {
         }
         assertThat(Explanation.ofOutcast(copy, anna.id.toString())).isEmpty();
         assertThat(Explanation.ofOutcast(copy, "nobody")).isEmpty();
+    }
+
+    private static boolean isRevocationOf(Ledger ledger, NodeId node, Entry entry) {
+        return ledger.isRevocationOf(node, entry, List.of());
     }
 }
