@@ -16,7 +16,7 @@ declare -A about=(
     [loss]="all links lose 5 % and delay by 50 ms"
     [pause]="the agent of one stands still for 60 s (SIGSTOP)"
     [clock]="a clock is set 10 minutes ahead, and back"
-    [throughput]="beside a WireGuard interface that is set up by hand"
+    [throughput]="beside a WireGuard interface that is set up by hand, also with the agents stopped"
     [relay]="two that cannot reach each other nest their tunnel in a relay's, which can neither read nor forge"
     [tcp]="one loses UDP, goes on over a WebSocket to port 443, and returns"
     [beyond]="a route, a guest and an exit; throughput through a router beside one that is set up by hand"
@@ -246,7 +246,7 @@ median() { sort -n | sed -n "$((($1 + 1) / 2))p"; }
 hand_made_tunnel() { # what node1 sends into it
     local node key1 key2
     for node in node1 node2; do
-        on "$node" "wg genkey >/run/hand.key; ip link add hand0 type wireguard; wg set hand0 listen-port 51999 private-key /run/hand.key
+        on "$node" "umask 077; wg genkey >/run/hand.key; ip link add hand0 type wireguard; wg set hand0 listen-port 51999 private-key /run/hand.key
             ip addr add 10.99.0.${node#node}/24 dev hand0; ip link set hand0 mtu \$(cat /sys/class/net/wg0/mtu) up"
     done
     key1=$(on node1 "wg show hand0 public-key") key2=$(on node2 "wg show hand0 public-key")
@@ -265,17 +265,28 @@ compare_with_hand() { # how many runs, of what, the least share
     figure "Weft's share of it" "$(awk "BEGIN { printf \"%.2f\", $weft / $hand }")" "" ">= $3"
 }
 
+signal_agents() { # signal
+    local node
+    for node in "${nodes[@]}"; do on "$node" "systemctl kill --kill-who=main --signal=$1 $unit"; done
+}
+
 part_throughput() {
-    local run mesh
+    local run mesh each
     hand_made_tunnel 10.99.0.2/32
     on node2 "iperf3 -s -D"
     mesh=$(member node1 node2 .meshIp4)
     rm -f "$work/weft" "$work/hand"
-    for run in 1 2 3 4 5; do # in turn, so that what else the machine does meets both
+    for run in 1 2 3 4 5; do # in turn, so that what else the machine does meets all three
         megabits "$mesh" >>"$work/weft"
         megabits 10.99.0.2 >>"$work/hand"
+        signal_agents STOP # shows what the agents' own work takes from a slow machine's tunnels
+        megabits 10.99.0.2 >>"$work/alone"
+        signal_agents CONT
+        await_whole
     done
     compare_with_hand "$run" "between members" 0.8
+    figure "by hand with the agents stopped, median of $run" "$(median "$run" <"$work/alone")" Mbit/s ""
+    for each in weft hand alone; do printf '  %s: %s Mbit/s\n' "$each" "$(xargs <"$work/$each")" >&2; done
     on node2 "pkill -x iperf3"
     remove_hand_made_tunnel
 }
