@@ -193,7 +193,7 @@ public final class Pull {
      * @param needed whether an entry that the peer has just sent depends on them
      * @return false when there is no room to remember it
      */
-    boolean told(NodeId peer, InetSocketAddress address, Head head, boolean needed, long now) {
+    boolean offered(NodeId peer, InetSocketAddress address, Head head, boolean needed, long now) {
         Helper current = helperOf.get(head.author());
         if (current != null && !current.peer.equals(peer)) {
             Target elsewhere = current.targets.get(head.author());

@@ -126,7 +126,7 @@ public final class SyncDialogue implements EntryIntake.Needs {
             send(peer, from, beyond.isEmpty() && missing.isEmpty() ? engine.nothing() : beyond);
             // Entries just requested from another peer would arrive twice.
             if (!starts.isAsking(clock.millis())) {
-                told(peer, from, missing);
+                offered(peer, from, missing);
             }
         }
     }
@@ -148,7 +148,7 @@ public final class SyncDialogue implements EntryIntake.Needs {
 
     public void answer(NodeId peer, InetSocketAddress from, Have have) {
         starts.answered(peer);
-        told(peer, from, engine.missing(have.heads()));
+        offered(peer, from, engine.missing(have.heads()));
     }
 
     public void answer(NodeId peer, InetSocketAddress from, Want want) {
@@ -170,7 +170,7 @@ public final class SyncDialogue implements EntryIntake.Needs {
     /** An entry depends on the author's entries up to that number, which the sender has. */
     @Override
     public void missing(NodeId author, long sequence, NodeId sender, InetSocketAddress from) {
-        told(sender, from, new Head(author, sequence, 0), true);
+        offered(sender, from, new Head(author, sequence, 0), true);
     }
 
     /** Called for every entry received, whatever message carried it. */
@@ -179,12 +179,12 @@ public final class SyncDialogue implements EntryIntake.Needs {
         pull.came(author, sequence, sender);
     }
 
-    private void told(NodeId peer, InetSocketAddress from, List<Head> missing) {
-        missing.forEach(head -> told(peer, from, head, false));
+    private void offered(NodeId peer, InetSocketAddress from, List<Head> missing) {
+        missing.forEach(head -> offered(peer, from, head, false));
     }
 
-    private void told(NodeId peer, InetSocketAddress from, Head head, boolean needed) {
-        if (!pull.told(peer, from, head, needed, clock.millis())) {
+    private void offered(NodeId peer, InetSocketAddress from, Head head, boolean needed) {
+        if (!pull.offered(peer, from, head, needed, clock.millis())) {
             outbox.count("sync.postponed");
         }
     }
