@@ -50,6 +50,7 @@ bench() {
     [[ $class != *.StrainBench ]] || hash vde_switch wirefilter 2>/dev/null || install_programs vde-switch vde-wirefilter
     [[ $class != *.PathsBench ]] || tool versions
     [[ " ${absolute[*]-} " != *" --earlier "* ]] || require_earlier
+    [[ " ${absolute[*]-} " != *" --serf-profile"[\ =]"matched "* ]] || require_matched_serf
     compile_tool bench
     folder=$(mktemp -d)
     if [[ $class == *.ChatBench ]]; then # its stores are to wait for a disk; /tmp and /run may be memory
@@ -79,6 +80,27 @@ require_earlier() {
     tool versions
     [[ ! -d $agent ]] || step "Preparing quick starts of version 0.2" prepare-0.2 "see the lines above" \
         "$agent/src/main/dist/prepare" "$agent/src/main/dist/weft" "$agent/target/weft.jar" "$agent/src/main/dist/classes"
+}
+
+# Serf has profiles but no settings for its timers, so Debian's source is built with one more profile. With it, a probe and the
+# shortest suspicion take 2.3 s together, as they do in a mesh of up to ten Weft nodes.
+require_matched_serf() {
+    local gopath=/usr/share/gocode program=github.com/hashicorp/serf/cmd/serf folder=$root/target/serf
+    local original=$gopath/src/$program/command/agent/command.go
+    [[ -f $original ]] && command -v go >/dev/null || install_programs golang-go golang-github-hashicorp-serf-dev
+    mkdir -p "$folder"
+    sed '/switch config.Profile {/r /dev/stdin' "$original" >"$folder/command.go" <<'GO'
+case "matched":
+    serfConfig.MemberlistConfig = memberlist.DefaultLANConfig()
+    serfConfig.MemberlistConfig.ProbeInterval = 460 * time.Millisecond
+    serfConfig.MemberlistConfig.ProbeTimeout = 150 * time.Millisecond
+    serfConfig.MemberlistConfig.SuspicionMaxTimeoutMult = 2
+GO
+    printf '{"Replace": {"%s": "command.go"}}\n' "$original" >"$folder/overlay.json"
+    step "Building Serf with Weft's timers" serf "see the lines above" \
+        env --chdir="$folder" GO111MODULE=off GOPATH="$gopath" GOCACHE="$folder/cache" CGO_ENABLED=0 \
+        go build -overlay overlay.json -o bin/serf "$program"
+    PATH=$folder/bin:$PATH
 }
 
 check_limits() {

@@ -78,7 +78,8 @@ final class MembershipBench extends BenchCommand {
     @Option(
             names = "--serf-profile",
             defaultValue = "lan",
-            description = "Serf's timers: lan, wan, or local, which has its shortest (default: ${DEFAULT-VALUE}).")
+            description = "Serf's timers: its own lan, wan or local, or matched, which builds Serf with the timers that"
+                    + " Weft has among up to ten nodes (default: ${DEFAULT-VALUE}).")
     private String serfProfile;
 
     @Option(names = "--counters", description = "Print what Weft's nodes counted, by node; at rest by node and second.")
@@ -101,7 +102,9 @@ final class MembershipBench extends BenchCommand {
                     "bench: sizes are 3 to " + MAX_NODES + "; at least one start; runs and seconds not below 0");
             return CommandLine.ExitCode.USAGE;
         }
-        require(List.of("lan", "wan", "local").contains(serfProfile), "--serf-profile takes lan, wan or local");
+        require(
+                List.of("lan", "wan", "local", "matched").contains(serfProfile),
+                "--serf-profile takes lan, wan, local or matched");
         boolean serf = !noSerf && serfIsInstalled();
         if (!serf) {
             say("Serf is left out: " + (noSerf ? "as told." : "no serf program is installed."));
