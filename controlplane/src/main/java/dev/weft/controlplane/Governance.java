@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * decision is stored durably, or fails with {@link ControlPlaneException}.
  */
 public interface Governance {
-    /** Promotes or demotes a member. What a demoted member has decided so far stays in force. */
+    /** Promotes or demotes a member. Those of its decisions that this node holds stay in force. */
     CompletableFuture<View> setRole(NodeId member, Role role);
 
     /** Issues an invite for one machine that becomes an owner, replaces a member, or both; returns the token. */

@@ -304,8 +304,7 @@ final class Convergence {
     private Stream<Entry> entriesOfMembers(View view) {
         return world.nodes.stream()
                 .filter(node -> node.isAtWork() && !node.isClone)
-                .filter(node ->
-                        !world.roleChanged.contains(node.id) || view.owners().contains(node.id))
+                .filter(node -> !world.mayBeDemoted(node.id, view))
                 .filter(node -> view.member(node.id)
                         .filter(member -> member.status() == MemberStatus.ALIVE)
                         .isPresent())

@@ -50,6 +50,8 @@ final class FeedOracle {
         long lastLook = world.trueWallMillis() - 2 * retention.periodMillis();
         long unmarked = feeds.range(node.id, Checkpoints.newest(feeds, node.id) + 1, Long.MAX_VALUE).stream()
                 .filter(entry -> HybridTime.wallMillis(entry.time()) < lastLook)
+                .mapToLong(Entry::sequence)
+                .distinct() // the branches of a fork share their numbers
                 .count();
         if (unmarked > retention.checkpointEntries()) {
             throw new AssertionError("node" + node.index + " has written no checkpoint for " + unmarked + " entries");

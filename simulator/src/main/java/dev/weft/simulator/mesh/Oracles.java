@@ -151,8 +151,13 @@ final class Oracles {
             return;
         }
         if (earlier.status() == MemberStatus.REVOKED) {
-            // No checkpoint releases a revocation.
-            require(isOut(view, earlier.cause().author()), node, member, "is back after it was revoked");
+            // No checkpoint releases a revocation, but a demotion voids those that its signer had not seen.
+            NodeId revoker = earlier.cause().author();
+            require(
+                    isOut(view, revoker) || world.mayBeDemoted(revoker, view),
+                    node,
+                    member,
+                    "is back after it was revoked");
             return;
         }
         boolean isOverruled = isOverruled(node, view, earlier);

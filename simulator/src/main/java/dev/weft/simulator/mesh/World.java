@@ -1,5 +1,6 @@
 package dev.weft.simulator.mesh;
 
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
@@ -156,6 +157,10 @@ final class World {
                 || condemned.contains(invite.inviterId())
                 || roleChanged.contains(invite.inviterId())
                 || nodeOf(invite.inviterId()).filter(this::isDoomed).isPresent();
+    }
+
+    boolean mayBeDemoted(NodeId node, View view) {
+        return roleChanged.contains(node) && !view.owners().contains(node);
     }
 
     SimulatedNode anyNode() {

@@ -13,8 +13,9 @@ import picocli.CommandLine.Parameters;
         description = "Make a member an owner, an admin or a plain member.",
         footer = {
             "",
-            "Only an owner can do that. What a demoted member has decided so far stays in force, and so do its open",
-            "invites. Demote a machine that you still trust; revoke one that you do not.",
+            "Only an owner can do that. The decisions and open invites of a demoted member stay in force,",
+            "as far as this machine has heard of them.",
+            "Demote a machine that you still trust; revoke one that you do not.",
             "",
             "Examples:",
             "  weft role set node2 owner",
