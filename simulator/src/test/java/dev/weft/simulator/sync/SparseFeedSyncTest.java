@@ -1,9 +1,11 @@
 package dev.weft.simulator.sync;
 
+import static dev.weft.simulator.sync.PlainRules.CHECKPOINT;
+import static dev.weft.simulator.sync.PlainRules.LASTING;
+import static dev.weft.simulator.sync.PlainRules.PASSING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.feed.Entry;
-import dev.weft.controlplane.feed.FeedRules;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
@@ -13,9 +15,7 @@ import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event.Checkpoint;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,29 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A newcomer gets all that a checkpoint keeps, however far it lies apart. */
 class SparseFeedSyncTest {
     private static final long SEED = 9;
-    private static final int PASSING = 4_711;
-    private static final int LASTING = 4_712;
-    private static final int CHECKPOINT = 4_713;
 
     /** As many full lists of forgotten members as 25,000 of them make. */
     private static final int LISTS = 550;
-
-    private static final FeedRules RULES = new FeedRules() {
-        @Override
-        public Optional<Set<Long>> keeps(Entry entry) {
-            return entry.kind() == CHECKPOINT ? Optional.of(Set.of()) : Optional.empty();
-        }
-
-        @Override
-        public Weight weightOf(Entry entry, List<Entry> first) {
-            return entry.kind() == LASTING ? Weight.FINAL : Weight.PASSING;
-        }
-
-        @Override
-        public long reach() {
-            return Long.MAX_VALUE;
-        }
-    };
 
     private final Random random = new Random(SEED);
     private final StandInCrypto crypto = new StandInCrypto();
@@ -91,8 +71,8 @@ class SparseFeedSyncTest {
             lists.add(author.write(LASTING, new byte[850]));
         }
         Entry checkpoint = author.write(CHECKPOINT, new byte[100]);
-        FeedSet full = new FeedSet(RULES);
-        FeedSet partial = new FeedSet(RULES);
+        FeedSet full = new FeedSet(new PlainRules());
+        FeedSet partial = new FeedSet(new PlainRules());
         List.of(first, checkpoint).forEach(full::restore);
         lists.forEach(full::restore);
         if (missing < LISTS) {

@@ -59,13 +59,16 @@ public final class Pull {
     /** The per-author limit when the whole feed was requested. */
     static final int MAX_FRUITLESS_FROM_START = 3;
 
-    /** The per-author limit on sweeps through the entries that a checkpoint keeps, since the last new entry. */
+    /** The per-author limit on sweeps through the feed, since the last new entry. */
     static final int MAX_FRUITLESS_SWEEPS = 2;
 
     /** How far back the first request for a fork reaches, and the factor for each further request. */
     private static final long FIRST_BACK = 2;
 
     private static final long BACK_FACTOR = 4;
+
+    /** One response covers about this many entries. Reaching further back would skip some, so the feed is swept. */
+    private static final long MAX_BACK = 32;
 
     private static final long FIRST_TIMEOUT_MILLIS = 300;
     private static final long MIN_TIMEOUT_MILLIS = 40;
@@ -97,14 +100,20 @@ public final class Pull {
         /** The number after which the sweep continues. */
         long sweptTo = 1;
 
-        /** The number of the last entry from before the checkpoint that has come since the request. */
-        long lastKept;
+        /** The number of the entry that came last since the request, other than the first one and the checkpoint. */
+        long last;
+
+        /** Whether an entry from before the checkpoint has come since the request. */
+        boolean keptCame;
 
         /**
          * Whether its feed has forked. The missing part may then begin anywhere, so the search reaches further and
          * further back.
          */
         boolean forked;
+
+        /** Whether the missing branch was not found near the end, so that the whole feed is swept for it. */
+        boolean isForkOld;
 
         /** How far the missing branch has been followed. */
         long position;
@@ -261,25 +270,25 @@ public final class Pull {
             Map.Entry<NodeId, Target> one = all.next();
             Target target = one.getValue();
             boolean moved = target.asked && stateOf(one.getKey()) != target.stateWhenAsked;
-            boolean swept = target.asked && target.isSparse && sweep(one.getKey(), target, complete);
+            boolean swept =
+                    target.asked && (target.isSparse || target.isForkOld) && sweep(one.getKey(), target, complete);
             gained |= moved;
             progress |= moved || swept;
             if (target.asked && complete && !moved && !swept) {
                 target.fruitless++;
-                lookBack(one.getKey(), target);
+                widenSearch(one.getKey(), target);
             } else if (moved) {
                 target.fruitless = 0;
                 target.back = 0;
                 target.position = target.seen == 0 ? target.position : target.seen;
             }
-            if (!target.isSparse && target.asked && target.lastKept > 0) {
+            if (!target.isSparse && target.asked && target.keptCame) {
                 target.isSparse = true;
                 target.fruitless = 0;
             }
-            boolean gathers = gathers(one.getKey(), target);
-            boolean merged = target.forked && moved && target.position >= target.upTo && !gathers;
-            int patience =
-                    gathers ? MAX_FRUITLESS_SWEEPS : target.after == 0 ? MAX_FRUITLESS_FROM_START : MAX_FRUITLESS;
+            boolean sweeps = sweeps(one.getKey(), target);
+            boolean merged = target.forked && moved && target.position >= target.upTo && !sweeps;
+            int patience = sweeps ? MAX_FRUITLESS_SWEEPS : target.after == 0 ? MAX_FRUITLESS_FROM_START : MAX_FRUITLESS;
             if (merged || isDone(one.getKey(), target) || target.fruitless >= patience) {
                 all.remove();
                 helperOf.remove(one.getKey());
@@ -296,16 +305,32 @@ public final class Pull {
      * @return whether it has moved forward
      */
     private boolean sweep(NodeId author, Target target, boolean complete) {
-        // Only a held entry counts, or a helper could prolong the sweep with invented numbers.
-        boolean forward = target.after == target.sweptTo
-                && target.lastKept > target.sweptTo
-                && feeds.get(new EntryRef(author, target.lastKept)).isPresent();
+        boolean forward = target.after == target.sweptTo && isCutShort(author, target);
         if (forward) {
-            target.sweptTo = target.lastKept;
+            // A response may end between two entries with the same number. A response to 0 is not in order.
+            target.sweptTo = target.after == 0 ? 1 : Math.max(target.after + 1, target.last - 1);
         } else if (complete) {
             target.sweptTo = 1;
         }
         return forward;
+    }
+
+    /** Whether the last response got further than the request's start, but not to the end of the feed. */
+    private boolean isCutShort(NodeId author, Target target) {
+        // Only a held entry counts, or a helper could prolong a sweep with invented numbers.
+        return target.last > target.after
+                && target.last < target.upTo
+                && feeds.get(new EntryRef(author, target.last)).isPresent();
+    }
+
+    /** Chooses where to search after a response without anything new. */
+    private void widenSearch(NodeId author, Target target) {
+        lookBack(author, target);
+        if (!sweeps(author, target) && (target.after == 0 ? isCutShort(author, target) : target.back > MAX_BACK)) {
+            target.isForkOld = true;
+            target.sweptTo = target.after == 0 ? 1 : 0;
+            target.fruitless = MAX_FRUITLESS_SWEEPS - 1;
+        }
     }
 
     /** The peer's entries build on a different branch from the local one, so the fork point is further back. */
@@ -319,7 +344,11 @@ public final class Pull {
 
     private boolean isDone(NodeId author, Target target) {
         return (!target.forked && feeds.rank(author) >= target.upTo && !gathers(author, target))
-                || (target.isSparse && stateOf(author) == target.digest);
+                || ((target.isSparse || target.isForkOld) && stateOf(author) == target.digest);
+    }
+
+    private boolean sweeps(NodeId author, Target target) {
+        return target.isForkOld || gathers(author, target);
     }
 
     /** Whether the feed is here up to its end, but still lacks entries that its checkpoint keeps. */
@@ -337,7 +366,10 @@ public final class Pull {
         Target target = helper == null ? null : helper.targets.get(author);
         if (target != null && helper != null && helper.peer.equals(peer)) {
             target.seen = Math.max(target.seen, sequence);
-            target.lastKept = sequence > 1 && sequence < feeds.base(author) ? sequence : target.lastKept;
+            if (sequence > 1 && sequence != feeds.base(author)) {
+                target.last = sequence;
+                target.keptCame |= sequence < feeds.base(author);
+            }
         }
     }
 
@@ -378,9 +410,10 @@ public final class Pull {
                 if (target.first == first && ranges.size() < Want.MAX_RANGES) {
                     target.asked = true;
                     target.stateWhenAsked = stateOf(author);
-                    target.after = gathers(author, target) ? target.sweptTo : start(author, target);
+                    target.after = sweeps(author, target) ? target.sweptTo : start(author, target);
                     target.seen = 0;
-                    target.lastKept = 0;
+                    target.last = 0;
+                    target.keptCame = false;
                     ranges.add(new Range(author, target.after, target.upTo));
                 }
             });
