@@ -91,11 +91,16 @@ public final class AddressBook {
         return last == null ? announcedBy(peer) : announcedBy(peer, Set.of(last.address));
     }
 
-    /** Fallback addresses for an unresponsive peer: its announced endpoints and its address inside the tunnel. */
-    List<InetSocketAddress> furtherAddressesOf(NodeId peer, List<InetSocketAddress> tried) {
+    /**
+     * Fallback addresses for an unresponsive peer: its announced endpoints and its address inside the tunnel.
+     *
+     * @param hasFailed whether a whole probe went unanswered. The peer may still be heard from an address that no
+     *     longer leads to it, as when its router has a new address and keeps the old one in its mappings
+     */
+    List<InetSocketAddress> furtherAddressesOf(NodeId peer, List<InetSocketAddress> tried, boolean hasFailed) {
         Set<InetSocketAddress> further = new LinkedHashSet<>();
         tunnels.to(peer).ifPresent(further::add);
-        if (tried.stream().allMatch(this::isInside)) {
+        if (hasFailed || tried.stream().allMatch(this::isInside)) {
             further.addAll(announcedBy(peer));
         }
         tried.forEach(further::remove);

@@ -109,7 +109,11 @@ public final class Transmitter {
         Packet packet = Packet.of(ping, accusationsOf(peer));
         send(peer, () -> packet, Transmitter::noShortForm, new Step.Probe(peer, ping.probeId()), now);
         if (again) {
-            List<InetSocketAddress> further = addresses.furtherAddressesOf(peer, addresses.addressesOf(peer, now));
+            boolean hasFailed = ledger.record(peer)
+                    .filter(record -> record.accusers().contains(self))
+                    .isPresent();
+            List<InetSocketAddress> further =
+                    addresses.furtherAddressesOf(peer, addresses.addressesOf(peer, now), hasFailed);
             if (!further.isEmpty()) {
                 sendPacket(peer, further, packet, Transmitter::noShortForm, null);
             }

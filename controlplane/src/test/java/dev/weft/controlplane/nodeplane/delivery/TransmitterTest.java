@@ -126,6 +126,24 @@ class TransmitterTest {
     }
 
     @Test
+    void aSuspectThatIsHeardButDoesNotAnswerIsPingedAtItsOtherAddresses() {
+        PrivateKey32 inviteKey = PrivateKey32.random(random);
+        ledger.offer(peer.join(founder.invite(network, inviteKey, false, Author.START_MILLIS + 60_000, 1), inviteKey));
+        ledger.offer(peer.announce("peer"));
+        peerIsAt(second);
+        addresses.heardFrom(peer.id, first.toSocketAddress(), START);
+        transmitter.probeAgain(peer.id, new Ping(1, 1), true, START);
+        assertThat(outbox.take().sends()).map(Step.Send::address).containsExactly(first.toSocketAddress());
+
+        ledger.offer(founder.suspect(Author.lifeOf(peer.head())));
+        transmitter.probeAgain(peer.id, new Ping(2, 1), true, START);
+
+        assertThat(outbox.take().sends())
+                .map(Step.Send::address)
+                .containsExactly(first.toSocketAddress(), second.toSocketAddress());
+    }
+
+    @Test
     void whoseEntriesAnotherMemberHoldsIsIntroducedByThem() {
         peerIsAt(first);
         transmitter.peerIsSated();
