@@ -71,7 +71,7 @@ public final class DiskReserve {
         }
         if (hollow) {
             hollow = false;
-            giveBack();
+            release();
         }
         try (FileChannel channel = FileChannel.open(
                 file,
@@ -86,7 +86,7 @@ public final class DiskReserve {
             held = true;
         } catch (IOException e) {
             held = Files.exists(file);
-            giveBack();
+            release();
         }
     }
 
@@ -107,14 +107,14 @@ public final class DiskReserve {
      * Frees the reserve if space is low. Call this after taking the folder and before writing to it, because startup
      * needs as much space as the reserve.
      */
-    public void giveBackWhenScarce() {
+    public void releaseWhenScarce() {
         if (usableBytes() < BYTES) {
-            giveBack();
+            release();
         }
     }
 
     /** Deletes the reserve and returns whether that freed any space. */
-    boolean giveBack() {
+    boolean release() {
         if (!held) {
             return false;
         }

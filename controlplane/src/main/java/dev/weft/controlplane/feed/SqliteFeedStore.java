@@ -233,7 +233,7 @@ public final class SqliteFeedStore implements FeedStore {
         try {
             transaction(entries, prunings, sync);
         } catch (SQLException e) {
-            if (!isForWantOfRoom(e) || !reserve.giveBack()) {
+            if (!isDiskFull(e) || !reserve.release()) {
                 throw cannotWrite(e);
             }
             try {
@@ -244,7 +244,7 @@ public final class SqliteFeedStore implements FeedStore {
         }
     }
 
-    private static boolean isForWantOfRoom(SQLException e) {
+    private static boolean isDiskFull(SQLException e) {
         int code = e.getErrorCode() & PRIMARY_CODE;
         return code == SQLITE_FULL || code == SQLITE_IOERR;
     }

@@ -75,7 +75,7 @@ final class StateFolder implements AutoCloseable {
                 throw busy(folder);
             }
             StateFolder taken = new StateFolder(folder, channel, lock);
-            new DiskReserve(taken.ledgerFile()).giveBackWhenScarce();
+            new DiskReserve(taken.ledgerFile()).releaseWhenScarce();
             SqliteLibrary.unpackBelow(folder);
             return taken;
         } catch (OverlappingFileLockException e) {

@@ -73,10 +73,10 @@ final class Whereabouts {
     }
 
     private boolean bringTogether(SimulatedNode one, SimulatedNode other) {
-        return giveBack(one, other) || giveBack(other, one);
+        return restoreAddress(one, other) || restoreAddress(other, one);
     }
 
-    private boolean giveBack(SimulatedNode sought, SimulatedNode seeker) {
+    private boolean restoreAddress(SimulatedNode sought, SimulatedNode seeker) {
         for (InetSocketAddress place : placesOf(sought, seeker)) {
             if (world.isFree(place)) {
                 world.report.foundAgain++;

@@ -15,7 +15,7 @@ class StandstillTest {
     private final VirtualMesh mesh = new VirtualMesh(1, NODES, 0);
 
     @Test
-    void whoStoodStillAccusesNobody() {
+    void aNodeThatStalledAccusesNobody() {
         mesh.bootAll();
         mesh.runUntil(() -> mesh.allShowAlive(NODES), 10_000);
         mesh.run(10_000);

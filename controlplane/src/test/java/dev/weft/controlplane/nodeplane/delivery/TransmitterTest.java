@@ -79,7 +79,7 @@ class TransmitterTest {
     }
 
     @Test
-    void whoWasNeverHeardGetsAnIntroductionNowAndThen() {
+    void aPeerThatWasNeverHeardGetsPeriodicIntroductions() {
         peerIsAt(first);
         transmitter.send(peer.id, new Gossip(1), START);
         assertThat(sent()).containsExactly(SealedDatagrams.INTRODUCTION, SealedDatagrams.SEALED);
@@ -144,7 +144,7 @@ class TransmitterTest {
     }
 
     @Test
-    void whoseEntriesAnotherMemberHoldsIsIntroducedByThem() {
+    void aNodeWhoseEntriesAMemberHoldsSendsNoIntroduction() {
         peerIsAt(first);
         transmitter.peerIsSated();
         transmitter.send(peer.id, new Gossip(1), START);
@@ -154,7 +154,7 @@ class TransmitterTest {
     }
 
     @Test
-    void whoWasLetInLeavesItToTheOtherForAWhileToTellOfIt() {
+    void aNewcomerBrieflyReliesOnItsInviterToSpreadTheNews() {
         peerIsAt(first);
         transmitter.isWelcome(START);
         transmitter.send(peer.id, new Gossip(1), START + 999);
