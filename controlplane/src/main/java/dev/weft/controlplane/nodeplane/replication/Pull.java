@@ -329,6 +329,7 @@ public final class Pull {
         if (!sweeps(author, target) && (target.after == 0 ? isCutShort(author, target) : target.back > MAX_BACK)) {
             target.isForkOld = true;
             target.sweptTo = target.after == 0 ? 1 : 0;
+            // The difference may be a branch that only this node holds, so one sweep without a gain ends the search.
             target.fruitless = MAX_FRUITLESS_SWEEPS - 1;
         }
     }
@@ -347,6 +348,7 @@ public final class Pull {
                 || ((target.isSparse || target.isForkOld) && stateOf(author) == target.digest);
     }
 
+    /** Whether the next request continues a sweep, because the missing entries cannot be named. */
     private boolean sweeps(NodeId author, Target target) {
         return target.isForkOld || gathers(author, target);
     }
