@@ -107,7 +107,7 @@ final class Sites implements AutoCloseable {
     String settings(int node) {
         return sh(node, """
                 ip rule; ip -6 rule; ip -4 route show table all; ip -6 route show table all | grep -v fe80; nft list tables; ip -brief link
-                grep . /proc/sys/net/ipv4/ip_forward /proc/sys/net/ipv?/conf/*/forwarding
+                grep . /proc/sys/net/ipv4/ip_forward /proc/sys/net/ipv?/conf/*/forwarding /proc/sys/net/ipv4/conf/*/src_valid_mark /proc/sys/net/ipv4/conf/*/rp_filter
                 """);
     }
 

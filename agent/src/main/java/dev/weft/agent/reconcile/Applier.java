@@ -188,6 +188,7 @@ final class Applier {
                     ADD_ROUTE,
                     ADD_RULE,
                     REMOVE_RULE,
+                    SET_SOURCE_MARK,
                     SET_FORWARDING -> {}
         }
     }
@@ -216,6 +217,7 @@ final class Applier {
                     ADD_RULE,
                     REMOVE_RULE,
                     SET_FORWARDING,
+                    SET_SOURCE_MARK,
                     ADD_PEER,
                     CHANGE_PEER,
                     REMOVE_PEER -> List.of();

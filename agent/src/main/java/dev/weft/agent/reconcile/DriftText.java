@@ -33,7 +33,7 @@ final class DriftText {
             case ADD_RULE -> "rule " + ((Step.AddRule) step).rule() + " is gone";
             case REMOVE_RULE -> "rule " + ((Step.RemoveRule) step).rule() + " was added";
             case SET_FORWARDING -> "forwarding of IPv4 is " + (((Step.SetForwarding) step).on() ? "off" : "on");
-            case REMOVE_INTERFACE, SET_TABLE, ADD_TABLE_ROUTE, REMOVE_TABLE_ROUTE -> step.describe();
+            case REMOVE_INTERFACE, SET_SOURCE_MARK, SET_TABLE, ADD_TABLE_ROUTE, REMOVE_TABLE_ROUTE -> step.describe();
             case ADD_PEER -> ((Step.AddPeer) step).who() + " is gone";
             case REMOVE_PEER -> ((Step.RemovePeer) step).who() + " was added";
             case CHANGE_PEER -> ((Step.ChangePeer) step).who() + " has " + changed((Step.ChangePeer) step, found);

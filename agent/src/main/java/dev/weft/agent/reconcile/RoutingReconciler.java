@@ -5,7 +5,6 @@ import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.FilterTable;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.InterfaceNames;
-import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
@@ -34,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -161,6 +161,14 @@ public final class RoutingReconciler {
         NodeId exit = settings.exit().get();
         Map<NodeId, Integer> narrow = new HashMap<>(snapshot.reach().packetLimits());
         snapshot.reach().relays().keySet().forEach(member -> narrow.merge(member, DataPath.NESTED_MTU, Math::min));
+        SortedSet<String> forwarding = new TreeSet<>();
+        SortedSet<String> sourceMarks = new TreeSet<>();
+        if (topology.forwards() || exit != null) {
+            InterfaceSettings interfaces = InterfaceSettings.read(machine, numbers);
+            Set<String> returning = returnInterfaces(topology);
+            forwarding = interfaces.toForward(returning);
+            sourceMarks = interfaces.toUseSourceMark(returning, ownInterfaces());
+        }
         return new RoutingBuilder(
                 topology,
                 new RoutingBuilder.Site(
@@ -175,7 +183,8 @@ public final class RoutingReconciler {
                         hasIpv6,
                         topology.forwards() && machine.passesIpv6(),
                         underlay.onLink(),
-                        forwarding(topology)),
+                        forwarding,
+                        sourceMarks),
                 own,
                 carriers,
                 exit == null
@@ -185,50 +194,34 @@ public final class RoutingReconciler {
                 narrow);
     }
 
-    /** The interfaces on which replies arrive, and which forward only because of the agent. */
-    private SortedSet<String> forwarding(Topology topology) {
-        SortedSet<String> devices = new TreeSet<>();
-        Stream.concat(topology.ownRoutes().stream(), topology.isExit() ? Stream.of(Offer.EXIT) : Stream.empty())
+    /** The interfaces on which the replies to routed packets arrive. */
+    private Set<String> returnInterfaces(Topology topology) {
+        return Stream.concat(topology.ownRoutes().stream(), topology.isExit() ? Stream.of(Offer.EXIT) : Stream.empty())
                 .map(Offer::lan)
                 .filter(IpPrefix::isIpv4)
-                .forEach(lan -> devices.addAll(underlay.devicesTo(lan)));
-        if (devices.isEmpty() || forwardsEverywhere()) {
-            return new TreeSet<>();
-        }
-        List<Rule> rules = machine.rules();
-        devices.removeIf(device -> forwards(device)
-                && rules.stream()
-                        .noneMatch(
-                                rule -> numbers.isReceipt(rule) && rule.input().equals(device)));
-        return devices;
+                .flatMap(lan -> underlay.devicesTo(lan).stream())
+                .collect(Collectors.toSet());
     }
 
-    private boolean forwards(String device) {
-        return machine.link(device).filter(LinkState::forwards).isPresent();
+    private List<String> ownInterfaces() {
+        return List.of(config.name(), InterfaceNames.forGuests(config.name()));
     }
 
-    /** {@code net.ipv4.ip_forward} sets every interface. Whoever has set it, Docker for one, needs it to stay. */
-    private boolean forwardsEverywhere() {
-        return forwards("lo");
-    }
-
-    private Routing read(List<IpPrefix> guestRanges, boolean wantsTable) {
+    private Routing read(List<IpPrefix> guestRanges, boolean wantsTable, List<String> forwardingInterfaces) {
+        InterfaceSettings interfaces = InterfaceSettings.read(machine, numbers);
         SortedSet<Rule> rules =
-                machine.rules().stream().filter(numbers::owns).collect(Collectors.toCollection(TreeSet::new));
+                interfaces.rules().stream().filter(numbers::owns).collect(Collectors.toCollection(TreeSet::new));
         return new Routing(
                 // Listing a table starts a program, and there is none without rules.
                 wantsTable || !rules.isEmpty() ? table.read() : "",
                 rules,
-                Stream.of(config.name(), InterfaceNames.forGuests(config.name()))
+                ownInterfaces().stream()
                         .flatMap(device -> machine.routesThrough(device).stream())
                         .filter(route -> numbers.owns(route)
                                 || guestRanges.stream().anyMatch(range -> range.contains(route.destination())))
                         .collect(Collectors.toSet()),
-                rules.stream()
-                        .filter(numbers::isReceipt)
-                        .map(Rule::input)
-                        .filter(device -> forwards(device) && !forwardsEverywhere())
-                        .collect(Collectors.toCollection(TreeSet::new)));
+                interfaces.switchedForwarding(),
+                interfaces.switchedSourceMarks(forwardingInterfaces));
     }
 
     private List<Step> steps(RoutingBuilder routing) {
@@ -237,7 +230,8 @@ public final class RoutingReconciler {
             return List.of();
         }
         List<Step> steps = desired.stepsFrom(
-                read(routing.topology().guestRanges(), !desired.table().isEmpty()), config.name());
+                read(routing.topology().guestRanges(), !desired.table().isEmpty(), routing.forwardingInterfaces()),
+                config.name());
         isClear = steps.isEmpty() && desired.equals(Routing.NONE);
         return steps;
     }
@@ -295,6 +289,7 @@ public final class RoutingReconciler {
 
     private void apply(Plan plan, Function<TableRoute, Optional<InetAddress>> sources, List<String> troubles) {
         attempt(troubles, () -> setForwarding(plan, false));
+        attempt(troubles, () -> setSourceMarks(plan, false));
         boolean isFiltered =
                 attempt(troubles, () -> plan.only(Step.SetTable.class).forEach(this::setTable));
         attempt(
@@ -319,6 +314,7 @@ public final class RoutingReconciler {
                 () -> machine.rules(
                         "add",
                         plan.only(Step.AddRule.class).map(Step.AddRule::rule).toList()));
+        attempt(troubles, () -> setSourceMarks(plan, true));
         if (isFiltered) {
             attempt(troubles, () -> setForwarding(plan, true));
         }
@@ -348,12 +344,18 @@ public final class RoutingReconciler {
                 .forEach(step -> machine.setForwarding(step.name(), on));
     }
 
+    private void setSourceMarks(Plan plan, boolean on) {
+        plan.only(Step.SetSourceMark.class)
+                .filter(step -> step.on() == on)
+                .forEach(step -> machine.setSourceMark(step.name(), on));
+    }
+
     /** Leaves the machine as it was before. The routes go with the interfaces. */
     synchronized void tearDown() {
         guests.remove();
         List<String> troubles = new ArrayList<>();
         apply(
-                new Plan(Routing.NONE.stepsFrom(read(List.of(), true), config.name())),
+                new Plan(Routing.NONE.stepsFrom(read(List.of(), true, List.of()), config.name())),
                 route -> Optional.empty(),
                 troubles);
         if (!troubles.isEmpty()) {

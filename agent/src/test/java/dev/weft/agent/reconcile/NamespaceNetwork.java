@@ -2,6 +2,7 @@ package dev.weft.agent.reconcile;
 
 import com.sun.jna.Native;
 import dev.weft.agent.os.netlink.Netlink;
+import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.NetworkChange;
@@ -12,6 +13,7 @@ import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -105,6 +107,19 @@ final class NamespaceNetwork implements NetworkState, AutoCloseable {
             netlink.setForwarding(name, on);
             return name;
         });
+    }
+
+    @Override
+    public void setSourceMark(String name, boolean on) {
+        call(() -> {
+            netlink.setSourceMark(name, on);
+            return name;
+        });
+    }
+
+    @Override
+    public Map<String, Ipv4Settings> ipv4Settings() {
+        return call(netlink::ipv4Settings);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.ProgramMissingException;
 import dev.weft.agent.os.netlink.KernelWireGuard;
 import dev.weft.agent.os.netlink.Netlink;
+import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.LocalAddresses;
@@ -24,6 +25,7 @@ import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -153,6 +155,16 @@ public final class Machine {
     /** Sets whether the kernel forwards IPv4 packets that arrive on the interface. */
     public void setForwarding(String name, boolean on) {
         network.setForwarding(name, on);
+    }
+
+    /** Sets whether the kernel checks the source of IPv4 packets that arrive on the interface with their mark. */
+    public void setSourceMark(String name, boolean on) {
+        network.setSourceMark(name, on);
+    }
+
+    /** The settings in effect, by interface. The ports of bridges and bonds have none. */
+    public Map<String, Ipv4Settings> ipv4Settings() {
+        return network.ipv4Settings();
     }
 
     /** An nftables table owned by the agent. */

@@ -2,6 +2,7 @@ package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.NetworkChange;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -79,12 +81,31 @@ public final class Netlink implements NetworkState {
     @Override
     public synchronized boolean passesIpv6() {
         try {
-            return list(NetlinkRequest::ipv6Settings, RouteMessage::isForwarding)
-                    .contains(true);
+            return isOnForAll(LibC.AF_INET6, RouteMessage.ALL_FORWARDING);
         } catch (NetlinkException e) {
             // A kernel without IPv6.
             return false;
         }
+    }
+
+    private boolean isOnForAll(int family, int setting) {
+        return list(() -> NetlinkRequest.settingsOfAll(family), message -> RouteMessage.isOn(message, setting))
+                .contains(true);
+    }
+
+    @Override
+    public synchronized Map<String, Ipv4Settings> ipv4Settings() {
+        boolean checksAll = isOnForAll(LibC.AF_INET, RouteMessage.ALL_RP_FILTER);
+        Map<String, Ipv4Settings> settings = new TreeMap<>();
+        for (RouteMessage message : list(NetlinkRequest::allLinks)) {
+            if (message instanceof RouteMessage.OfLink link && link.nature().master() == 0) {
+                Ipv4Settings own = link.ipv4();
+                settings.put(
+                        link.name(),
+                        new Ipv4Settings(own.forwards(), checksAll || own.checksSource(), own.usesSourceMark()));
+            }
+        }
+        return settings;
     }
 
     private int mtuOf(int index) {
@@ -100,8 +121,9 @@ public final class Netlink implements NetworkState {
         try {
             List<RouteMessage> found = list(() -> NetlinkRequest.link(name));
             int index = found.stream().mapToInt(RouteMessage::index).findFirst().orElse(0);
-            boolean forwards =
-                    found.stream().anyMatch(message -> message instanceof RouteMessage.OfLink one && one.forwards());
+            boolean forwards = found.stream()
+                    .anyMatch(message -> message instanceof RouteMessage.OfLink one
+                            && one.ipv4().forwards());
             return links(found, list(() -> NetlinkRequest.addresses(index))).stream()
                     .filter(one -> one.name().equals(name))
                     .findFirst()
@@ -151,11 +173,20 @@ public final class Netlink implements NetworkState {
 
     @Override
     public synchronized void setForwarding(String name, boolean on) {
+        set(name, RouteMessage.FORWARDING, on);
+    }
+
+    @Override
+    public synchronized void setSourceMark(String name, boolean on) {
+        set(name, RouteMessage.SOURCE_MARK, on);
+    }
+
+    private void set(String name, int ipv4Setting, boolean on) {
         int index = list(() -> NetlinkRequest.link(name)).stream()
                 .mapToInt(RouteMessage::index)
                 .findFirst()
                 .orElse(0);
-        list(() -> NetlinkRequest.forwarding(index, on));
+        list(() -> NetlinkRequest.ipv4Setting(index, ipv4Setting, on));
     }
 
     @Override

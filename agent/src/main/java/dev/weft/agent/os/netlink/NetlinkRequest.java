@@ -112,10 +112,10 @@ final class NetlinkRequest {
         return request;
     }
 
-    /** Requests the part of {@code net.ipv6.conf.all} that netlink exposes; struct netconfmsg is one byte. */
-    static NetlinkRequest ipv6Settings() {
+    /** Requests the part of {@code net.ipv*.conf.all} that netlink exposes; struct netconfmsg is one byte. */
+    static NetlinkRequest settingsOfAll(int family) {
         NetlinkRequest request = new NetlinkRequest(GET_SETTINGS, ACKNOWLEDGE);
-        request.buffer.put((byte) LibC.AF_INET6);
+        request.buffer.put((byte) family);
         request.skip(Integer.BYTES - 1);
         request.buffer
                 .putShort((short) (2 * Integer.BYTES))
@@ -125,9 +125,9 @@ final class NetlinkRequest {
     }
 
     /**
-     * IPV4_DEVCONF_FORWARDING in IFLA_INET_CONF in AF_INET in IFLA_AF_SPEC: the only way to set it without /proc/sys.
+     * An IPV4_DEVCONF_ setting in IFLA_INET_CONF in AF_INET in IFLA_AF_SPEC: the only way to set it without /proc/sys.
      */
-    static NetlinkRequest forwarding(int index, boolean on) {
+    static NetlinkRequest ipv4Setting(int index, int setting, boolean on) {
         NetlinkRequest request = new NetlinkRequest(SET_LINK, ACKNOWLEDGE);
         request.skip(Integer.BYTES);
         request.buffer.putInt(index);
@@ -136,7 +136,7 @@ final class NetlinkRequest {
         request.nest(4 * header + Integer.BYTES, RouteMessage.FAMILY_DETAILS);
         request.nest(3 * header + Integer.BYTES, LibC.AF_INET);
         request.nest(2 * header + Integer.BYTES, RouteMessage.IPV4_SETTINGS);
-        request.buffer.putShort((short) (header + Integer.BYTES)).putShort((short) RouteMessage.FORWARDING);
+        request.buffer.putShort((short) (header + Integer.BYTES)).putShort((short) setting);
         request.buffer.putInt(on ? 1 : 0);
         return request;
     }

@@ -1,6 +1,7 @@
 package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.LibC;
+import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.LinkProperties;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
@@ -27,6 +28,12 @@ sealed interface RouteMessage {
     int RULE_PROTOCOL = 21;
     int IPV4_SETTINGS = 1;
     int FORWARDING = 1;
+    int RP_FILTER = 8;
+    int SOURCE_MARK = 24;
+    /** NETCONFA_FORWARDING and NETCONFA_RP_FILTER. */
+    int ALL_FORWARDING = 2;
+
+    int ALL_RP_FILTER = 3;
     int IPV6_SETTINGS = 2;
     int IPV6_DISABLED = 26;
 
@@ -44,7 +51,7 @@ sealed interface RouteMessage {
             boolean up,
             boolean loopback,
             int mtu,
-            boolean forwards,
+            Ipv4Settings ipv4,
             LinkProperties nature)
             implements RouteMessage {}
 
@@ -98,7 +105,10 @@ sealed interface RouteMessage {
                                 (flags & 1) != 0,
                                 (flags & 8) != 0,
                                 NetlinkMessage.number(attributes, 4).orElse(0),
-                                forwards(attributes),
+                                new Ipv4Settings(
+                                        isIpv4SettingOn(attributes, FORWARDING),
+                                        isIpv4SettingOn(attributes, RP_FILTER),
+                                        isIpv4SettingOn(attributes, SOURCE_MARK)),
                                 nature(attributes)));
     }
 
@@ -133,12 +143,12 @@ sealed interface RouteMessage {
     }
 
     /** The IPv4 settings are an int array, numbered from 1. */
-    private static boolean forwards(Map<Integer, ByteBuffer> attributes) {
+    private static boolean isIpv4SettingOn(Map<Integer, ByteBuffer> attributes, int number) {
         return Optional.ofNullable(attributes.get(FAMILY_DETAILS))
                 .flatMap(details -> nested(details, LibC.AF_INET))
                 .flatMap(ipv4 -> nested(ipv4, IPV4_SETTINGS))
-                .filter(settings -> settings.remaining() >= FORWARDING * Integer.BYTES)
-                .filter(settings -> settings.getInt((FORWARDING - 1) * Integer.BYTES) != 0)
+                .filter(settings -> settings.remaining() >= number * Integer.BYTES)
+                .filter(settings -> settings.getInt((number - 1) * Integer.BYTES) != 0)
                 .isPresent();
     }
 
@@ -248,11 +258,11 @@ sealed interface RouteMessage {
         }
     }
 
-    /** NETCONFA_FORWARDING in RTM_NEWNETCONF: whether the kernel forwards packets of an address family. */
-    static Optional<Boolean> isForwarding(NetlinkMessage message) {
+    /** Whether a setting in RTM_NEWNETCONF is on. */
+    static Optional<Boolean> isOn(NetlinkMessage message, int setting) {
         try {
             return message.type() == 80
-                    ? NetlinkMessage.number(message.attributes(1), 2).map(value -> value != 0)
+                    ? NetlinkMessage.number(message.attributes(1), setting).map(value -> value != 0)
                     : Optional.empty();
         } catch (IndexOutOfBoundsException e) {
             return Optional.empty();

@@ -3,6 +3,7 @@ package dev.weft.agent.os.network;
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -51,6 +52,12 @@ public interface NetworkState {
 
     /** Sets whether the kernel forwards IPv4 packets that arrive on the interface. */
     void setForwarding(String name, boolean on);
+
+    /** Sets whether the kernel checks the source of IPv4 packets that arrive on the interface with their mark. */
+    void setSourceMark(String name, boolean on);
+
+    /** The settings in effect, by interface. The ports of bridges and bonds have none. */
+    Map<String, Ipv4Settings> ipv4Settings();
 
     /** Sets the interface with this index down. */
     void switchOff(int index);

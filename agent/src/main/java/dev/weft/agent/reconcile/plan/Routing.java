@@ -4,10 +4,12 @@ import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,12 +18,30 @@ import java.util.stream.Stream;
  * @param table the text of the nftables table; empty for none
  * @param rules the routing rules in the mesh interface's own {@link Numbers block}
  * @param forwarding the other interfaces on which the agent has switched forwarding on
+ * @param sourceMarks the interfaces on which it has switched {@code src_valid_mark} on
  */
-public record Routing(String table, SortedSet<Rule> rules, Set<TableRoute> routes, SortedSet<String> forwarding) {
-    public static final Routing NONE = new Routing("", new TreeSet<>(), Set.of(), new TreeSet<>());
+public record Routing(
+        String table,
+        SortedSet<Rule> rules,
+        Set<TableRoute> routes,
+        SortedSet<String> forwarding,
+        SortedSet<String> sourceMarks) {
+    public static final Routing NONE = new Routing("", new TreeSet<>(), Set.of(), new TreeSet<>(), new TreeSet<>());
 
-    /** The bit of a packet's mark that lets it pass by the main table. Without the nftables table, no packet has it. */
+    /**
+     * The bit of a packet's mark that lets it pass the routing rules of the mesh's interfaces. Without the nftables
+     * table, no packet has it.
+     */
     static final int ADMITTED = 0x0200_0000;
+
+    /** The bit for connections that came in beside the exit, and whose replies therefore leave beside it. */
+    static final int BESIDE_EXIT = 0x0800_0000;
+
+    /** A setting of an interface that the agent switches on, and off again when it no longer needs it. */
+    public enum Setting {
+        FORWARDING,
+        SOURCE_MARK
+    }
 
     /**
      * The rule priorities and the tables that belong to one mesh interface. They follow from its name, so that a
@@ -56,15 +76,24 @@ public record Routing(String table, SortedSet<Rule> rules, Set<TableRoute> route
         }
 
         /**
-         * A rule that changes nothing, and records that the agent has switched forwarding on for an interface. Like
-         * that setting, it outlives the agent and ends with a reboot.
+         * A rule that changes nothing, and records that the agent has switched a setting on for an interface. Like that
+         * setting, it outlives the agent and ends with a reboot.
          */
-        Rule receipt(String device) {
-            return new Rule(priority(PRIORITIES - 1), true, device, IpPrefix.parse("127.0.0.1"), Rule.LOOKUP_MAIN);
+        Rule receipt(Setting setting, String device) {
+            return new Rule(
+                    priority(PRIORITIES - 1 - setting.ordinal()),
+                    true,
+                    device,
+                    IpPrefix.parse("127.0.0.1"),
+                    Rule.LOOKUP_MAIN);
         }
 
-        public boolean isReceipt(Rule rule) {
-            return rule.equals(receipt(rule.input()));
+        /** The interfaces for which these rules hold a receipt. */
+        public SortedSet<String> receipts(Setting setting, Collection<Rule> rules) {
+            return rules.stream()
+                    .filter(rule -> rule.equals(receipt(setting, rule.input())))
+                    .map(Rule::input)
+                    .collect(Collectors.toCollection(TreeSet::new));
         }
     }
 
@@ -76,6 +105,7 @@ public record Routing(String table, SortedSet<Rule> rules, Set<TableRoute> route
     public List<Step> stepsFrom(Routing actual, String interfaceName) {
         List<Step> steps = new ArrayList<>();
         missing(actual.forwarding, forwarding).forEach(device -> steps.add(new Step.SetForwarding(device, false)));
+        missing(actual.sourceMarks, sourceMarks).forEach(device -> steps.add(new Step.SetSourceMark(device, false)));
         if (!table.equals(actual.table)) {
             steps.add(new Step.SetTable(tableName(interfaceName), table));
         }
@@ -83,6 +113,7 @@ public record Routing(String table, SortedSet<Rule> rules, Set<TableRoute> route
         missing(routes, actual.routes).forEach(route -> steps.add(new Step.AddTableRoute(route)));
         missing(actual.rules, rules).forEach(rule -> steps.add(new Step.RemoveRule(rule)));
         missing(rules, actual.rules).forEach(rule -> steps.add(new Step.AddRule(rule)));
+        missing(sourceMarks, actual.sourceMarks).forEach(device -> steps.add(new Step.SetSourceMark(device, true)));
         missing(forwarding, actual.forwarding).forEach(device -> steps.add(new Step.SetForwarding(device, true)));
         return steps;
     }

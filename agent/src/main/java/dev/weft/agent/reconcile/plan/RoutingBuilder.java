@@ -47,6 +47,7 @@ public record RoutingBuilder(
      * @param user the agent's user, for which the same holds; 0 if that is root, which is not exempt
      * @param onLink the networks that its other interfaces are in
      * @param forwarding the other interfaces on which the agent has to keep forwarding switched on
+     * @param sourceMarks the same for {@code src_valid_mark}
      */
     public record Site(
             String meshInterface,
@@ -55,7 +56,8 @@ public record RoutingBuilder(
             boolean hasIpv6,
             boolean forwardsIpv6,
             List<IpPrefix> onLink,
-            SortedSet<String> forwarding) {
+            SortedSet<String> forwarding,
+            SortedSet<String> sourceMarks) {
         String guestInterface() {
             return InterfaceNames.forGuests(meshInterface);
         }
@@ -72,8 +74,19 @@ public record RoutingBuilder(
                     .filter(mesh -> mesh.isIpv4() || site.hasIpv6())
                     .forEach(mesh -> addRules(mesh, rules));
         }
-        site.forwarding().forEach(device -> rules.add(numbers().receipt(device)));
-        return new Routing(new RoutingTable(this).text(), rules, routes(), site.forwarding());
+        site.forwarding().forEach(device -> rules.add(numbers().receipt(Routing.Setting.FORWARDING, device)));
+        site.sourceMarks().forEach(device -> rules.add(numbers().receipt(Routing.Setting.SOURCE_MARK, device)));
+        SortedSet<String> sourceMarks = new TreeSet<>(site.sourceMarks());
+        sourceMarks.addAll(forwardingInterfaces());
+        return new Routing(new RoutingTable(this).text(), rules, routes(), site.forwarding(), sourceMarks);
+    }
+
+    /** Weft's own interfaces, as far as they forward beyond the members. Their settings need no receipt. */
+    public List<String> forwardingInterfaces() {
+        if (!topology.ownGuests().isEmpty()) {
+            return List.of(site.meshInterface(), site.guestInterface());
+        }
+        return topology.forwards() ? List.of(site.meshInterface()) : List.of();
     }
 
     private void addRules(IpPrefix mesh, Set<Rule> rules) {
@@ -94,7 +107,7 @@ public record RoutingBuilder(
         if (exit == null) {
             return;
         }
-        all.accept(5, Rule.marked(Routing.ADMITTED) + main);
+        all.accept(5, Rule.marked(Routing.BESIDE_EXIT) + main);
         // A new connection has no source address yet. One with an address of another interface is a reply, which
         // leaves where its request came in; the nftables table drops whatever else has such a source.
         String toExit = " goto " + numbers.priority(8);

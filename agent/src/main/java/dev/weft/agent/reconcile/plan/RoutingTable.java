@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  */
 final class RoutingTable {
     private static final String ADMIT = "meta mark set meta mark | " + Routing.ADMITTED;
+    private static final String PASS_EXIT = "meta mark set meta mark | " + Routing.BESIDE_EXIT;
     private static final String DNS = TCP_OR_UDP + "dport 53 ";
 
     /** A network that claims wider ranges as local is trying to draw traffic out of the tunnel. */
@@ -90,8 +91,25 @@ final class RoutingTable {
         chain("translate", "nat hook prerouting priority dstnat", rules);
     }
 
+    /**
+     * To check a packet's source, {@code rp_filter} routes its reply. For a packet on its way into the mesh, that
+     * lookup meets the routing rules of the mesh's interface, and needs the mark to pass them. Other packets keep their
+     * mark as it is, because wg-quick and others compare the whole of it.
+     */
+    private List<String> admitReversePaths() {
+        String outside = "iifname != " + inside + " ";
+        return inputs.exit() != null
+                ? List.of(outside + "fib daddr type != local " + ADMIT)
+                : byFamily(
+                        outside + "%s daddr %s " + ADMIT,
+                        join(
+                                topology.mesh(),
+                                topology.guestRanges(),
+                                inputs.carriers().keySet()));
+    }
+
     private void admit() {
-        List<String> rules = new ArrayList<>(List.of("iifname != " + inside + " accept"));
+        List<String> rules = join(admitReversePaths(), List.of("iifname != " + inside + " accept"));
         for (Guest guest : topology.ownGuests()) {
             Instant expires = guest.expires();
             if (expires != null) {
@@ -194,8 +212,13 @@ final class RoutingTable {
     private void confine() {
         chain(
                 "replies",
-                "filter hook prerouting priority dstnat + 10",
-                List.of("iifname != " + inside + " ct direction reply " + ADMIT));
+                "filter hook prerouting priority dstnat - 10",
+                List.of(
+                        "iifname " + inside + " accept",
+                        "ct direction reply " + PASS_EXIT,
+                        // For a container's published port, a strict rp_filter must find the route that the reply
+                        // takes.
+                        "fib daddr type local " + PASS_EXIT));
         List<String> rules = new ArrayList<>(List.of(
                 "oifname " + quoted(List.of("lo", site.meshInterface(), site.guestInterface())) + " accept",
                 "udp sport { " + site.ports().stream().map(String::valueOf).collect(Collectors.joining(", "))

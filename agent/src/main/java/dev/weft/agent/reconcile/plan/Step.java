@@ -245,6 +245,19 @@ public sealed interface Step {
         }
     }
 
+    /** Sets whether {@code rp_filter} heeds the mark of the packets that arrive on an interface. */
+    record SetSourceMark(String name, boolean on) implements Step {
+        @Override
+        public StepKind kind() {
+            return StepKind.SET_SOURCE_MARK;
+        }
+
+        @Override
+        public String describe() {
+            return "switch src_valid_mark on interface " + name + (on ? " on" : " off");
+        }
+    }
+
     /**
      * Adds a peer.
      *

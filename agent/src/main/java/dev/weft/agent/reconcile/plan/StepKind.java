@@ -17,6 +17,7 @@ public enum StepKind {
     ADD_RULE("add-rule"),
     REMOVE_RULE("remove-rule"),
     SET_FORWARDING("set-forwarding"),
+    SET_SOURCE_MARK("set-source-mark"),
     ADD_PEER("add-peer"),
     CHANGE_PEER("change-peer"),
     REMOVE_PEER("remove-peer");
