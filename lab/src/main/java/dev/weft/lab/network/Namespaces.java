@@ -36,6 +36,7 @@ public final class Namespaces {
         ProcessMark host =
                 startHost(List.of("--net", "--uts", "--mount", "--propagation", "private"), folder, own.hostLog());
         LabTool.run(enter(host, List.of("--uts"), List.of("tee", "/proc/sys/kernel/hostname")), node.name());
+        DistributionDefaults.apply(host, node.number());
         mountOwnFolders(host, own, node.name());
         return host;
     }
