@@ -3,6 +3,7 @@ package dev.weft.agent;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.portmap.PortMapping;
 import dev.weft.agent.reconcile.tunnel.StandingWish;
+import dev.weft.agent.routing.FaultStatements;
 import dev.weft.agent.routing.GuestControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
@@ -27,6 +28,7 @@ final class OwnAnnouncement {
     private final AgentDaemon.Parts parts;
     private final ControlPlane controlPlane;
     private final OwnAddresses addresses;
+    private final FaultStatements faults = new FaultStatements();
 
     /** Changed by one request at a time, read by all. */
     private volatile List<Service> services = List.of();
@@ -112,11 +114,15 @@ final class OwnAnnouncement {
         }
     }
 
-    /** States what others must know of the data plane: the port for guests, and which tunnels are standing. */
+    /**
+     * States what others must know of the data plane: the port for guests, which tunnels are standing, and what it
+     * cannot forward.
+     */
     void stateFacts() {
         try {
             stateWish(controlPlane.snapshot());
             new GuestControl(controlPlane, parts.dataplane().routing()).announceGateway();
+            faults.update(controlPlane, parts.dataplane().routing());
         } catch (RuntimeException e) {
             LOG.debug("cannot state the facts of the data plane yet", e);
         }

@@ -37,6 +37,7 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.SOCKET, "agent.http.client.SocketExchange", "how a command talks to the daemon"),
             allow(Effect.SOCKET, "agent.http.connection.SocketFile", "listens on the daemon's Unix socket"),
             allow(Effect.CLOCK, "agent.http.client.SocketExchange", "gives up on a daemon that does not answer"),
+            allow(Effect.CLOCK, "agent.cli.RepairDialog", "waits for the agent to see a repair"),
             allow(Effect.CLOCK, "agent.cli.command.Watch", "shows a page again after a pause"),
             allow(Effect.CLOCK, "agent.cli.command.Startup", "waits for a service that it started"),
             allow(Effect.CLOCK, "agent.cli.rules.EnforcementReport", "waits for the members to confirm"),

@@ -75,6 +75,7 @@ public final class PackageOrder {
             "agent.http.monitoring",
             "agent.http",
             "agent.hook",
+            "agent.firewall",
             "agent.doctor",
             "agent",
             "agent.cli.text",

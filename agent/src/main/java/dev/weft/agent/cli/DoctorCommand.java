@@ -15,10 +15,13 @@ import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.doctor.Check;
 import dev.weft.agent.doctor.Doctor;
 import dev.weft.agent.doctor.KnownMember;
+import dev.weft.agent.doctor.OwnDuties;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.firewall.Duties;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.connection.SocketException;
+import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.Clock;
@@ -44,11 +47,12 @@ import picocli.CommandLine.Parameters;
         description = "Check this machine for problems, and say how to fix them.",
         footer = {
             "",
-            "Works with the agent running or not; as root it sees more. It changes nothing. If no agent is running,",
-            "it pings each known member once; it contacts nobody else. Exits with 1 if it finds a problem.",
+            "Works with the agent running or not; as root it sees more. Without --fix it changes nothing. If no agent is",
+            "running, it pings each known member once; it contacts nobody else. Exits with 1 if it finds a problem.",
             "",
             "Examples:",
             "  weft doctor",
+            "  sudo weft doctor --fix",
             "  weft doctor --json",
             "  weft doctor tunnel-silent",
         })
@@ -62,6 +66,18 @@ final class DoctorCommand extends WeftCommand {
             paramLabel = "CODE",
             description = "Instead, explain the finding that is marked [CODE].")
     private @Nullable String code;
+
+    @Option(
+            names = "--fix",
+            description =
+                    "Offer the changes that ufw, firewalld, Docker or IPv6 forwarding need, one by one. They outlast a reboot.")
+    private boolean fix;
+
+    @Option(names = "--yes", description = "With --fix: make all changes without asking.")
+    private boolean yes;
+
+    @Option(names = "--dry-run", description = "With --fix: only show the changes.")
+    private boolean dryRun;
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -77,11 +93,16 @@ final class DoctorCommand extends WeftCommand {
 
     @Override
     protected void run() {
-        if (code != null) {
+        if (!fix && (yes || dryRun)) {
+            throw new ParameterException(commandLine(), (yes ? "--yes" : "--dry-run") + " needs --fix");
+        } else if (fix && code != null) {
+            throw new ParameterException(
+                    commandLine(), "--fix takes no code: it offers every change, and asks about each");
+        } else if (code != null) {
             explain(code);
             return;
         }
-        List<Check> findings = findings();
+        List<Check> findings = fix ? new RepairDialog(this, this::findings).run(yes, dryRun) : findings();
         long troubles = findings.stream()
                 .filter(finding -> finding.state() == Check.State.TROUBLE)
                 .count();
@@ -157,11 +178,18 @@ final class DoctorCommand extends WeftCommand {
         try {
             AgentClient agent = new AgentClient(paths().whereToAsk());
             StatusJson status = agent.get("/v1/status", StatusJson.class);
-            List<KnownMember> others = agent.get("/v1/members", MembersJson.class).members().stream()
+            List<MemberJson> members =
+                    agent.get("/v1/members", MembersJson.class).members();
+            Duties duties = members.stream()
+                    .filter(MemberJson::self)
+                    .findFirst()
+                    .map(self -> OwnDuties.of(agent, self))
+                    .orElse(Duties.NONE);
+            List<KnownMember> others = members.stream()
                     .filter(member -> !member.self())
                     .map(KnownMember::of)
                     .toList();
-            findings.addAll(doctor.ofRunning(status, others, Version.text()));
+            findings.addAll(doctor.ofRunning(status, others, duties, Version.text()));
         } catch (AgentNotRunningException e) {
             findings.addAll(ofStopped(doctor, config));
         } catch (SocketException e) {
@@ -184,7 +212,7 @@ final class DoctorCommand extends WeftCommand {
         } else {
             return ofMember(doctor, config, paths);
         }
-        findings.addAll(doctor.ofStopped(null, List.of(), List.of()));
+        findings.addAll(doctor.ofStopped(null, List.of(), List.of(), Duties.NONE));
         return findings;
     }
 
@@ -195,7 +223,7 @@ final class DoctorCommand extends WeftCommand {
             known = Setup.lastKnown(paths, config);
         } catch (RuntimeException e) {
             findings.add(Check.found("network", Code.STATE_DAMAGED, ErrorText.of(e)));
-            findings.addAll(doctor.ofStopped(null, List.of(), List.of()));
+            findings.addAll(doctor.ofStopped(null, List.of(), List.of(), Duties.NONE));
             return findings;
         }
         View view = known.view();
@@ -212,7 +240,8 @@ final class DoctorCommand extends WeftCommand {
                 view.members().stream()
                         .filter(member -> !member.id().equals(known.self()))
                         .map(KnownMember::of)
-                        .toList()));
+                        .toList(),
+                OwnDuties.of(known)));
         return findings;
     }
 }

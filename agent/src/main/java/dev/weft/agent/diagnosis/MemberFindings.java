@@ -63,6 +63,7 @@ final class MemberFindings {
                                 + (member.meshIp4() == null
                                         ? ""
                                         : " (" + member.meshIp4().getHostAddress() + ")")
-                                + ", or set net.ipv6.conf.all.forwarding=1 on " + by.name())));
+                                + ", or set net.ipv6.conf.all.forwarding=1 on " + by.name()
+                                + ", after accept_ra=2 if it relies on router advertisements")));
     }
 }

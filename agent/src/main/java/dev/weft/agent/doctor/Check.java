@@ -1,9 +1,12 @@
 package dev.weft.agent.doctor;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.FindingJson;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param state the severity
  * @param text the details, with a remedy unless the state is fine
  * @param code the kind of finding; null if the state is fine
+ * @param repair null if Weft cannot repair it; the changes are worked out on demand, since they depend on earlier
+ *     repairs
  */
 public record Check(
-        String topic, State state, String text, @Nullable String code) {
+        String topic,
+        State state,
+        String text,
+        @Nullable String code,
+        @JsonIgnore @Nullable Supplier<Repair> repair) {
     /** The outcome of a check. */
     public enum State {
         FINE,
@@ -33,7 +42,7 @@ public record Check(
 
     /** A check that found nothing. */
     public static Check fine(String topic, String text) {
-        return new Check(topic, State.FINE, text, null);
+        return new Check(topic, State.FINE, text, null, null);
     }
 
     /** A check that found something. */
@@ -42,6 +51,11 @@ public record Check(
     }
 
     static Check of(String topic, FindingJson finding) {
-        return new Check(topic, finding.needsAction() ? State.TROUBLE : State.NOTE, finding.evidence(), finding.code());
+        return new Check(
+                topic, finding.needsAction() ? State.TROUBLE : State.NOTE, finding.evidence(), finding.code(), null);
+    }
+
+    Check with(Supplier<Repair> offered) {
+        return new Check(topic, state, text + Finding.REPAIRABLE, code, offered);
     }
 }

@@ -2,6 +2,10 @@ package dev.weft.agent.doctor;
 
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
+import dev.weft.agent.firewall.Duties;
+import dev.weft.agent.firewall.Firewalls;
+import dev.weft.agent.firewall.Needs;
 import dev.weft.agent.hosts.HostsException;
 import dev.weft.agent.hosts.WantedNames;
 import dev.weft.agent.http.json.FindingJson;
@@ -9,11 +13,14 @@ import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.network.InterfaceNames;
+import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.RouteOverlap;
+import dev.weft.agent.os.network.RouterAdvertisements;
+import dev.weft.agent.os.network.UnderlayRoutes;
 import dev.weft.controlplane.feed.DiskReserve;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NetworkId;
+import dev.weft.controlplane.routing.Ranges;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks this machine from an agent's point of view, and reports what is fine, what is not, and what to do. */
@@ -31,6 +38,10 @@ public final class Doctor {
     /** The faults that both the agent and a check from outside can find, with the topic of that check. */
     private static final Map<Code, String> SHARED =
             Map.of(Code.ROUTE_CONFLICT, "routes", Code.HOSTS_FILE_FAILED, "names", Code.DISK_FULL, "disk");
+
+    /** The faults that both can find, and for which the check from outside also knows the repair. */
+    private static final Set<Code> READ_BETTER =
+            Set.of(Code.FORWARDING_BLOCKED, Code.IPV6_NOT_FORWARDED, Code.IPV4_ONLY, Code.ADVERTISEMENTS_IGNORED);
 
     private final AgentConfig config;
     private final Path stateFolder;
@@ -53,15 +64,17 @@ public final class Doctor {
     }
 
     /** The checks for a running agent, which supplies most of the information. */
-    public List<Check> ofRunning(StatusJson status, List<KnownMember> others, String version) {
+    public List<Check> ofRunning(StatusJson status, List<KnownMember> others, Duties duties, String version) {
         Programs programs = new Programs(runner, machine);
         checks.add(programs.java());
         checks.add(agent(status, version));
         checks.add(programs.wireguard());
         checks.add(interfaceOf(status));
         checks.add(new Ports(runner, config).ofRunning());
-        beside(others);
-        ranges(List.of(status.network().ipv4Range(), status.network().ipv6Range()));
+        List<String> ranges =
+                List.of(status.network().ipv4Range(), status.network().ipv6Range());
+        beside(others, ranges, duties);
+        ranges(ranges);
         checks.add(names(NetworkId.parse(status.network().id())));
         checks.add(members(status));
         status.findings().forEach(this::take);
@@ -70,8 +83,21 @@ public final class Doctor {
 
     /** The agent knows more than a check from outside does, so its finding replaces the check of the same topic. */
     private void take(FindingJson finding) {
-        if (finding.has(Code.NOT_A_MEMBER) || finding.has(Code.INTERFACE_BROKEN)) {
+        if (finding.has(Code.NOT_A_MEMBER)
+                || finding.has(Code.INTERFACE_BROKEN)
+                || (READ_BETTER.stream().anyMatch(finding::has)
+                        && checks.stream().anyMatch(check -> finding.code().equals(check.code())))) {
             // These have their lines already.
+            return;
+        }
+        if (finding.has(Code.FORWARDING_BLOCKED)
+                && checks.removeIf(check -> check.topic().equals(FirewallChecks.FORWARDING))) {
+            checks.add(Check.found(
+                    FirewallChecks.FORWARDING,
+                    Code.FORWARDING_BLOCKED,
+                    finding.evidence().replace(Finding.REPAIRABLE, "")
+                            + ", by a rule that this command cannot make out; look for rising counters in 'nft list ruleset' and"
+                            + " 'iptables-legacy-save -c'. The next packet that passes ends this finding"));
             return;
         }
         Optional<String> shared = Code.of(finding.code()).map(SHARED::get);
@@ -85,13 +111,14 @@ public final class Doctor {
      * @param network null when this machine is in none, or this user may not see it
      * @param ranges the mesh's address ranges
      */
-    public List<Check> ofStopped(@Nullable NetworkId network, List<String> ranges, List<KnownMember> others) {
+    public List<Check> ofStopped(
+            @Nullable NetworkId network, List<String> ranges, List<KnownMember> others, Duties duties) {
         Programs programs = new Programs(runner, machine);
         checks.add(programs.java());
         checks.add(programs.tools());
         checks.add(programs.wireguard());
         checks.addAll(new Ports(runner, config).ofStopped());
-        beside(others);
+        beside(others, ranges, duties);
         ranges(ranges);
         if (network != null) {
             checks.add(names(network));
@@ -100,16 +127,20 @@ public final class Doctor {
         return List.copyOf(checks);
     }
 
-    private void beside(List<KnownMember> others) {
-        Firewall firewall = new Firewall(runner, List.of(config.listenPort(), config.controlPort()));
-        checks.add(firewall.look());
-        List<String> forwarding = Stream.of(config.interfaceName(), InterfaceNames.forGuests(config.interfaceName()))
-                .filter(name -> machine.link(name)
-                        .filter(link -> link.forwards() && !link.rules().isEmpty())
-                        .isPresent())
+    private void beside(List<KnownMember> others, List<String> ranges, Duties duties) {
+        List<Route> routes = machine.routes();
+        boolean forwardsIpv6 = machine.passesIpv6();
+        boolean hasIpv6 = machine.carriesIpv6(config.interfaceName());
+        List<IpPrefix> mesh = ranges.stream()
+                .map(IpPrefix::parse)
+                .filter(range -> hasIpv6 || range.isIpv4())
                 .toList();
-        if (!forwarding.isEmpty()) {
-            checks.add(firewall.forwarding(forwarding));
+        checks.addAll(FirewallChecks.of(
+                Firewalls.read(runner, Path.of("/")), new Needs(config, mesh, routes, forwardsIpv6), duties));
+        if (hasIpv6) {
+            Set<String> uplinks = UnderlayRoutes.devicesTo(Ranges.EVERYTHING.get(1), routes, config.interfaceName());
+            Ipv6Check.of(duties, forwardsIpv6, RouterAdvertisements.local(), uplinks)
+                    .ifPresent(checks::add);
         }
         checks.add(new ClockCheck(runner, now).look(others));
         checks.add(disk());

@@ -198,7 +198,7 @@ public enum Code {
             Symptom.TUNNELS,
             Severity.WARNING,
             "The relay between the two machines does not forward IPv6.",
-            "Use the member's IPv4 address, or set net.ipv6.conf.all.forwarding=1 on the relay."),
+            "Use the member's IPv4 address, or set net.ipv6.conf.all.forwarding=1 on the relay, after accept_ra=2 if it relies on router advertisements."),
     IPV6_BLOCKED(
             Symptom.TUNNELS,
             Severity.WARNING,
@@ -221,8 +221,13 @@ public enum Code {
             Severity.NOTE,
             "This machine's firewall drops incoming packets by default and has no rule for the agent's ports."
                     + " Other members cannot open a tunnel to it.",
-            "Accept UDP on the two ports; the message gives the command. A machine that only connects outwards"
+            "Run 'sudo weft doctor --fix', or accept UDP on the two ports. A machine that only connects outwards"
                     + " can do without."),
+    MEMBERS_FILTERED(
+            Symptom.TUNNELS,
+            Severity.NOTE,
+            "This machine's firewall treats the mesh like any other network, so members reach only the ports that it has opened.",
+            "None is needed if that is intended. 'sudo weft doctor --fix' opens the mesh interface, and leaves it to Weft's access rules who reaches which port."),
     FIREWALL_UNKNOWN(
             Symptom.TUNNELS,
             Severity.NOTE,
@@ -242,13 +247,23 @@ public enum Code {
     FORWARDING_BLOCKED(
             Symptom.ROUTES,
             Severity.WARNING,
-            "This machine forwards for the members, but Docker, ufw, firewalld or another packet filter drops forwarded packets by default. Only 'weft doctor' on the router itself finds this.",
-            "Let packets from and to Weft's interfaces pass, with the command in the message; Weft's own tables still limit where they go. A rule of nftables or iptables lasts until a reboot, so add it to the saved firewall too."),
+            "This machine is a router, an exit, a gateway or a relay, but Docker, ufw, firewalld or another packet filter drops packets that it should pass. The agent notices when the first ones are dropped, and 'weft doctor' reads it from the firewall's rules.",
+            "Run 'sudo weft doctor --fix', which changes ufw, firewalld or Docker's user chain. For other firewalls it prints the rules, which you add to their saved configuration. Weft's own tables still limit where packets go."),
     IPV6_NOT_FORWARDED(
             Symptom.ROUTES,
             Severity.WARNING,
             "This machine routes an IPv6 range, but its kernel forwards no IPv6. The agent leaves that setting alone, because it affects every interface.",
-            "Set net.ipv6.conf.all.forwarding=1. If the machine gets its own address from router advertisements, also set accept_ra=2 for that interface."),
+            "Run 'sudo weft doctor --fix'. It sets accept_ra=2 where the machine relies on router advertisements, and then net.ipv6.conf.all.forwarding=1."),
+    IPV4_ONLY(
+            Symptom.ROUTES,
+            Severity.NOTE,
+            "This machine is an exit or a gateway, but its kernel forwards no IPv6. The programs of its users fall back to IPv4.",
+            "None is needed. For IPv6, run 'sudo weft doctor --fix'."),
+    ADVERTISEMENTS_IGNORED(
+            Symptom.ROUTES,
+            Severity.WARNING,
+            "The machine got its IPv6 address from router advertisements. While it forwards IPv6, the kernel ignores them unless accept_ra is 2, and removes the default route.",
+            "Run 'sudo weft doctor --fix'. The route returns with the next advertisement, which may take ten minutes."),
     EXIT_IN_USE(
             Symptom.ROUTES,
             Severity.NOTE,
@@ -257,7 +272,7 @@ public enum Code {
     EXIT_UNUSABLE(
             Symptom.ROUTES,
             Severity.WARNING,
-            "The chosen exit does not answer, or is no longer one. Traffic is blocked rather than sent past it.",
+            "The chosen exit does not answer, cannot forward, or is no longer one. Traffic is blocked rather than sent past it.",
             "Choose another with 'weft exit use', or return to this machine's own connection with 'weft exit off'."),
     NAME_SHARED(
             Symptom.NAMES,

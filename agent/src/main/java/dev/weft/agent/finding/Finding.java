@@ -12,4 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param evidence what was observed, with names and addresses, and what follows from it in this case
  */
 public record Finding(
-        Code code, @Nullable NodeId member, @Nullable String name, String evidence) {}
+        Code code, @Nullable NodeId member, @Nullable String name, String evidence) {
+    /** Ends the evidence of a fault that a command repairs. */
+    public static final String REPAIRABLE = "; 'sudo weft doctor --fix' shows the change and makes it";
+}

@@ -176,7 +176,7 @@ public final class AccessControl {
     }
 
     /** Whether the table that was last {@link #wanted} cannot be written, so that a plan must not rely on it. */
-    synchronized boolean cannotFilter() {
+    public synchronized boolean cannotFilter() {
         return cannotFilter;
     }
 

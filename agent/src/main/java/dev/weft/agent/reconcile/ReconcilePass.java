@@ -274,6 +274,7 @@ public final class ReconcilePass {
         if (source.isRelay()) {
             relayTable.update(source.ports(snapshot.view()), snapshot.self());
         }
+        routing.countDrops(source.isRelay() ? List.of(relayTable.name()) : List.of());
     }
 
     /** Called after a failed pass. Records the link, so that partial changes do not count as new. */

@@ -5,6 +5,7 @@ import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.FilterTable;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.reconcile.plan.AccessTable;
+import dev.weft.agent.reconcile.plan.FlowCounters;
 import dev.weft.agent.reconcile.plan.Step;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.identity.NodeId;
@@ -49,7 +50,7 @@ final class RelayTable {
                 type filter hook forward priority filter + 10; policy accept;
                 iifname "%2$s" ct state untracked ip daddr . udp dport @wireguards counter ip saddr set %3$s
               }
-            }
+            %9$s}
             """;
 
     private final String interfaceName;
@@ -99,6 +100,10 @@ final class RelayTable {
         }
     }
 
+    String name() {
+        return name;
+    }
+
     void remove() {
         table.remove();
     }
@@ -125,7 +130,8 @@ final class RelayTable {
                 elements(others, port -> address(port) + " : " + port.number()),
                 elements(others, port -> port.number() + " : " + address(port)),
                 elements(
-                        others, port -> port.number() + " : " + port.wireguard().port()));
+                        others, port -> port.number() + " : " + port.wireguard().port()),
+                FlowCounters.ofRelay(interfaceName));
     }
 
     private static String address(RelayPorts.Port port) {

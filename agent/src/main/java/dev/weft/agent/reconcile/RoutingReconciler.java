@@ -7,6 +7,7 @@ import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
+import dev.weft.agent.reconcile.plan.Flow;
 import dev.weft.agent.reconcile.plan.InterfaceConfig;
 import dev.weft.agent.reconcile.plan.Plan;
 import dev.weft.agent.reconcile.plan.Routing;
@@ -33,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -67,9 +69,10 @@ public final class RoutingReconciler {
      * @param routing null before the first pass
      * @param gateway null unless this machine receives guests
      * @param trouble why it is not as desired; empty if it is
+     * @param dropped what another packet filter drops
      */
     public record State(
-            @Nullable RoutingBuilder routing, @Nullable Gateway gateway, String trouble) {}
+            @Nullable RoutingBuilder routing, @Nullable Gateway gateway, String trouble, List<Flow.Counted> dropped) {}
 
     private final Machine machine;
     private final InterfaceConfig config;
@@ -79,8 +82,9 @@ public final class RoutingReconciler {
     private final FilterTable table;
     private final GuestInterface guests;
     private final RouterChoice routers = new RouterChoice();
+    private final DropWatch drops = new DropWatch();
     private volatile Settings settings = new Settings(0, 0, () -> null);
-    private volatile State state = new State(null, null, "");
+    private volatile State state = new State(null, null, "", List.of());
     /** Whether the machine is known to have nothing of this. */
     private boolean isClear;
 
@@ -179,6 +183,7 @@ public final class RoutingReconciler {
                                         topology.ownGuests().isEmpty() ? 0 : settings.guestPort())
                                 .filter(port -> port != 0)
                                 .toList(),
+                        settings.guestPort(),
                         LibC.geteuid(),
                         hasIpv6,
                         topology.forwards() && machine.passesIpv6(),
@@ -284,7 +289,25 @@ public final class RoutingReconciler {
         state = new State(
                 routing,
                 receives ? new Gateway(guests.config(settings.guestPort()).ownKey(), settings.guestPort()) : null,
-                trouble);
+                trouble,
+                state.dropped());
+    }
+
+    /** @param moreTables further tables with counters of flows */
+    synchronized void countDrops(List<String> moreTables) {
+        RoutingBuilder routing = state.routing();
+        Map<String, Long> counters = new HashMap<>();
+        moreTables.forEach(name -> counters.putAll(machine.filterCounters(name)));
+        if (routing != null && routing.topology().forwards()) {
+            counters.putAll(machine.filterCounters(Routing.tableName(config.name())));
+        }
+        List<Flow.Counted> dropped = drops.look(
+                counters,
+                counters.isEmpty() ? OptionalInt.empty() : machine.filterGeneration(),
+                clock.monotonicMillis());
+        if (!dropped.equals(state.dropped())) {
+            state = new State(routing, state.gateway(), state.trouble(), dropped);
+        }
     }
 
     private void apply(Plan plan, Function<TableRoute, Optional<InetAddress>> sources, List<String> troubles) {

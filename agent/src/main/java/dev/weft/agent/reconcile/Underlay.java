@@ -3,7 +3,6 @@ package dev.weft.agent.reconcile;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.UnderlayRoutes;
@@ -14,7 +13,6 @@ import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,26 +103,10 @@ final class Underlay {
         return widestRoutes.stream().anyMatch(range -> range.contains(address));
     }
 
-    /** The other interfaces through which hosts of a range are reached; for everything, those of the default routes. */
+    /** See {@link UnderlayRoutes#devicesTo}. */
     Set<String> devicesTo(IpPrefix range) {
         lookIfChanged();
-        List<Route> others = routes.stream()
-                .filter(route -> !route.device().isEmpty()
-                        && !route.device().equals(interfaceName)
-                        && !route.device().equals(InterfaceNames.forGuests(interfaceName)))
-                .toList();
-        int closest = others.stream()
-                .map(Route::destination)
-                .filter(wide -> wide.contains(range))
-                .mapToInt(IpPrefix::prefixLength)
-                .max()
-                .orElse(0);
-        return others.stream()
-                .filter(route -> route.destination().overlaps(range)
-                        && route.destination().prefixLength() >= closest)
-                .filter(route -> range.prefixLength() > 0 || route.destination().prefixLength() == 0)
-                .map(Route::device)
-                .collect(Collectors.toSet());
+        return UnderlayRoutes.devicesTo(range, routes, interfaceName);
     }
 
     private void lookIfChanged() {

@@ -3,12 +3,14 @@ package dev.weft.agent.routing;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.network.RouterAdvertisements;
 import dev.weft.agent.reconcile.ExitChoice;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.reconcile.RoutingReconciler;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +43,18 @@ public record ReconciledRouting(Reconciler reconciler, Machine machine, ExitChoi
     }
 
     @Override
+    public boolean canFilter() {
+        return !reconciler.access().cannotFilter();
+    }
+
+    @Override
     public boolean passesIpv6() {
         return machine.passesIpv6();
+    }
+
+    @Override
+    public List<String> ignoringAdvertisements() {
+        return passesIpv6() ? RouterAdvertisements.local().endedByForwarding(List.of()) : List.of();
     }
 
     @Override

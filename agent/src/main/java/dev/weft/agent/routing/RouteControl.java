@@ -3,6 +3,7 @@ package dev.weft.agent.routing;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.reconcile.plan.Flow;
 import dev.weft.agent.reconcile.plan.RoutingBuilder;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
@@ -40,10 +41,24 @@ public record RouteControl(
                 .filter(finding -> finding.code() != Code.ROUTE_UNAPPROVED)
                 .map(Finding::evidence)
                 .toList());
+        OfferedRoute.in(view).stream()
+                .filter(route -> route.isApproved() && !route.router().equals(snapshot.self()))
+                .flatMap(route -> faultOf(route, view).stream())
+                .forEach(notes::add);
         if (!routes.isEmpty()) {
             Decisions.tooOld(view).ifPresent(notes::add);
         }
         return new RoutesJson(routes, exit == null ? null : Decisions.named(view, exit), notes);
+    }
+
+    private static Optional<String> faultOf(OfferedRoute route, View view) {
+        ForwardingFaults faults = ForwardingFaults.statedBy(route.router(), view);
+        String router = Decisions.named(view, route.router()).name();
+        return route.offer().isExit()
+                ? faults.note(Flow.Duty.EXIT, "the exit " + router)
+                : faults.reason(route.offer())
+                        .map(reason ->
+                                router + " does not carry " + route.offer().key() + ", because " + reason);
     }
 
     private RoutesJson.RouteJson json(OfferedRoute route, Snapshot snapshot) {
@@ -54,24 +69,31 @@ public record RouteControl(
                 offer.range().equals(offer.lan()) ? null : Ranges.text(offer.lan()),
                 offer.masquerade(),
                 Decisions.named(snapshot.view(), route.router()),
-                state(route, snapshot.self()),
+                state(route, snapshot),
                 approval == null ? null : Decisions.named(snapshot.view(), approval.author()),
                 Stream.concat(Stream.of(route.offered()), Stream.ofNullable(approval))
                         .map(EntryRef::toString)
                         .toList());
     }
 
-    private String state(OfferedRoute route, NodeId self) {
+    private String state(OfferedRoute route, Snapshot snapshot) {
+        NodeId self = snapshot.self();
         RoutingBuilder routing = machine.state().routing();
         IpPrefix range = route.offer().range();
         if (!route.isApproved()) {
             return RoutesJson.UNAPPROVED;
+        } else if (!route.router().equals(self)
+                && routing != null
+                && routing.site().onLink().stream().anyMatch(lan -> lan.contains(range))) {
+            return RoutesJson.LOCAL;
+        } else if (ForwardingFaults.statedBy(route.router(), snapshot.view())
+                .reason(route.offer())
+                .isPresent()) {
+            return RoutesJson.BLOCKED;
         } else if (route.router().equals(self)) {
             return RoutesJson.OWN;
         } else if (route.offer().isExit()) {
             return route.router().equals(machine.exit()) ? RoutesJson.CARRYING : RoutesJson.STANDBY;
-        } else if (routing != null && routing.site().onLink().stream().anyMatch(lan -> lan.contains(range))) {
-            return RoutesJson.LOCAL;
         }
         return routing != null && route.router().equals(routing.carriers().get(range))
                 ? RoutesJson.CARRYING

@@ -14,6 +14,7 @@ public record RoutesJson(List<RouteJson> routes, @Nullable NamedNodeJson exit, L
     public static final String UNAPPROVED = "unapproved";
     public static final String CARRYING = "carrying";
     public static final String STANDBY = "standby";
+    public static final String BLOCKED = "blocked";
     public static final String OWN = "own";
     public static final String LOCAL = "local";
 

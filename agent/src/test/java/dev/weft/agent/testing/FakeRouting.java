@@ -5,6 +5,7 @@ import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ public final class FakeRouting implements RoutingMachine {
 
     @Override
     public RoutingReconciler.State state() {
-        return new RoutingReconciler.State(null, null, "");
+        return new RoutingReconciler.State(null, null, "", List.of());
     }
 
     @Override
@@ -34,8 +35,18 @@ public final class FakeRouting implements RoutingMachine {
     }
 
     @Override
+    public boolean canFilter() {
+        return true;
+    }
+
+    @Override
     public boolean passesIpv6() {
         return false;
+    }
+
+    @Override
+    public List<String> ignoringAdvertisements() {
+        return List.of();
     }
 
     @Override

@@ -19,13 +19,17 @@ public final class ConfirmationPrompt {
     /** @throws CliException unless the answer is yes */
     public static void ask(InputStream input, PrintWriter terminal, String text) {
         terminal.println(text);
-        terminal.print("Continue? [y/N] ");
+        if (!answersYes(input, terminal, "Continue?")) {
+            throw new CliException("nothing was done");
+        }
+    }
+
+    public static boolean answersYes(InputStream input, PrintWriter terminal, String question) {
+        terminal.print(question + " [y/N] ");
         terminal.flush();
         try {
             String answer = new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8)).readLine();
-            if (answer == null || !YES.contains(answer.strip().toLowerCase(Locale.ROOT))) {
-                throw new CliException("nothing was done");
-            }
+            return answer != null && YES.contains(answer.strip().toLowerCase(Locale.ROOT));
         } catch (IOException e) {
             throw new CliException("there was no answer, so nothing was done: " + e.getMessage(), e);
         }

@@ -172,6 +172,16 @@ public final class Machine {
         return new FilterTable(runner, network, name);
     }
 
+    /** A number that changes with every change to nftables; empty if the kernel does not report it. */
+    public OptionalInt filterGeneration() {
+        return network.filterGeneration();
+    }
+
+    /** The packets that each named counter of an nftables table has seen; none if there is no such table. */
+    public Map<String, Long> filterCounters(String table) {
+        return network.filterCounters(table);
+    }
+
     /** TCP connections with machines in these networks. */
     public List<Connection> connections(Collection<IpPrefix> networks) {
         return OpenConnections.tcp(runner, networks);

@@ -216,7 +216,12 @@ public final class Netlink implements NetworkState {
 
     @Override
     public OptionalInt filterGeneration() {
-        return FilterGeneration.ask();
+        return FilterQueries.generation();
+    }
+
+    @Override
+    public Map<String, Long> filterCounters(String table) {
+        return FilterQueries.counters(table);
     }
 
     @Override

@@ -67,6 +67,11 @@ public interface NetworkState {
         return OptionalInt.empty();
     }
 
+    /** The packets that each named counter of an nftables table has seen; none if there is no such table. */
+    default Map<String, Long> filterCounters(String table) {
+        return Map.of();
+    }
+
     /** All routing rules whose action is known. */
     List<Rule> rules();
 

@@ -1,12 +1,18 @@
 package dev.weft.agent.os.network;
 
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Computes the mesh MTU at which packets cross the machine's own network without fragmentation. */
+/** What the machine's own routes mean for the mesh: its MTU, and where forwarded packets leave. */
 public final class UnderlayRoutes {
+    /** Other VPNs override the default route with a few very wide ones, such as 0.0.0.0/1 and fc00::/7. */
+    public static final int MAX_DEFAULT_PREFIX_LENGTH = 7;
+
     /** Encapsulation overhead: IPv6 header 40, UDP 8, WireGuard 32. */
     static final int OVERHEAD_BYTES = 80;
     /** The minimum MTU of any IPv6 link. */
@@ -26,6 +32,28 @@ public final class UnderlayRoutes {
      */
     public static int mtu(List<Link> links, List<Route> routes, String ownInterface) {
         return inside(underlay(links, routes, ownInterface));
+    }
+
+    /** The other interfaces through which hosts of a range are reached; for everything, those of the default routes. */
+    public static SortedSet<String> devicesTo(IpPrefix range, List<Route> routes, String ownInterface) {
+        List<Route> others = routes.stream()
+                .filter(route -> !route.device().isEmpty()
+                        && !route.device().equals(ownInterface)
+                        && !route.device().equals(InterfaceNames.forGuests(ownInterface)))
+                .toList();
+        int closest = others.stream()
+                .map(Route::destination)
+                .filter(wide -> wide.contains(range))
+                .mapToInt(IpPrefix::prefixLength)
+                .max()
+                .orElse(0);
+        return others.stream()
+                .filter(route -> route.destination().overlaps(range)
+                        && route.destination().prefixLength() >= closest)
+                .filter(route ->
+                        range.prefixLength() > 0 || route.destination().prefixLength() <= MAX_DEFAULT_PREFIX_LENGTH)
+                .map(Route::device)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The mesh MTU for the given underlay MTU. */

@@ -21,6 +21,14 @@ final class NftText {
         return names.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", ", "{ ", " }"));
     }
 
+    /** @param hook the chain's type, hook and priority */
+    static String chain(String name, String hook, List<String> rules) {
+        return rules.stream()
+                .map(rule -> "    " + rule + "\n")
+                .collect(Collectors.joining(
+                        "", "  chain " + name + " {\n    type " + hook + "; policy accept;\n", "  }\n"));
+    }
+
     /**
      * One rule for each address family that is among the ranges.
      *

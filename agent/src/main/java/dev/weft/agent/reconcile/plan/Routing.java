@@ -39,8 +39,14 @@ public record Routing(
 
     /** A setting of an interface that the agent switches on, and off again when it no longer needs it. */
     public enum Setting {
-        FORWARDING,
-        SOURCE_MARK
+        FORWARDING(15),
+        SOURCE_MARK(14);
+
+        private final int receiptOffset;
+
+        Setting(int receiptOffset) {
+            this.receiptOffset = receiptOffset;
+        }
     }
 
     /**
@@ -81,11 +87,7 @@ public record Routing(
          */
         Rule receipt(Setting setting, String device) {
             return new Rule(
-                    priority(PRIORITIES - 1 - setting.ordinal()),
-                    true,
-                    device,
-                    IpPrefix.parse("127.0.0.1"),
-                    Rule.LOOKUP_MAIN);
+                    priority(setting.receiptOffset), true, device, IpPrefix.parse("127.0.0.1"), Rule.LOOKUP_MAIN);
         }
 
         /** The interfaces for which these rules hold a receipt. */

@@ -3,6 +3,7 @@ package dev.weft.agent.reconcile.plan;
 import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
+import dev.weft.agent.os.network.UnderlayRoutes;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Offer;
@@ -44,6 +45,7 @@ public record RoutingBuilder(
      * What matters about this machine.
      *
      * @param ports the UDP ports of WireGuard and of the agent, whose packets never enter the mesh by a route
+     * @param guestPort the one among them that guests connect to, if there are any
      * @param user the agent's user, for which the same holds; 0 if that is root, which is not exempt
      * @param onLink the networks that its other interfaces are in
      * @param forwarding the other interfaces on which the agent has to keep forwarding switched on
@@ -52,6 +54,7 @@ public record RoutingBuilder(
     public record Site(
             String meshInterface,
             List<Integer> ports,
+            int guestPort,
             int user,
             boolean hasIpv6,
             boolean forwardsIpv6,
@@ -101,8 +104,8 @@ public record RoutingBuilder(
         if (site.user() != 0) {
             local.accept(2, "uidrange " + site.user() + "-" + site.user() + main);
         }
-        // Every route of the machine's own wins, except its default route.
-        all.accept(3, Rule.LOOKUP_MAIN + " suppress_prefixlength 0");
+        // Every route of the machine's own wins, except those that stand for its default route.
+        all.accept(3, Rule.LOOKUP_MAIN + " suppress_prefixlength " + UnderlayRoutes.MAX_DEFAULT_PREFIX_LENGTH);
         all.accept(4, "lookup " + numbers.routesTable());
         if (exit == null) {
             return;

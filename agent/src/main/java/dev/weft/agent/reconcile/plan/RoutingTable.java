@@ -57,6 +57,7 @@ final class RoutingTable {
             admit();
             masquerade();
             protect();
+            chains.append(FlowCounters.of(topology, site));
         }
         RoutingBuilder.Exit exit = inputs.exit();
         if (exit != null) {
@@ -173,7 +174,7 @@ final class RoutingTable {
             rules.addAll(List.of(
                     "ct status dnat accept", "meta nfproto ipv4 iifname " + quoted(site.forwarding()) + " drop"));
         }
-        chain("forward", "filter hook forward priority filter", rules);
+        chain("forward", "filter hook forward priority filter - 10", rules);
 
         // The refusal tells a member at once that the tunnel works, whatever the rules and whether or not an agent
         // runs.
@@ -250,8 +251,6 @@ final class RoutingTable {
     }
 
     private void chain(String name, String hook, List<String> rules) {
-        chains.append("  chain " + name + " {\n    type " + hook + "; policy accept;\n");
-        rules.forEach(rule -> chains.append("    ").append(rule).append('\n'));
-        chains.append("  }\n");
+        chains.append(NftText.chain(name, hook, rules));
     }
 }

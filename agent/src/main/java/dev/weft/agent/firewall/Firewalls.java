@@ -1,0 +1,100 @@
+package dev.weft.agent.firewall;
+
+import dev.weft.agent.os.CommandRunner;
+import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.machine.FilterTable;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The rules that other programs have put into this machine's packet filters. A packet must pass all of them. */
+public final class Firewalls {
+    private final CommandRunner runner;
+    private final Path root;
+    private final Manager firewalld;
+    private final List<Ruleset> rulesets = new ArrayList<>();
+
+    /** The rules that one program lacks. */
+    public record Gap(Manager manager, List<Opening> openings) {}
+
+    private Firewalls(CommandRunner runner, Path root) {
+        this.runner = runner;
+        this.root = root;
+        this.firewalld = new Firewalld(options -> output(Stream.concat(Stream.of("firewall-cmd"), options.stream())
+                        .toList())
+                .orElse(""));
+    }
+
+    /**
+     * Empty if this user may not see the rules, or no program can list them.
+     *
+     * @param root the root of the file system
+     */
+    public static Optional<Firewalls> read(CommandRunner runner, Path root) {
+        Firewalls firewalls = new Firewalls(runner, root);
+        for (String program : List.of("iptables", "ip6tables")) {
+            firewalls
+                    .output(List.of(program, "-S"))
+                    .ifPresent(rules -> firewalls.rulesets.add(IptablesListing.parse(program, rules)));
+        }
+        boolean hasIptables = !firewalls.rulesets.isEmpty();
+        Optional<String> nft = firewalls.output(List.of("nft", "--stateless", "list", "ruleset"));
+        NftListing.parse(nft.orElse("")).stream()
+                .filter(table -> !table.name().startsWith("inet " + FilterTable.OWN_PREFIX))
+                // nft cannot show all that iptables keeps in nftables.
+                .filter(table -> !hasIptables || !isOfIptables(table))
+                .forEach(firewalls.rulesets::add);
+        return hasIptables || nft.isPresent() ? Optional.of(firewalls) : Optional.empty();
+    }
+
+    private static boolean isOfIptables(Ruleset table) {
+        return !table.name().startsWith("inet ")
+                && table.hooks().stream()
+                        .allMatch(hook -> List.of("INPUT", "FORWARD").contains(hook.chain()));
+    }
+
+    /** Which programs drop any of these packets, and the rules that each lacks. */
+    public List<Gap> gaps(List<Needs.Need> needs) {
+        Map<Manager, Set<Opening>> missing = new LinkedHashMap<>();
+        for (Ruleset rules : rulesets) {
+            for (Needs.Need need : needs) {
+                rules.chainThatDrops(need.packet)
+                        .ifPresent(
+                                chain -> missing.computeIfAbsent(managerOf(rules, chain), same -> new LinkedHashSet<>())
+                                        .add(need.opening));
+            }
+        }
+        return missing.entrySet().stream()
+                .map(gap -> new Gap(gap.getKey(), List.copyOf(gap.getValue())))
+                .toList();
+    }
+
+    private Manager managerOf(Ruleset rules, String chain) {
+        Set<String> chains = rules.chains().keySet();
+        if (!rules.isIptables()) {
+            return rules.name().equals("inet firewalld") ? firewalld : new Nftables(rules.name(), chain);
+        } else if (chains.contains("ufw-user-input") || chains.contains("ufw6-user-input")) {
+            return new Ufw();
+        } else if (chains.contains("INPUT_ZONES")) {
+            return firewalld;
+        }
+        return chain.equals("FORWARD") && chains.contains(Docker.CHAIN)
+                ? new Docker(new Iptables(rules.name(), Docker.CHAIN), root)
+                : new Iptables(rules.name(), chain);
+    }
+
+    /** Empty if the program is missing or refuses this user. */
+    private Optional<String> output(List<String> command) {
+        try {
+            return runner.has(command.get(0)) ? Optional.of(runner.run(command)) : Optional.empty();
+        } catch (MachineException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.weft.agent.firewall;
+
+import dev.weft.controlplane.identity.IpPrefix;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A kind of packet to hold against a firewall's rules.
+ *
+ * @param in the interface on which it arrives
+ * @param out the one on which it is forwarded; empty if it is for this machine
+ * @param source null for any
+ * @param destination null for any
+ * @param port the destination port; {@link #ANY_PORT} for any
+ * @param states what connection tracking says of it, in lower case
+ */
+record Packet(
+        boolean ipv4,
+        String in,
+        String out,
+        @Nullable IpPrefix source,
+        @Nullable IpPrefix destination,
+        String protocol,
+        int port,
+        Set<String> states) {
+    static final int ANY_PORT = 0;
+    static final Set<String> NEW = Set.of("new");
+
+    boolean isForwarded() {
+        return !out.isEmpty();
+    }
+}

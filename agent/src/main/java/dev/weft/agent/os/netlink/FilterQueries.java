@@ -1,0 +1,97 @@
+package dev.weft.agent.os.netlink;
+
+import dev.weft.agent.os.MachineException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Asks nftables without starting {@code nft}. The numbers are those of nf_tables.h. */
+final class FilterQueries {
+    private static final int ANSWER_WITHIN_MILLIS = 2_000;
+    private static final int REQUEST_AND_ACKNOWLEDGE = 0x5;
+    private static final int REQUEST_AND_DUMP = 0x301;
+    private static final int TABLES = 10 << 8;
+    private static final int GET_GENERATION = TABLES | 16;
+    private static final int GET_OBJECT = TABLES | 19;
+    private static final int GENERATION_NUMBER = 1;
+    private static final int OBJECT_TABLE = 1;
+    private static final int OBJECT_NAME = 2;
+    private static final int OBJECT_DATA = 4;
+    private static final int COUNTER_PACKETS = 2;
+    /** struct nfgenmsg: family, version, and a number that means nothing here. */
+    private static final int FILTER_HEADER_BYTES = 4;
+
+    private static final int ATTRIBUTE_HEADER_BYTES = 4;
+
+    private FilterQueries() {}
+
+    /** The number that every change increments; empty if the kernel does not report it. */
+    static OptionalInt generation() {
+        return ask(GET_GENERATION, REQUEST_AND_ACKNOWLEDGE, new byte[0]).stream()
+                .flatMap(answer -> number(answer.get(GENERATION_NUMBER), Integer.BYTES).stream())
+                .mapToInt(number -> number.getInt(0))
+                .findFirst();
+    }
+
+    /** The packets that each named counter of a table has seen; none if there is no such table. */
+    static Map<String, Long> counters(String table) {
+        byte[] name = (table + '\0').getBytes(StandardCharsets.UTF_8);
+        byte[] attribute = ByteBuffer.allocate(ATTRIBUTE_HEADER_BYTES + NetlinkMessage.aligned(name.length))
+                .order(ByteOrder.nativeOrder())
+                .putShort((short) (ATTRIBUTE_HEADER_BYTES + name.length))
+                .putShort((short) OBJECT_TABLE)
+                .put(name)
+                .array();
+        Map<String, Long> counters = new TreeMap<>();
+        for (Map<Integer, ByteBuffer> object : ask(GET_OBJECT, REQUEST_AND_DUMP, attribute)) {
+            Optional.ofNullable(object.get(OBJECT_DATA))
+                    .flatMap(data -> number(NetlinkMessage.nested(data).get(COUNTER_PACKETS), Long.BYTES))
+                    .ifPresent(packets -> counters.put(
+                            NetlinkMessage.text(object, OBJECT_NAME).orElse(""), packets.getLong(0)));
+        }
+        return counters;
+    }
+
+    private static Optional<ByteBuffer> number(@Nullable ByteBuffer value, int bytes) {
+        return Optional.ofNullable(value)
+                .filter(present -> present.remaining() >= bytes)
+                .map(present -> present.duplicate().order(ByteOrder.BIG_ENDIAN));
+    }
+
+    /** The attributes of each message of the answer; none if the question fails. */
+    private static List<Map<Integer, ByteBuffer>> ask(int type, int flags, byte[] attributes) {
+        int headers = NetlinkMessage.HEADER_BYTES + FILTER_HEADER_BYTES;
+        byte[] request = ByteBuffer.allocate(headers + attributes.length)
+                .order(ByteOrder.nativeOrder())
+                .putInt(headers + attributes.length)
+                .putShort((short) type)
+                .putShort((short) flags)
+                .put(headers, attributes)
+                .array();
+        try (NetlinkSocket socket = NetlinkSocket.openFilter()) {
+            socket.send(request);
+            List<Map<Integer, ByteBuffer>> answer = new ArrayList<>();
+            while (true) {
+                List<NetlinkMessage> messages = socket.receive(ANSWER_WITHIN_MILLIS);
+                if (messages.isEmpty()) {
+                    return List.of();
+                }
+                for (NetlinkMessage message : messages) {
+                    if (message.endsAnswer()) {
+                        return answer;
+                    }
+                    answer.add(message.attributes(FILTER_HEADER_BYTES));
+                }
+            }
+        } catch (MachineException | NetlinkSocket.OverrunException e) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package dev.weft.agent.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.reconcile.plan.Flow;
+import dev.weft.controlplane.routing.Offer;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ForwardingFaultsTest {
+    private static final ForwardingFaults BLOCKED = new ForwardingFaults(Map.of("exit4", "filter"));
+
+    @Test
+    void exitWithoutIpv6StillCarries() {
+        ForwardingFaults faults = new ForwardingFaults(Map.of("exit6", "off"));
+
+        assertThat(faults.reason(Offer.EXIT)).isEmpty();
+        assertThat(faults.note(Flow.Duty.EXIT, "the exit cloud").orElseThrow())
+                .startsWith("the exit cloud carries IPv4 only");
+        assertThat(BLOCKED.reason(Offer.EXIT).orElseThrow()).contains("its firewall drops");
+    }
+
+    @Test
+    void unknownCauseCountsButIsNotQuoted() {
+        ForwardingFaults faults = new ForwardingFaults(Map.of("exit4", "type this"));
+
+        assertThat(faults.reason(Offer.EXIT).orElseThrow()).doesNotContain("type this");
+    }
+
+    @Test
+    void flappingFaultStaysStatedUntilTheHourIsOver() {
+        FaultStatements statements = new FaultStatements();
+        for (int second = 0; second < FaultStatements.MAX_PER_HOUR; second++) {
+            assertThat(statements.mayState(BLOCKED, ForwardingFaults.NONE, second))
+                    .isTrue();
+        }
+
+        assertThat(statements.mayState(ForwardingFaults.NONE, BLOCKED, 100)).isTrue();
+        assertThat(statements.mayState(BLOCKED, ForwardingFaults.NONE, 100)).isFalse();
+        assertThat(statements.mayState(BLOCKED, ForwardingFaults.NONE, 3_600)).isTrue();
+    }
+}
