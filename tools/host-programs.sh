@@ -1,0 +1,27 @@
+# shellcheck shell=bash
+# The firewalls, network managers and VPNs beside which the tests run agents. They are only unpacked, since their packages would
+# begin to serve. A lab node lays the tree over its own /usr.
+
+host_packages=(ufw iptables firewalld docker.io network-manager systemd systemd-resolved dbus-daemon radvd openvpn)
+
+require_host_programs() {
+    local folder=$PWD/target/host-programs part package
+    local work=$folder.new
+    [[ ! -d $folder || $(cat "$folder/packages" 2>/dev/null) != "${host_packages[*]}" ]] || return 0
+    rm -rf "$folder" "$work"
+    mkdir -p "$work/archives/partial" "$work"/tree/usr/{bin,sbin,lib}
+    step "Fetching the lists of packages" apt-update "is this machine online?" apt_get update
+    # Besides these packages, apt fetches those of their dependencies that this machine lacks.
+    step "Fetching firewalls, network managers and VPNs" host-programs "is this machine online, and are its apt sources right?" \
+        apt_get install --download-only --reinstall -o "Dir::Cache::archives=$work/archives" -o APT::Sandbox::User=root \
+        "${host_packages[@]}"
+    for part in bin sbin lib; do ln -s "usr/$part" "$work/tree/$part"; done
+    for package in "$work"/archives/*.deb; do
+        dpkg-deb --fsys-tarfile "$package" | tar -x --keep-directory-symlink -C "$work/tree"
+    done
+    # What the package's scripts would do.
+    for part in {iptables,ip6tables}{,-save,-restore}; do ln -sf xtables-nft-multi "$work/tree/usr/sbin/$part"; done
+    printf '%s\n' "${host_packages[*]}" >"$work/tree/packages"
+    mv "$work/tree" "$folder"
+    rm -rf "$work"
+}
