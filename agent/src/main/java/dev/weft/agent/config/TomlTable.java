@@ -144,9 +144,31 @@ final class TomlTable {
         }
         List<Endpoint> endpoints = new ArrayList<>();
         for (JsonNode element : value) {
+            Optional<PublicEndpoint> named = element.isTextual() ? named(key, element.textValue()) : Optional.empty();
+            if (named.isPresent()) {
+                return wrong(
+                        key,
+                        "only IP addresses are valid here; for a DNS name, write publicEndpoint = \"" + named.get()
+                                + "\"",
+                        List.of());
+            }
             endpoint(key, element).ifPresent(endpoints::add);
         }
         return endpoints;
+    }
+
+    /** The {@code publicEndpoint} that says the same as a DNS name in a list of endpoints. */
+    private static Optional<PublicEndpoint> named(ConfigKey key, String text) {
+        try {
+            // Its port is WireGuard's, and the agent's is the next one.
+            return Optional.of(PublicEndpoint.parse(text))
+                    .filter(named -> named.address().isEmpty())
+                    .map(named -> key == ConfigKey.CONTROL_ENDPOINTS && named.port() > 0
+                            ? new PublicEndpoint(named.host(), named.port() - 1)
+                            : named);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     /** Reads the table of inbound access rules. */

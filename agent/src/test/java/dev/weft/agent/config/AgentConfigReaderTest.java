@@ -302,6 +302,14 @@ class AgentConfigReaderTest {
     }
 
     @Test
+    void aDnsNameAmongTheEndpointsIsPointedToPublicEndpoint() {
+        String remedy = "publicEndpoint = \"home.example.org:51820\"";
+        refuses("endpoints = [\"home.example.org:51820\"]", remedy);
+        refuses("controlEndpoints = [\"192.0.2.1:7\", \"home.example.org:51821\"]", remedy);
+        assertThat(AgentConfigReader.accepts(remedy)).isTrue();
+    }
+
+    @Test
     void moreEndpointsThanCanBeAnnouncedAreRefused() {
         refuses("endpoints = [" + "\"192.0.2.1:1\",".repeat(9) + "]", "endpoints", "at most 8");
     }
