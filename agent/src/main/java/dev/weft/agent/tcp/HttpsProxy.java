@@ -1,5 +1,6 @@
 package dev.weft.agent.tcp;
 
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.invite.TcpUrl;
 import java.io.IOException;
 import java.io.InputStream;
@@ -72,7 +73,21 @@ record HttpsProxy(String host, int port, String credentials) {
                 .anyMatch(entry -> entry.equals("*")
                         || host.equals(entry)
                         || host.equals("[" + entry + "]")
-                        || host.endsWith("." + entry));
+                        || host.endsWith("." + entry)
+                        || isInRange(host, entry));
+    }
+
+    /** A name is never resolved for this, because often only the proxy can resolve it. */
+    private static boolean isInRange(String host, String range) {
+        try {
+            return IpPrefix.parse(withoutBrackets(range)).contains(IpPrefix.parse(withoutBrackets(host)));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static String withoutBrackets(String text) {
+        return text.replace("[", "").replace("]", "");
     }
 
     /** Asks the proxy for a tunnel to the URL's host, which the proxy resolves. */

@@ -46,6 +46,22 @@ class HttpsProxyTest {
                 .isEqualTo(isExempt);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'localhost,10.0.0.0/8', 10.1.2.3, true",
+        "2001:db8::/32, [2001:db8::7], true",
+        "2001:db8:0::7, [2001:db8::7], true",
+        "10.0.0.0/16, 10.1.2.3, false",
+        "10.0.0.0/33, 10.0.0.0, false",
+        "::/0, 10.1.2.3, false",
+        "0.0.0.0/0, mesh.example.org, false"
+    })
+    void rangesExemptTheirAddresses(String list, String host, boolean isExempt) throws IOException {
+        assertThat(HttpsProxy.of(Map.of("HTTPS_PROXY", "proxy", "NO_PROXY", list), TcpUrl.parse(host))
+                        .isEmpty())
+                .isEqualTo(isExempt);
+    }
+
     @Test
     void itAsksForATunnelAndLeavesWhatFollowsUnread() throws IOException {
         HttpsProxy proxy = new HttpsProxy("proxy", 80, "YTpi");
