@@ -10,10 +10,13 @@ import java.net.PortUnreachableException;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +31,9 @@ final class Bridge implements Closeable {
 
     /** A connection on which nothing arrives for this long is dead. */
     static final int SILENCE_MILLIS = 4 * KEEPALIVE_MILLIS;
+
+    /** How long the Close frames may take before the connection is cut. */
+    static final int CLOSE_MILLIS = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Bridge.class);
     private static final InetAddress OWN_PORTS = Endpoint.parseAddress("127.0.0.1");
@@ -93,14 +99,34 @@ final class Bridge implements Closeable {
         sender.setDaemon(true);
         sender.start();
         Records records = new Records(socket);
-        while (true) {
-            int channel = records.next();
-            if (channel == Records.CONTROL) {
-                deliver(records.datagram(), control);
-            } else if (channel == Records.WIREGUARD && isMember.getAsBoolean()) {
-                deliver(records.datagram(), wireguard);
+        try {
+            while (true) {
+                int channel = records.next();
+                if (channel == Records.CONTROL) {
+                    deliver(records.datagram(), control);
+                } else if (channel == Records.WIREGUARD && isMember.getAsBoolean()) {
+                    deliver(records.datagram(), wireguard);
+                }
             }
+        } finally {
+            close();
+            awaitCloseFrame(sender);
         }
+    }
+
+    private static void awaitCloseFrame(Thread sender) {
+        try {
+            sender.join(CLOSE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Stops carrying at once, and cuts the connection unless the Close frames end it first. It does not wait. */
+    void hangUp(Closeable connection) {
+        close();
+        CompletableFuture.delayedExecutor(CLOSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(() -> closeQuietly(connection));
     }
 
     private static void deliver(ByteBuffer datagram, DatagramChannel to) throws IOException {
@@ -108,10 +134,22 @@ final class Bridge implements Closeable {
             to.write(datagram);
         } catch (PortUnreachableException e) {
             // The interface is being made again. Both protocols repeat what is lost.
+        } catch (ClosedChannelException e) {
+            // This end has hung up, and reads on until the other end's Close frame.
         }
     }
 
     private void send(WebSocket socket, Closeable connection) {
+        try {
+            sendUntilClosed(socket);
+            socket.writeClose();
+        } catch (IOException e) {
+            LOG.debug("tcp.send-ended", e);
+            closeQuietly(connection);
+        }
+    }
+
+    private void sendUntilClosed(WebSocket socket) throws IOException {
         ByteBuffer batch = ByteBuffer.allocate(WebSocket.MAX_WRITE_BYTES);
         try {
             while (true) {
@@ -124,10 +162,8 @@ final class Bridge implements Closeable {
                 }
                 socket.write(batch.array(), batch.position());
             }
-        } catch (IOException | ClosedSelectorException e) {
-            LOG.debug("tcp.send-ended", e);
-        } finally {
-            closeQuietly(connection);
+        } catch (ClosedSelectorException | ClosedChannelException e) {
+            // The bridge was closed, which is how this loop ends.
         }
     }
 

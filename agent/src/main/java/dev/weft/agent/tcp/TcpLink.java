@@ -33,6 +33,7 @@ final class TcpLink implements Link {
     private volatile @Nullable TcpEndpoints endpoints;
     private volatile @Nullable String failure;
     private @Nullable Socket socket;
+    private volatile @Nullable Bridge carrying;
     private boolean isClosed;
 
     /**
@@ -82,6 +83,7 @@ final class TcpLink implements Link {
                             new BufferedInputStream(secure.getInputStream()),
                             secure.getOutputStream());
             try (Bridge bridge = Bridge.open(TcpEndpoints.OUTGOING, setup.ports())) {
+                carrying = bridge;
                 endpoints = bridge.endpoints(member);
                 setup.listener().run();
                 bridge.carry(webSocket, plain, () -> true);
@@ -89,6 +91,7 @@ final class TcpLink implements Link {
         } catch (IOException | CompletionException e) {
             reason = reason(e);
         } finally {
+            carrying = null;
             close();
             failure = reason;
             setup.listener().run();
@@ -162,7 +165,10 @@ final class TcpLink implements Link {
     @Override
     public synchronized void close() {
         isClosed = true;
-        if (socket != null) {
+        Bridge bridge = carrying;
+        if (socket != null && bridge != null) {
+            bridge.hangUp(socket);
+        } else if (socket != null) {
             Bridge.closeQuietly(socket);
         }
     }

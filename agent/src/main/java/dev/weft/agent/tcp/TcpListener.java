@@ -60,6 +60,7 @@ final class TcpListener implements Closeable {
 
         private final long sinceMillis;
         private volatile @Nullable NodeId node;
+        private volatile @Nullable Bridge bridge;
         private volatile boolean isAdmitted;
 
         private Connection(Socket socket, long sinceMillis) {
@@ -141,6 +142,7 @@ final class TcpListener implements Closeable {
             connection.node = client.node();
             admit(connection);
             try (Bridge bridge = Bridge.open(TcpEndpoints.INCOMING, ports)) {
+                connection.bridge = bridge;
                 bridge.carry(client.socket(), socket, () -> connection.isAdmitted || admit(connection));
             }
         } catch (IOException e) {
@@ -150,6 +152,7 @@ final class TcpListener implements Closeable {
                     .addKeyValue("reason", TcpLink.reason(e))
                     .log("tcp.client-gone");
         } finally {
+            connection.bridge = null;
             drop(connection);
             threads.release();
         }
@@ -194,7 +197,12 @@ final class TcpListener implements Closeable {
     private synchronized void drop(Connection connection) {
         pending.remove(connection);
         members.remove(connection.node, connection);
-        Bridge.closeQuietly(connection.socket);
+        Bridge bridge = connection.bridge;
+        if (bridge == null) {
+            Bridge.closeQuietly(connection.socket);
+        } else {
+            bridge.hangUp(connection.socket);
+        }
     }
 
     @Override

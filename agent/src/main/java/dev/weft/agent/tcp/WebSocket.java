@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
@@ -28,6 +29,7 @@ final class WebSocket {
     private static final int CLOSE = 8;
     private static final int PING = 9;
     private static final int PONG = 10;
+    private static final short GOING_AWAY = 1001;
     private static final int FINAL = 0x80;
     private static final int MASKED = 0x80;
     private static final int MAX_SHORT_LENGTH = 125;
@@ -42,6 +44,9 @@ final class WebSocket {
 
     /** Left to the writing thread, so that reading never waits for the other end to read. */
     private final AtomicReference<byte @Nullable []> owedPong = new AtomicReference<>();
+
+    /** The status for this end's Close frame, which echoes the other end's if that came first. */
+    private volatile ByteBuffer closeStatus = ByteBuffer.allocate(Short.BYTES).putShort(GOING_AWAY);
 
     /** The unread bytes of the current frame. */
     private long left;
@@ -124,7 +129,11 @@ final class WebSocket {
             case BINARY, CONTINUATION, FINAL | BINARY, FINAL | CONTINUATION -> {}
             case FINAL | PING -> owedPong.set(readControl());
             case FINAL | PONG -> readControl();
-            case FINAL | CLOSE -> throw new EOFException("the connection was closed");
+            case FINAL | CLOSE -> {
+                byte[] payload = readControl();
+                closeStatus = ByteBuffer.wrap(Arrays.copyOf(payload, payload.length < Short.BYTES ? 0 : Short.BYTES));
+                throw new EOFException("the connection was closed");
+            }
             default -> throw new ProtocolException("a WebSocket frame is of an unexpected kind");
         }
     }
@@ -145,6 +154,12 @@ final class WebSocket {
             writeFrame(PONG, pong, pong.length);
         }
         writeFrame(BINARY, bytes, length);
+    }
+
+    /** Sends the Close frame, after which nothing may be written. */
+    void writeClose() throws IOException {
+        byte[] status = closeStatus.array();
+        writeFrame(CLOSE, status, status.length);
     }
 
     private void writeFrame(int opcode, byte[] payload, int length) throws IOException {

@@ -22,12 +22,14 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -209,6 +211,66 @@ class TcpListenerTest {
         Socket socket = tls();
         connect(socket).write(new byte[] {Records.WIREGUARD, -1, -1}, 3);
         assertEnds(socket);
+    }
+
+    @Test
+    void aCloseFrameIsEchoed() throws IOException {
+        members.add(node);
+        Socket socket = tls();
+        assertCarries(connect(socket));
+
+        socket.getOutputStream().write(HexFormat.of().parseHex("88840000000003e86f6b"));
+
+        assertThat(lastBytes(socket)).endsWith("880203e8");
+    }
+
+    @Test
+    void aRevokedMemberGetsACloseFrameAndIsCutOffThoughItIgnoresIt() throws IOException {
+        members.add(node);
+        Socket socket = tls();
+        WebSocket member = connect(socket);
+        assertCarries(member);
+
+        members.clear();
+        listener.tend();
+        send(member, Records.WIREGUARD, 1);
+
+        assertThat(lastBytes(socket)).endsWith("880203e9");
+        wireguard.setSoTimeout(1);
+        assertThatThrownBy(() -> receive(wireguard)).isInstanceOf(SocketTimeoutException.class);
+    }
+
+    @Test
+    void aLinkEndsWithACloseFrame() throws Exception {
+        try (ServerSocket port = new ServerSocket(0, 1, HERE)) {
+            Semaphore changed = new Semaphore(0);
+            TcpLink link = TcpLink.open(
+                    new TcpLink.Setup(
+                            client,
+                            new Bridge.Ports(wireguard.getLocalPort(), control.getLocalPort()),
+                            Map.of(),
+                            any -> true,
+                            changed::release),
+                    new NodeId(5, 6),
+                    new TcpUrl("127.0.0.1", port.getLocalPort(), "/"),
+                    CompletableFuture.completedFuture(serverKey));
+            Socket socket = SelfSignedTls.context(SelfSignedTls.newKeys(), "localhost")
+                    .getSocketFactory()
+                    .createSocket(port.accept(), null, true);
+            opened.add(socket);
+            WebSocket far = server.accept(socket.getInputStream(), socket.getOutputStream())
+                    .socket();
+            changed.acquire();
+
+            link.close();
+
+            assertThatThrownBy(() -> far.read(Records.MAX_DATAGRAM_BYTES)).hasMessage("the connection was closed");
+        }
+    }
+
+    /** What arrives until the connection ends, in hexadecimal digits. */
+    private static String lastBytes(Socket socket) throws IOException {
+        return HexFormat.of().formatHex(socket.getInputStream().readAllBytes());
     }
 
     private TcpLink link(Bridge.Ports ports, Predicate<InetAddress> mayDial) throws InterruptedException {
