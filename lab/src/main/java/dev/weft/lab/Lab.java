@@ -218,9 +218,7 @@ public final class Lab {
 
     /** Connects a node to the bridge in another way, as if it were carried to another place. Its faults stay. */
     public void connect(int number, Uplink uplink) {
-        if (number == LabState.COORDINATOR) {
-            throw LabException.wrongUsage("the coordinator keeps its public address, at which the nodes look for it");
-        }
+        checkConnect(number, uplink);
         change(uplink.sentence(LabState.nameOf(number)), () -> {
             UnderlayNetwork underlay = underlay();
             ProcessMark host = host(node(number));
@@ -236,11 +234,28 @@ public final class Lab {
         });
     }
 
+    /** Throws what {@link #connect} would refuse, and changes nothing. */
+    public void checkConnect(int number, Uplink uplink) {
+        if (number == LabState.COORDINATOR) {
+            throw LabException.wrongUsage("the coordinator keeps its public address, at which the nodes look for it");
+        }
+        if (uplink.routers() > 0 && isInHomeRange(number, "ip", "-o", "address", "show", "dev", Lan.INTERFACE)) {
+            throw new LabException(
+                    ("%1$s is in a LAN with 192.168.1.0/24, the range that a router would give it too; choose another"
+                                    + " node, or unplug it first: weft lab exec %1$s -- ip link delete %2$s")
+                            .formatted(LabState.nameOf(number), Lan.INTERFACE));
+        }
+    }
+
+    private boolean isInHomeRange(int number, String... listAddresses) {
+        return attempt(number, List.of(listAddresses)).output().contains(" 192.168.1.");
+    }
+
     /** Connects the nodes to a new LAN with one plain host, and returns a sentence that says so. */
     public String addLan(List<Integer> numbers) {
         String sentence = "A LAN with the plain host 192.168.1.20 is behind " + names(numbers);
         for (int number : numbers) {
-            if (attempt(number, List.of("ip", "-o", "address")).output().contains(" 192.168.1.")) {
+            if (isInHomeRange(number, "ip", "-o", "address")) {
                 throw new LabException(
                         LabState.nameOf(number) + " is in a network with that range already, by 'lan' or 'nat'");
             }

@@ -41,7 +41,9 @@ final class NatVerb extends NamedLabVerb {
     int run() {
         Uplink uplink = Uplink.parse(kind);
         Lab lab = lab();
-        for (int number : NodeNames.of(lab.state()).numbers(nodes)) {
+        List<Integer> numbers = NodeNames.of(lab.state()).numbers(nodes);
+        numbers.forEach(number -> lab.checkConnect(number, uplink));
+        for (int number : numbers) {
             lab.connect(number, uplink);
             out().println(uplink.sentence(LabState.nameOf(number)));
         }
