@@ -123,8 +123,8 @@ require_browser() {
     ((${#missing[@]} == 0)) || install_programs "${missing[@]}"
 }
 
-# What other programs the tests use. Prometheus and the SSH server are only unpacked, as their packages would begin to serve. So is
-# what gives one machine of a lab a wrong clock.
+# What other programs the tests use. Prometheus, the SSH server and miniupnpd are only unpacked, as their packages would begin to
+# serve. So is what gives one machine of a lab a wrong clock.
 require_test_programs() {
     local missing=() pair
     for pair in iperf3:iperf3 dig:bind9-dnsutils ssh:openssh-client; do
@@ -134,6 +134,7 @@ require_test_programs() {
     [[ -x target/prometheus/usr/bin/promtool && -d target/prometheus/usr/share/doc/libfaketime ]] ||
         unpack_programs Prometheus prometheus libfaketime
     [[ -x target/sshd/usr/sbin/sshd ]] || unpack_programs sshd openssh-server libwrap0
+    [[ -x target/miniupnpd/usr/sbin/miniupnpd ]] || unpack_programs miniupnpd miniupnpd-nftables
 }
 
 unpack_programs() { # what they are called, which in lower case is their folder in target; packages…

@@ -28,6 +28,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.routing.Gateway;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -126,7 +127,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         this.parts = parts;
         this.addresses = new OwnAddresses(parts.dataplane(), parts.facts());
         this.announcement = new OwnAnnouncement(parts, addresses);
-        this.stateNow = new DelayedTask(worker, 0, announcement::stateFacts);
+        this.stateNow = new DelayedTask(worker, 0, this::stateFacts);
         this.rotation = new KeyRotation(parts, announcement);
         this.version = version;
         this.text = text;
@@ -219,7 +220,18 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
                 mapping -> {
                     parts.facts().mapping(mapping);
                     announceNow.ask();
+                    stateNow.ask();
                 });
+        stateNow.ask();
+    }
+
+    private void stateFacts() {
+        PortMapKeeper keeper = portMaps;
+        if (keeper != null) {
+            Gateway gateway = routing().state().gateway();
+            keeper.receiveGuestsAt(gateway == null ? 0 : gateway.port());
+        }
+        announcement.stateFacts();
     }
 
     private void lookAtAddressesSoon() {
@@ -234,7 +246,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private void lookAround() {
         parts.facts().runsTwice(cloneWatch.look(controlPlane().status().counters()));
         announceIfChanged();
-        announcement.stateFacts();
+        stateFacts();
         // Another program may have changed the hosts file.
         namesSoon.ask();
     }

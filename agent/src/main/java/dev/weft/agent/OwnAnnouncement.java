@@ -5,6 +5,8 @@ import dev.weft.agent.portmap.PortMapping;
 import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.routing.FaultStatements;
 import dev.weft.agent.routing.GuestControl;
+import dev.weft.agent.routing.GuestMapping;
+import dev.weft.agent.routing.RoutingMachine;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Reach;
@@ -121,8 +123,15 @@ final class OwnAnnouncement {
     void stateFacts() {
         try {
             stateWish(controlPlane.snapshot());
-            new GuestControl(controlPlane, parts.dataplane().routing()).announceGateway();
-            faults.update(controlPlane, parts.dataplane().routing());
+            RoutingMachine routing = parts.dataplane().routing();
+            // An owner writes a guest's file as soon as the gateway is announced, so the router's answer goes first.
+            if (GuestMapping.announce(
+                    controlPlane,
+                    routing.state().gateway() != null,
+                    parts.facts().mapping())) {
+                new GuestControl(controlPlane, routing).announceGateway();
+            }
+            faults.update(controlPlane, routing);
         } catch (RuntimeException e) {
             LOG.debug("cannot state the facts of the data plane yet", e);
         }

@@ -84,7 +84,8 @@ class DefaultRelayTest {
     @Test
     void aMappingCountsOnceAPeerHasGotThrough() throws IOException {
         address = "192.168.1.2";
-        mapping = new PortMapping(Optional.of(OUTSIDE), Optional.empty(), false, "");
+        mapping = new PortMapping(
+                PortMapping.State.MAPPED, Optional.of(OUTSIDE), Optional.empty(), PortMapping.Guests.NOT_ASKED, "");
         assertThat(isOffered()).isFalse();
         seenAt = List.of(OUTSIDE);
         assertThat(isOffered()).isTrue();

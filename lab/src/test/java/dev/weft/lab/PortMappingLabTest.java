@@ -2,8 +2,6 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.portmap.FakeRouter;
-import dev.weft.lab.network.Namespaces;
 import dev.weft.lab.network.Uplink;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabFolder;
@@ -21,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Three machines behind symmetric NATs, with no setting and no public member. Only the founder's router maps ports. */
 @Tag("lab")
@@ -34,6 +33,9 @@ class PortMappingLabTest {
     private final Lab lab = LabUp.bareHosts(folder, OFFICE, line -> {});
     private final Mesh mesh = new Mesh(lab);
 
+    @TempDir
+    private Path scratch;
+
     @AfterEach
     void down() {
         LabDown.run(folder);
@@ -42,14 +44,18 @@ class PortMappingLabTest {
     @Test
     void aHomeServerIsReachedThroughItsMappingAndRelaysByDefault() throws IOException {
         Stream.of(HOME, LAPTOP, OFFICE).forEach(node -> lab.connect(node, Uplink.SYMMETRIC));
-        serve(HOME, "UPnP");
-        serve(OFFICE, "PCP");
+        Miniupnpd home = new Miniupnpd(lab, HOME, scratch);
+        String outside = home.goPublic();
+        home.restart("enable_upnp=yes", "secure_mode=yes");
+        Miniupnpd office = new Miniupnpd(lab, OFFICE, scratch);
+        office.goPublic();
+        office.restart("enable_natpmp=yes");
         decline(OFFICE, "portMapping");
         weft(HOME, "init");
         lab.start(List.of(HOME));
         await(() -> mesh.member(HOME, HOME).stream()
                 .flatMap(self -> self.endpoints().stream())
-                .anyMatch(endpoint -> endpoint.startsWith("198.18.0.1:")));
+                .anyMatch(endpoint -> endpoint.startsWith(outside + ":")));
 
         LabTool.Outcome invite = weft(HOME, "invite", "--uses", "2");
         assertThat(invite.errors()).doesNotContain("local network");
@@ -64,42 +70,15 @@ class PortMappingLabTest {
                 .replaceAll("\\s+", " ")
                 .contains("by UPnP, and a peer has got through"));
         assertThat(weft(HOME, "status").output()).contains("[relays-by-default]");
-        assertThat(forwards(OFFICE)).as("its router is not asked").isZero();
+        assertThat(office.forwards()).as("its router is not asked").isEmpty();
 
-        assertThat(forwards(HOME)).isEqualTo(2);
+        assertThat(home.forwards()).hasSize(2);
         weft(HOME, "down");
-        assertThat(forwards(HOME)).isZero();
+        assertThat(home.forwards()).isEmpty();
     }
 
     private void decline(int node, String key) throws IOException {
         Files.writeString(folder.node("node" + node).config().resolve("weft.toml"), key + " = false\n");
-    }
-
-    /** The fake ends with the lab, since it shares a router's namespace. */
-    private void serve(int node, String protocol) throws IOException {
-        Process router = new ProcessBuilder(inRouter(
-                        node,
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        FakeRouter.class.getName(),
-                        lab.node(node).address(),
-                        "192.168.1.10" + node,
-                        protocol))
-                .redirectErrorStream(true)
-                .start();
-        assertThat(router.inputReader().readLine()).as("the router listens").isEmpty();
-    }
-
-    private long forwards(int node) {
-        return LabTool.run(inRouter(node, "nft", "list", "chain", "ip", "nat", "in"), "")
-                .lines()
-                .filter(line -> line.contains("dnat"))
-                .count();
-    }
-
-    private List<String> inRouter(int node, String... command) {
-        return Namespaces.inNetwork(lab.node(node).routers().get(0), List.of(command));
     }
 
     private LabTool.Outcome weft(int node, String... arguments) {

@@ -1,5 +1,6 @@
 package dev.weft.agent.portmap;
 
+import dev.weft.agent.portmap.PortMapping.State;
 import dev.weft.controlplane.Endpoint;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,21 +15,24 @@ public final class NatKind {
      * @param sightings where each peer sees this machine's WireGuard, if that is none of its own addresses
      */
     public static String of(List<Endpoint> sightings, int listenPort, PortMapping mapping) {
-        if (mapping.isDoubleNat()) {
-            return "this machine is behind a double NAT: " + mapping.text() + ", so its port forwards lead nowhere";
+        if (mapping.state() == State.DOUBLE_NAT) {
+            return mapping.text();
         }
         // A mapping says nothing about how the NAT treats the rest.
         List<Endpoint> unmapped = sightings.stream()
                 .filter(seen -> mapping.wireguard().filter(seen::equals).isEmpty())
                 .toList();
-        if (unmapped.isEmpty() && mapping.wireguard().isEmpty()) {
+        if (unmapped.isEmpty() && mapping.state() == State.UNANSWERED) {
             return "";
         }
         String router = mapping.text().isEmpty() ? "" : "; " + mapping.text();
-        if (mapping.wireguard().isPresent()) {
+        if (mapping.state() == State.MAPPED) {
             router += mapping.isConfirmedBy(sightings)
                     ? ", and a peer has got through"
                     : ", but no peer has come that way yet";
+        }
+        if (!mapping.guests().text().isEmpty()) {
+            router += "; " + mapping.guests().text();
         }
         return "this machine is behind " + kind(unmapped, listenPort) + router;
     }

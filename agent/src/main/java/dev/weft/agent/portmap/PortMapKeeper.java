@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -33,6 +35,9 @@ public final class PortMapKeeper implements AutoCloseable {
         return thread;
     });
 
+    private volatile int guestPort;
+    private volatile Runnable look = () -> {};
+    private @Nullable RouterSockets sockets;
     private @Nullable PortMapper mapper;
     private PortMapping told = PortMapping.PENDING;
 
@@ -49,7 +54,20 @@ public final class PortMapKeeper implements AutoCloseable {
      * @param listener is told each change
      */
     public void start(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {
-        worker.scheduleWithFixedDelay(() -> look(isDoubted, listener), 0, LOOK_SECONDS, TimeUnit.SECONDS);
+        look = () -> look(isDoubted, listener);
+        worker.scheduleWithFixedDelay(look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Has the guests' port mapped at once, since somebody may be waiting for a guest's file; 0 for none. */
+    public void receiveGuestsAt(int port) {
+        if (port != guestPort) {
+            guestPort = port;
+            try {
+                worker.execute(look);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the agent ends");
+            }
+        }
     }
 
     private synchronized void look(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {
@@ -59,18 +77,25 @@ public final class PortMapKeeper implements AutoCloseable {
         try {
             Gateway gateway = Gateway.in(Files.readString(ROUTES, StandardCharsets.ISO_8859_1), network::sourceTo)
                     .orElse(null);
-            if (gateway == null) {
-                mapper = null;
-            } else if (mapper == null || !mapper.gateway().equals(gateway)) {
-                // The former router is out of reach, and its leases run out by themselves.
-                mapper = new PortMapper(new RouterSockets(gateway, clock), self, listenPort, controlPort);
+            if (!Objects.equals(gateway, sockets == null ? null : sockets.gateway())) {
+                turnTo(gateway);
+            }
+            if (mapper != null) {
+                mapper.receiveGuestsAt(guestPort);
             }
             PortMapping now =
                     mapper == null ? PortMapping.NONE : mapper.step(isDoubted.getAsBoolean(), clock.monotonicMillis());
             if (!now.equals(told)) {
                 told = now;
                 if (mapper != null) {
-                    LOG.atInfo().addKeyValue("result", now.text()).log("ports.mapping");
+                    LOG.atInfo()
+                            .addKeyValue(
+                                    "result",
+                                    now.text()
+                                            + (now.guests().text().isEmpty()
+                                                    ? ""
+                                                    : "; " + now.guests().text()))
+                            .log("ports.mapping");
                 }
                 listener.accept(now);
             }
@@ -79,19 +104,39 @@ public final class PortMapKeeper implements AutoCloseable {
         }
     }
 
+    private void turnTo(@Nullable Gateway gateway) {
+        // This gets through as long as the machine still has its former address, as after a change from Wi-Fi to cable.
+        if (mapper != null) {
+            mapper.release();
+        }
+        closeSockets();
+        sockets = gateway == null ? null : new RouterSockets(gateway, clock);
+        mapper = sockets == null ? null : new PortMapper(sockets, self, listenPort, controlPort);
+    }
+
+    private synchronized void closeSockets() {
+        if (sockets != null) {
+            sockets.close();
+        }
+    }
+
     /** Stops, and deletes the mappings. */
     public void release() {
         worker.shutdown();
         synchronized (this) {
-            if (mapper != null) {
-                mapper.release();
-            }
+            turnTo(null);
         }
     }
 
-    /** Stops. The mappings stay until their leases end, since the tunnels outlive the agent. */
+    /**
+     * Stops, without waiting for the router. The mappings stay until their leases end, since the tunnels outlive the
+     * agent.
+     */
     @Override
     public void close() {
-        worker.shutdownNow();
+        if (!worker.isShutdown()) {
+            worker.execute(this::closeSockets);
+            worker.shutdown();
+        }
     }
 }

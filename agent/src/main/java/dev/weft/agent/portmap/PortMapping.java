@@ -10,19 +10,40 @@ import java.util.stream.Stream;
  *
  * @param wireguard where the router says that it forwards to WireGuard
  * @param control the same for the agent's port
- * @param isDoubleNat whether the router's outer address is private too, so that a mapping leads nowhere
- * @param text a clause for people, such as "the router 192.168.1.1 refuses PCP (its settings forbid it)"; empty if no
+ * @param text a clause for people, such as "the router 192.168.1.1 has mapped 203.0.113.7:20000 by PCP"; empty if no
  *     router was asked
  */
-public record PortMapping(Optional<Endpoint> wireguard, Optional<Endpoint> control, boolean isDoubleNat, String text) {
+public record PortMapping(
+        State state, Optional<Endpoint> wireguard, Optional<Endpoint> control, Guests guests, String text) {
     /** No router was asked. */
-    public static final PortMapping NONE = failed("");
+    public static final PortMapping NONE = failed(State.UNANSWERED, "");
 
     /** The router is about to be asked. */
-    public static final PortMapping PENDING = failed("the router has not been asked yet");
+    public static final PortMapping PENDING = failed(State.UNANSWERED, "the router has not been asked yet");
 
-    static PortMapping failed(String text) {
-        return new PortMapping(Optional.empty(), Optional.empty(), false, text);
+    /** The router's last word. */
+    public enum State {
+        UNANSWERED,
+        REFUSED,
+        /** It has no public address, so a mapping would lead nowhere. */
+        DOUBLE_NAT,
+        MAPPED,
+        /** It has fallen silent during a lease. The endpoints may still work, so they remain candidates. */
+        UNCONFIRMED
+    }
+
+    /**
+     * What came of asking for the guests' port.
+     *
+     * @param outer where the router says that it forwards to that port
+     * @param text a clause for people
+     */
+    public record Guests(Optional<Endpoint> outer, String text) {
+        public static final Guests NOT_ASKED = new Guests(Optional.empty(), "");
+    }
+
+    static PortMapping failed(State state, String text) {
+        return new PortMapping(state, Optional.empty(), Optional.empty(), Guests.NOT_ASKED, text);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.weft.agent.portmap;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -19,6 +20,9 @@ interface RouterLink {
      * @return what the reader made of it; empty if there was no such answer
      */
     <T> Optional<T> ask(int port, byte[] request, Function<byte[], Optional<T>> reader);
+
+    /** The datagrams that the gateway has sent to the whole LAN since the last call. It does not wait for any. */
+    List<byte[]> announcements();
 
     /** Sends a request by TCP and returns the response; no bytes if there was none. */
     byte[] fetch(int port, byte[] request);

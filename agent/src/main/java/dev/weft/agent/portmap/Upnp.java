@@ -5,6 +5,7 @@ import dev.weft.agent.portmap.UpnpText.Place;
 import dev.weft.agent.portmap.UpnpText.Response;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,10 +17,17 @@ final class Upnp implements MappingProtocol {
     private static final int MAX_TRIES = 4;
 
     private static final int OK = 200;
+    private static final int INVALID_ACTION = 401;
+    private static final int INVALID_ARGUMENTS = 402;
     private static final int NOT_AUTHORIZED = 606;
     private static final int PORT_TAKEN = 718;
     private static final int SAME_PORTS_ONLY = 724;
     private static final int PERMANENT_ONLY = 725;
+    private static final int NO_PORTS_LEFT = 728;
+    private static final int OTHER_MECHANISM = 729;
+
+    /** How much of the nonce marks a mapping as this machine's. */
+    private static final int MARK_DIGITS = 8;
 
     private final RouterLink link;
 
@@ -41,14 +49,62 @@ final class Upnp implements MappingProtocol {
         List<Connection> connections = search();
         // A router lists a service for each kind of uplink, whether it is connected or not.
         for (Connection connection : connections) {
-            Optional<InetAddress> outer = UpnpText.outerAddress(
-                    call(connection, "GetExternalIPAddress", "").body());
+            Optional<InetAddress> outer = outerAddress(connection);
             if (outer.isPresent()) {
                 used = connection;
                 return Optional.of(add(connection, request, outer.get()));
             }
         }
         return connections.isEmpty() ? Optional.empty() : Optional.of(Refusal.NO_ADDRESS);
+    }
+
+    /** UPnP has no epoch, so the mapping itself is read back. */
+    @Override
+    public boolean confirms(Request request, Lease lease, long ageMillis) {
+        return used != null
+                && leadsHere(entry(used, request))
+                && outerAddress(used).equals(Optional.of(lease.outer().address()));
+    }
+
+    /**
+     * Deletes the mapping at the request's outer port if this machine made it under a former address, and returns
+     * whether it is gone. PCP and NAT-PMP cannot do that, but miniupnpd lists PCP's mappings here, with their nonce.
+     */
+    boolean evict(Request request) {
+        return search().stream().anyMatch(connection -> evict(connection, request));
+    }
+
+    private boolean evict(Connection connection, Request request) {
+        String entry = entry(connection, request);
+        // On a little-endian router, miniupnpd reverses the bytes in each word of a nonce.
+        String reversed = HexFormat.of().toHexDigits(Integer.reverseBytes(HexFormat.fromHexDigits(mark(request))));
+        boolean isOwn = UpnpText.element(entry, "NewPortMappingDescription")
+                .filter(description -> description.contains(mark(request)) || description.contains(reversed))
+                .isPresent();
+        return isOwn
+                && !leadsHere(entry)
+                && call(connection, "DeletePortMapping", mappingOf(request.outerPort()))
+                                .status()
+                        == OK;
+    }
+
+    private static String mark(Request request) {
+        return request.nonce().substring(0, MARK_DIGITS);
+    }
+
+    private String entry(Connection connection, Request request) {
+        return call(connection, "GetSpecificPortMappingEntry", mappingOf(request.outerPort()))
+                .body();
+    }
+
+    private boolean leadsHere(String entry) {
+        return UpnpText.element(entry, "NewInternalClient")
+                .equals(Optional.of(link.gateway().own().getHostAddress()));
+    }
+
+    private Optional<InetAddress> outerAddress(Connection connection) {
+        return UpnpText.outerAddress(
+                call(connection, "GetExternalIPAddress", "").body());
     }
 
     @Override
@@ -84,23 +140,34 @@ final class Upnp implements MappingProtocol {
                             + argument("InternalPort", request.port())
                             + argument("InternalClient", link.gateway().own().getHostAddress())
                             + argument("Enabled", 1)
-                            + argument("PortMappingDescription", "Weft")
+                            + argument("PortMappingDescription", "Weft " + mark(request))
                             + argument("LeaseDuration", seconds));
             if (response.status() == OK) {
-                return Answer.of(outer, port, LEASE_SECONDS);
+                return Answer.of(outer, port, LEASE_SECONDS, 0);
             }
             code = UpnpText.errorCode(response);
             switch (code) {
                 case PERMANENT_ONLY -> seconds = 0;
                 case SAME_PORTS_ONLY -> port = request.port();
-                // The next port is meant for this machine's other mapping.
-                case PORT_TAKEN -> port = port % (Character.MAX_VALUE - 2) + 2;
                 default -> {
-                    return code == NOT_AUTHORIZED ? Refusal.FORBIDDEN : Refusal.ofCode(code);
+                    if (code != PORT_TAKEN || !evict(connection, request.at(port))) {
+                        return refusal(code);
+                    }
                 }
             }
         }
-        return Refusal.ofCode(code);
+        return refusal(code);
+    }
+
+    private static Refusal refusal(int code) {
+        return switch (code) {
+            case NOT_AUTHORIZED -> Refusal.FORBIDDEN;
+            case PORT_TAKEN, OTHER_MECHANISM -> Refusal.TAKEN;
+            case NO_PORTS_LEFT -> Refusal.FULL;
+            case INVALID_ACTION, INVALID_ARGUMENTS -> Refusal.UNSUPPORTED;
+            case 0 -> new Refusal("its answer breaks off", "restart it");
+            default -> Refusal.ofCode(code);
+        };
     }
 
     private static String mappingOf(int outerPort) {

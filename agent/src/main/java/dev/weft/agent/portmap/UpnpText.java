@@ -133,7 +133,8 @@ final class UpnpText {
                 .orElse(response.status());
     }
 
-    private static Optional<String> element(String xml, String name) {
+    /** The text of the first element of that name. */
+    static Optional<String> element(String xml, String name) {
         Matcher element = Pattern.compile("<(?:\\w{1,16}:)?" + name + "(?:\\s[^<>]{0,256})?>([^<]{0,512})<")
                 .matcher(xml);
         return element.find() ? Optional.of(element.group(1).strip().replace("&amp;", "&")) : Optional.empty();

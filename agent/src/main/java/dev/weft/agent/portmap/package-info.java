@@ -1,4 +1,4 @@
-/** Asks a home router to forward this machine's two ports, by PCP, NAT-PMP or UPnP. */
+/** Asks a home router to forward this machine's UDP ports, by PCP, NAT-PMP or UPnP. */
 @NullMarked
 package dev.weft.agent.portmap;
 

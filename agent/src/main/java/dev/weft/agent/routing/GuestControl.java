@@ -104,6 +104,9 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
                     + GATEWAY_WITHIN_SECONDS + " s, so the guest was not added; 'weft status' there says why");
         }
         View view = view();
+        if (request.endpoint() == null) {
+            endpoint = GuestMapping.of(gateway.id(), view).map(endpoint::behind).orElse(endpoint);
+        }
         List<String> notes = new ArrayList<>(endpoint.notes(gateway.name(), door.port()));
         Decisions.tooOld(view).ifPresent(notes::add);
         return new GuestsJson.Added(

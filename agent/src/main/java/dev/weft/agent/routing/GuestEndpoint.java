@@ -6,6 +6,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.routing.Ranges;
+import java.net.Inet4Address;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host a DNS name or an address; an IPv6 address in brackets
  * @param port 0 for the gateway's own
+ * @param mapping what the gateway's router has said; null if nothing
  */
-record GuestEndpoint(String host, int port, boolean isPrivate) {
+record GuestEndpoint(
+        String host, int port, boolean isPrivate, @Nullable GuestMapping mapping) {
+    GuestEndpoint(String host, int port, boolean isPrivate) {
+        this(host, port, isPrivate, null);
+    }
+
     /** @param given what the user has named; null to choose the gateway's DNS name, or its best address */
     static GuestEndpoint of(@Nullable String given, Member gateway) {
         if (given != null) {
@@ -38,17 +45,35 @@ record GuestEndpoint(String host, int port, boolean isPrivate) {
                         new ControlPlaneException(gateway.name() + " announces no address: name one with --endpoint"));
     }
 
+    /** The endpoint that the gateway's router has mapped, or else this one. */
+    GuestEndpoint behind(GuestMapping router) {
+        return router.outer()
+                .filter(outer -> outer.address() instanceof Inet4Address)
+                .map(outer -> new GuestEndpoint(outer.address().getHostAddress(), outer.port(), false, router))
+                .orElse(new GuestEndpoint(host, port, isPrivate, router));
+    }
+
     String text(int gatewayPort) {
         return host + ":" + (port == 0 ? gatewayPort : port);
     }
 
     List<String> notes(String gateway, int gatewayPort) {
-        return List.of(
-                isPrivate
-                        ? host
-                                + " is a private address, so the guest connects only from that network; for anywhere else, forward UDP port "
-                                + gatewayPort + " to " + gateway + " and add the guest with --endpoint HOST[:PORT]"
-                        : "UDP port " + gatewayPort + " of " + gateway + " must be reachable at " + text(gatewayPort),
-                gateway + " can read all of this guest's traffic");
+        return List.of(reach(gateway, gatewayPort), gateway + " can read all of this guest's traffic");
+    }
+
+    private String reach(String gateway, int gatewayPort) {
+        if (isPrivate) {
+            return host
+                    + " is a private address, so the guest connects only from that network; for anywhere else, forward UDP port "
+                    + gatewayPort + " to " + gateway + " and add the guest with --endpoint HOST[:PORT]";
+        }
+        if (mapping == null) {
+            return "UDP port " + gatewayPort + " of " + gateway + " must be reachable at " + text(gatewayPort);
+        }
+        return mapping.outer().isPresent()
+                ? "the router of " + gateway + " has mapped " + text(gatewayPort) + " for guests"
+                : "the router of " + gateway + " has not mapped UDP port " + gatewayPort
+                        + ", so the guest cannot connect unless " + text(gatewayPort)
+                        + " is forwarded by hand; 'weft doctor' on " + gateway + " says why";
     }
 }

@@ -1,20 +1,12 @@
 package dev.weft.agent.portmap;
 
 import dev.weft.controlplane.Endpoint;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +16,8 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A home router that speaks the chosen protocols. As a program, it serves in a lab's router and forwards for real. */
-public final class FakeRouter implements RouterLink {
+/** A home router that speaks the chosen protocols. */
+final class FakeRouter implements RouterLink {
     static final String INSIDE = "192.168.1.1";
     static final int HTTP_PORT = 5000;
 
@@ -52,8 +44,23 @@ public final class FakeRouter implements RouterLink {
     /** An inner port that it refuses to map. */
     int forbidden;
 
-    private final Map<Integer, String> nonces = new HashMap<>();
-    private final String client;
+    /** The result with which it refuses every mapping, by protocol. */
+    final Map<String, Integer> errors = new HashMap<>();
+
+    long epochSeconds;
+
+    /** Whether a host may delete only the mappings that lead to it. */
+    boolean isStrict;
+
+    /** The address from which requests come. */
+    String client;
+
+    /** Who has made the mapping of each outer port. */
+    private final Map<Integer, Owner> owners = new HashMap<>();
+
+    private final List<byte[]> announced = new ArrayList<>();
+
+    private record Owner(String client, String description) {}
 
     FakeRouter(String client, String... protocols) {
         this.client = client;
@@ -70,7 +77,28 @@ public final class FakeRouter implements RouterLink {
         return answer(port, request).flatMap(reader);
     }
 
-    private synchronized Optional<byte[]> answer(int port, byte[] request) {
+    void restart() {
+        mappings.clear();
+        owners.clear();
+        epochSeconds = 0;
+    }
+
+    void announce() {
+        announced.add(protocols.contains("PCP") ? pcp(new byte[24]) : natPmp(ByteBuffer.allocate(2)));
+    }
+
+    @Override
+    public List<byte[]> announcements() {
+        List<byte[]> datagrams = List.copyOf(announced);
+        announced.clear();
+        return datagrams;
+    }
+
+    private Owner owner(int outerPort) {
+        return owners.getOrDefault(outerPort, new Owner("192.168.1.9", "another program"));
+    }
+
+    private Optional<byte[]> answer(int port, byte[] request) {
         if (port == DISCOVERY_PORT) {
             return Optional.of(ascii("HTTP/1.1 200 OK\r\nlocation: http://" + INSIDE + ":5000/root.xml\r\n\r\n"))
                     .filter(answer -> protocols.contains("UPnP"));
@@ -83,19 +111,29 @@ public final class FakeRouter implements RouterLink {
 
     private byte[] pcp(byte[] bytes) {
         ByteBuffer request = ByteBuffer.wrap(bytes);
+        if (bytes[1] == 0) {
+            return ByteBuffer.allocate(24)
+                    .putShort((short) 0x0280)
+                    .putInt(8, (int) epochSeconds)
+                    .array();
+        }
         int port = request.getChar(40);
         int seconds = Math.min(leaseSeconds, request.getInt(4));
-        String nonce = HexFormat.of().formatHex(bytes, 24, 36);
+        // As miniupnpd writes it on most routers.
+        ByteBuffer words = request.duplicate().order(ByteOrder.LITTLE_ENDIAN);
+        String nonce = "%08x%08x%08x".formatted(words.getInt(24), words.getInt(28), words.getInt(32));
         boolean isAllowed = port != forbidden
                 && request.get(36) == 17
                 && Gateway.ipv4(Arrays.copyOfRange(bytes, 8, 24))
                         .equals(gateway().own())
-                && nonces.computeIfAbsent(port, first -> nonce).equals(nonce);
+                && owners.values().stream().map(Owner::description).allMatch(text -> text.contains(nonce));
+        int result = errors.getOrDefault("PCP", isAllowed ? 0 : 2);
         return ByteBuffer.allocate(60)
-                .put(new byte[] {2, (byte) 0x81, 0, (byte) (isAllowed ? 0 : 2)})
+                .put(new byte[] {2, (byte) 0x81, 0, (byte) result})
                 .putInt(seconds)
+                .putInt((int) epochSeconds)
                 .put(24, bytes, 24, 18)
-                .putChar(42, (char) (isAllowed ? lease("PCP", port, request.getChar(42), seconds) : 0))
+                .putChar(42, (char) (result == 0 ? lease("PCP", nonce, port, request.getChar(42), seconds) : 0))
                 .putInt(52, 0xffff)
                 .put(56, Endpoint.parseAddress(outer).getAddress())
                 .array();
@@ -108,6 +146,8 @@ public final class FakeRouter implements RouterLink {
         if (request.get(1) == 0) {
             return ByteBuffer.allocate(12)
                     .put(1, (byte) 128)
+                    .put(3, errors.getOrDefault("NAT-PMP", 0).byteValue())
+                    .putInt(4, (int) epochSeconds)
                     .put(8, Endpoint.parseAddress(outer).getAddress())
                     .array();
         }
@@ -116,25 +156,29 @@ public final class FakeRouter implements RouterLink {
         return ByteBuffer.allocate(16)
                 .put(1, (byte) 129)
                 .put(3, (byte) (port == forbidden ? 2 : 0))
+                .putInt(4, (int) epochSeconds)
                 .putChar(8, (char) port)
-                .putChar(10, (char) (port == forbidden ? 0 : lease("NAT-PMP", port, request.getChar(6), seconds)))
+                .putChar(10, (char) (port == forbidden ? 0 : lease("NAT-PMP", "", port, request.getChar(6), seconds)))
                 .putInt(12, seconds)
                 .array();
     }
 
-    private int lease(String protocol, int port, int suggested, int seconds) {
+    private int lease(String protocol, String nonce, int port, int suggested, int seconds) {
         requests.add((seconds == 0 ? "delete " : "add ") + protocol);
-        mappings.values().removeIf(inner -> inner == port);
+        mappings.entrySet()
+                .removeIf(mapping -> mapping.getValue() == port
+                        && owner(mapping.getKey()).client().equals(client));
         if (seconds == 0) {
             return 0;
         }
         int granted = mappings.containsKey(suggested) ? suggested + 100 : suggested;
         mappings.put(granted, port);
+        owners.put(granted, new Owner(client, protocol + " " + nonce));
         return granted;
     }
 
     @Override
-    public synchronized byte[] fetch(int port, byte[] bytes) {
+    public byte[] fetch(int port, byte[] bytes) {
         String request = new String(bytes, StandardCharsets.US_ASCII);
         if (port != HTTP_PORT || !protocols.contains("UPnP")) {
             return new byte[0];
@@ -149,6 +193,11 @@ public final class FakeRouter implements RouterLink {
         } else if (request.contains("#GetExternalIPAddress")) {
             String address = request.startsWith("POST /ctl/ip ") ? outer : "0.0.0.0";
             return ascii("HTTP/1.1 200 OK\r\n\r\n<NewExternalIPAddress>" + address + "</NewExternalIPAddress>");
+        } else if (request.contains("#GetSpecificPortMappingEntry")
+                && mappings.containsKey(number(request, "ExternalPort"))) {
+            Owner owner = owner(number(request, "ExternalPort"));
+            return ascii("HTTP/1.1 200 OK\r\n\r\n<NewInternalClient>" + owner.client() + "</NewInternalClient>"
+                    + "<NewPortMappingDescription>" + owner.description() + "</NewPortMappingDescription>");
         }
         int code = upnp(request);
         return ascii(
@@ -159,7 +208,14 @@ public final class FakeRouter implements RouterLink {
         int outerPort = number(request, "ExternalPort");
         if (request.contains("#DeletePortMapping")) {
             requests.add("delete UPnP");
+            if (isStrict && !owner(outerPort).client().equals(client)) {
+                return 606;
+            }
             return mappings.remove(outerPort) == null ? 714 : 0;
+        } else if (!request.contains("#AddPortMapping")) {
+            return 714;
+        } else if (errors.containsKey("UPnP")) {
+            return errors.get("UPnP");
         }
         int port = number(request, "InternalPort");
         if (port == forbidden || !request.contains("<NewInternalClient>" + client + "<")) {
@@ -168,75 +224,24 @@ public final class FakeRouter implements RouterLink {
             return 725;
         }
         requests.add("add UPnP");
-        return mappings.computeIfAbsent(outerPort, free -> port) == port ? 0 : 718;
+        if (mappings.containsKey(outerPort) && !owner(outerPort).client().equals(client)) {
+            return 718;
+        }
+        mappings.put(outerPort, port);
+        owners.put(outerPort, new Owner(client, text(request, "PortMappingDescription")));
+        return 0;
     }
 
     private static int number(String request, String name) {
-        Matcher value = Pattern.compile("<New" + name + ">([0-9]+)<").matcher(request);
-        return value.find() ? Integer.parseInt(value.group(1)) : 0;
+        return Integer.parseInt("0" + text(request, name));
+    }
+
+    private static String text(String request, String name) {
+        Matcher value = Pattern.compile("<New" + name + ">([^<]*)<").matcher(request);
+        return value.find() ? value.group(1) : "";
     }
 
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
-    }
-
-    /**
-     * Serves until it is killed.
-     *
-     * @param arguments its outer address, the address of the host behind it, and a protocol
-     */
-    public static void main(String[] arguments) throws IOException {
-        FakeRouter router = new FakeRouter(arguments[1], arguments[2]);
-        router.outer = arguments[0];
-        InetAddress inside = router.gateway().address();
-        for (int port : List.of(Pcp.PORT, DISCOVERY_PORT)) {
-            DatagramSocket socket = new DatagramSocket(port, inside);
-            new Thread(() -> router.serve(socket)).start();
-        }
-        try (ServerSocket server = new ServerSocket(HTTP_PORT, 0, inside)) {
-            System.out.println();
-            while (true) {
-                try (Socket guest = server.accept()) {
-                    byte[] response = router.fetch(HTTP_PORT, request(guest.getInputStream()));
-                    router.forward();
-                    guest.getOutputStream().write(response);
-                }
-            }
-        }
-    }
-
-    private static byte[] request(InputStream in) throws IOException {
-        StringBuilder text = new StringBuilder();
-        for (int next = in.read(); next >= 0; next = in.read()) {
-            String read = text.append((char) next).toString();
-            if (read.endsWith(read.startsWith("GET") ? "\r\n\r\n" : "</s:Envelope>\r\n")) {
-                break;
-            }
-        }
-        return ascii(text.toString());
-    }
-
-    private void serve(DatagramSocket socket) {
-        try {
-            while (true) {
-                DatagramPacket packet = new DatagramPacket(new byte[1_500], 1_500);
-                socket.receive(packet);
-                byte[] answer = answer(socket.getLocalPort(), Arrays.copyOf(packet.getData(), packet.getLength()))
-                        .orElse(null);
-                if (answer != null) {
-                    forward();
-                    socket.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private synchronized void forward() throws IOException {
-        StringBuilder rules = new StringBuilder("flush chain ip nat in");
-        mappings.forEach((outerPort, port) -> rules.append(
-                "; add rule ip nat in iifname eth0 udp dport %d dnat to %s:%d".formatted(outerPort, client, port)));
-        new ProcessBuilder("nft", rules.toString()).inheritIO().start().onExit().join();
     }
 }

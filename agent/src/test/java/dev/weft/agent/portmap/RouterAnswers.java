@@ -1,6 +1,7 @@
 package dev.weft.agent.portmap;
 
 import dev.weft.agent.reconcile.Worlds;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -39,12 +40,20 @@ public final class RouterAnswers {
                 return pass(router.fetch(port, request));
             }
 
+            @Override
+            public List<byte[]> announcements() {
+                return router.announcements().stream().map(this::pass).toList();
+            }
+
             private byte[] pass(byte[] answer) {
                 return answers++ == spoiled ? change.apply(answer) : answer;
             }
         };
         PortMapper mapper = new PortMapper(link, Worlds.node(1), 51820, 51821);
         PortMapping mapping = mapper.step(false, 0);
+        mapper.step(false, PortMapper.CONFIRM_MILLIS);
+        router.announce();
+        mapper.step(false, 2 * PortMapper.CONFIRM_MILLIS);
         mapper.release();
         return mapping;
     }
