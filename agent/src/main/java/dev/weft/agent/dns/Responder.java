@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Header;
 import org.xbill.DNS.Message;
@@ -65,8 +66,10 @@ final class Responder {
         Header header = response.getHeader();
         header.setFlag(Flags.QR);
         header.setOpcode(asked.getOpcode());
-        if (asked.getFlag(Flags.RD)) {
-            header.setFlag(Flags.RD);
+        for (int flag : new int[] {Flags.RD, Flags.CD}) {
+            if (asked.getFlag(flag)) {
+                header.setFlag(flag);
+            }
         }
         if (mayForward) {
             header.setFlag(Flags.RA);
@@ -95,7 +98,9 @@ final class Responder {
             }
             code = responder.answer(query, mayForward);
             if (options != null) {
-                responder.response.addRecord(new OPTRecord(MAX_UDP_BYTES, code >> 4, 0), Section.ADDITIONAL);
+                // Without its DO bit back, a client concludes that this server cannot pass on signatures (RFC 3225).
+                int flags = options.getFlags() & ExtendedFlags.DO;
+                responder.response.addRecord(new OPTRecord(MAX_UDP_BYTES, code >> 4, 0, flags), Section.ADDITIONAL);
             }
         } catch (IOException | IllegalArgumentException e) {
             code = Rcode.FORMERR;
@@ -103,6 +108,16 @@ final class Responder {
         responder.response.getHeader().setRcode(code & 0xF);
         return Optional.of(
                 new Reply(responder.response.toWire(isTcp ? Message.MAXLENGTH : maxBytes), code == Rcode.SERVFAIL));
+    }
+
+    /** Whether the response is one after which the C library asks its next server. */
+    static boolean isServerFailure(byte[] response) {
+        try {
+            int code = new Header(response).getRcode();
+            return code == Rcode.SERVFAIL || code == Rcode.NOTIMP || code == Rcode.REFUSED;
+        } catch (IOException e) {
+            return true;
+        }
     }
 
     /** Returns the response code, which is SERVFAIL for a question to pass on. */

@@ -47,20 +47,27 @@ final class Upstream {
         return new Upstream(Path.of("/etc/resolv.conf"), PORT, clock);
     }
 
-    /** Asks the servers in turn, by the client's own transport; empty if none answers. */
+    /**
+     * Asks the servers in turn, by the client's own transport. If all fail or refuse, the last such response is
+     * returned, since it may give the reason; empty if none responds.
+     */
     Optional<byte[]> ask(byte[] query, boolean isTcp) {
+        Optional<byte[]> last = Optional.empty();
         for (InetAddress address : servers()) {
             InetSocketAddress server = new InetSocketAddress(address, port);
             try {
                 byte[] answer = isTcp ? askByTcp(server, query) : askByUdp(server, query);
                 if (answer.length >= HEADER_BYTES && Arrays.equals(answer, 0, Short.BYTES, query, 0, Short.BYTES)) {
-                    return Optional.of(answer);
+                    last = Optional.of(answer);
+                    if (!Responder.isServerFailure(answer)) {
+                        break;
+                    }
                 }
             } catch (IOException e) {
                 LOG.debug("the resolver at {} does not answer: {}", server, e.getMessage());
             }
         }
-        return Optional.empty();
+        return last;
     }
 
     /** Read for every question, because the file changes whenever the machine changes its network. */

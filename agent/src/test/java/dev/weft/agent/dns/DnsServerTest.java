@@ -26,6 +26,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
@@ -99,9 +102,19 @@ class DnsServerTest {
     }
 
     private static byte[] noSuchName(byte[] query) throws IOException {
+        return response(query, Rcode.NXDOMAIN);
+    }
+
+    private static void respond(DatagramSocket server, int code) throws IOException {
+        DatagramPacket asked = receive(server);
+        byte[] response = response(bytes(asked), code);
+        server.send(new DatagramPacket(response, response.length, asked.getSocketAddress()));
+    }
+
+    private static byte[] response(byte[] query, int code) throws IOException {
         Message message = new Message(query);
         message.getHeader().setFlag(Flags.QR);
-        message.getHeader().setRcode(Rcode.NXDOMAIN);
+        message.getHeader().setRcode(code);
         return message.toWire();
     }
 
@@ -117,6 +130,49 @@ class DnsServerTest {
             world.send(new DatagramPacket(noSuchName(query), query.length, asked.getSocketAddress()));
 
             assertThat(bytes(receive(guest))).isEqualTo(noSuchName(query));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SERVFAIL, NOERROR", "REFUSED, NXDOMAIN", "NOTIMP, NOERROR", "SERVFAIL, REFUSED"})
+    void aServerThatFailsOrRefusesIsFollowedByTheNext(String first, String second) throws IOException {
+        try (DatagramSocket broken = new DatagramSocket(UPSTREAM.getPort(), own(5));
+                DatagramSocket world = new DatagramSocket(UPSTREAM);
+                DatagramSocket guest = new DatagramSocket(0, GUEST)) {
+            byte[] query = query("other.example");
+            send(guest, query);
+            respond(broken, Rcode.value(first));
+            respond(world, Rcode.value(second));
+
+            assertThat(bytes(receive(guest))).isEqualTo(response(query, Rcode.value(second)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SERVFAIL", "REFUSED"})
+    void aFailureStandsIfNoOtherServerAnswers(String code) throws IOException {
+        try (DatagramSocket first = new DatagramSocket(UPSTREAM.getPort(), own(5));
+                DatagramSocket guest = new DatagramSocket(0, GUEST)) {
+            send(guest, query("other.example"));
+            respond(first, Rcode.value(code));
+
+            assertThat(ResponderTest.text(new Message(bytes(receive(guest))))).isEqualTo(code);
+        }
+    }
+
+    @Test
+    void aMissingNameIsNotAskedForAgain() throws IOException {
+        try (DatagramSocket first = new DatagramSocket(UPSTREAM.getPort(), own(5));
+                DatagramSocket second = new DatagramSocket(UPSTREAM);
+                DatagramSocket guest = new DatagramSocket(0, GUEST)) {
+            send(guest, query("missing.example"));
+            respond(first, Rcode.NXDOMAIN);
+            assertThat(ResponderTest.text(new Message(bytes(receive(guest))))).isEqualTo("NXDOMAIN");
+
+            byte[] next = query("other.example");
+            send(guest, next);
+            respond(first, Rcode.SERVFAIL);
+            assertThat(bytes(receive(second))).isEqualTo(next);
         }
     }
 

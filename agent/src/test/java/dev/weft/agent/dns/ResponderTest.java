@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -162,6 +163,23 @@ class ResponderTest {
         assertThat(ask(query, true).getSection(Section.ANSWER)).hasSize(Responder.MAX_TARGETS);
         query.addRecord(new OPTRecord(4_096, 0, 0), Section.ADDITIONAL);
         assertThat(ask(query, false).getSection(Section.ANSWER)).hasSize(Responder.MAX_TARGETS);
+    }
+
+    /** A validating client takes a server that drops them for one that cannot do DNSSEC. */
+    @ParameterizedTest
+    @CsvSource({"node1.weft, true", "nobody.weft, true", "other.example, true", "node1.weft, false"})
+    void theBitsOfDnssecAreCopied(String name, boolean isSet) throws IOException {
+        Message query = query(name, Type.A);
+        int flags = isSet ? ExtendedFlags.DO : 0;
+        query.addRecord(new OPTRecord(1_232, 0, 0, flags | 1), Section.ADDITIONAL);
+        if (isSet) {
+            query.getHeader().setFlag(Flags.CD);
+        }
+        Message response = ask(query, false);
+
+        assertThat(response.getOPT().getFlags()).isEqualTo(flags);
+        assertThat(response.getHeader().getFlag(Flags.CD)).isEqualTo(isSet);
+        assertThat(response.getHeader().getFlag(Flags.AD)).isFalse();
     }
 
     @Test
