@@ -17,7 +17,6 @@ import java.net.InetSocketAddress;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -86,16 +85,12 @@ public final class NameService implements AutoCloseable {
                         .toList());
         String network = snapshot.view().networkName();
         if (machine != null) {
-            InetAddress exit = duties.exit();
             machine.resolved()
                     .update(
                             link == null || own.isEmpty() || network.isEmpty()
                                     ? null
-                                    : new ResolvedLink(
-                                            link.index(),
-                                            Objects.requireNonNullElse(exit, own.get(0)),
-                                            network,
-                                            exit != null));
+                                    : new ResolvedLink(link.index(), own.get(0), network, false),
+                            duties.exit());
         }
     }
 
@@ -111,6 +106,7 @@ public final class NameService implements AutoCloseable {
         troubles.put(Code.SSH_KEY_UNUSABLE, hostKey.trouble());
         if (machine != null) {
             troubles.put(Code.RESOLVER_UNREGISTERED, machine.resolved().trouble());
+            troubles.put(Code.DNS_OVER_TLS_SUSPENDED, machine.resolved().lostTls());
             troubles.put(Code.KNOWN_HOSTS_FAILED, machine.knownHosts().trouble());
         }
         return troubles.entrySet().stream()
@@ -123,7 +119,7 @@ public final class NameService implements AutoCloseable {
     public synchronized void remove(Snapshot snapshot) {
         gone = true;
         if (machine != null) {
-            machine.resolved().update(null);
+            machine.resolved().update(null, null);
             machine.knownHosts().remove(snapshot.view().network());
         }
         hosts.remove(snapshot);

@@ -294,6 +294,12 @@ public enum Code {
             Severity.WARNING,
             "The resolver is not registered with systemd-resolved, so wildcards and services are not found.",
             "Run 'weft hosts --apply' as root, which registers it or says why it cannot."),
+    DNS_OVER_TLS_SUSPENDED(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "While an exit is in use, its resolver replaces the servers that systemd-resolved asks by DNS over TLS.",
+            "To keep TLS, set 'DNS=' to servers on the internet, 'DNSOverTLS=yes' and 'Domains=~.' in"
+                    + " /etc/systemd/resolved.conf, and restart systemd-resolved and the agent."),
     KNOWN_HOSTS_FAILED(
             Symptom.NAMES,
             Severity.WARNING,

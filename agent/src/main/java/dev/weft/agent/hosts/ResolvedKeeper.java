@@ -4,8 +4,10 @@ import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,41 +28,46 @@ public final class ResolvedKeeper {
 
     private final Path file;
     private final BooleanSupplier isResolvedRunning;
-    private final CommandRunner runner;
+    private final ResolvedBus bus;
     private final Clock clock;
     private @Nullable ResolvedLink wanted;
+    private @Nullable InetAddress wantedExit;
     private @Nullable ResolvedLink inFile;
     private long nextMillis;
     private int tries;
     private volatile String trouble = "";
+    private volatile boolean losesTls;
 
     /** @param file where to leave the wish */
     ResolvedKeeper(Path file, BooleanSupplier isResolvedRunning, CommandRunner runner, Clock clock) {
         this.file = file;
         this.isResolvedRunning = isResolvedRunning;
-        this.runner = runner;
+        this.bus = new ResolvedBus(runner);
         this.clock = clock;
     }
 
     /**
      * Called every few seconds.
      *
-     * @param link null while there is no interface
+     * @param link leads to this machine's own resolver; null while there is no interface
+     * @param exit the mesh address of the exit in use, if there is one
      */
-    public void update(@Nullable ResolvedLink link) {
+    public void update(@Nullable ResolvedLink link, @Nullable InetAddress exit) {
         try {
             if (link == null || !isResolvedRunning.getAsBoolean()) {
                 wanted = null;
+                losesTls = false;
                 trouble = "";
                 Files.deleteIfExists(file);
                 return;
             }
-            if (!link.equals(wanted)) {
+            if (!link.equals(wanted) || !Objects.equals(exit, wantedExit)) {
                 wanted = link;
+                wantedExit = exit;
                 tries = 0;
-                check(link);
+                check(link, exit);
             } else if (clock.monotonicMillis() >= nextMillis) {
-                check(link);
+                check(link, exit);
             }
         } catch (IOException e) {
             warn("cannot change " + file + ": " + e.getMessage());
@@ -70,10 +77,11 @@ public final class ResolvedKeeper {
         }
     }
 
-    private void check(ResolvedLink link) throws IOException {
+    private void check(ResolvedLink own, @Nullable InetAddress exit) throws IOException {
         tries++;
         nextMillis = clock.monotonicMillis() + (tries <= MAX_QUICK_TRIES ? RETRY_MILLIS : RECHECK_MILLIS);
-        if (link.isRegistered(runner)) {
+        ResolvedLink link = choose(own, exit);
+        if (link.isRegistered(bus)) {
             tries = 0;
             trouble = "";
             nextMillis = clock.monotonicMillis() + RECHECK_MILLIS;
@@ -88,6 +96,25 @@ public final class ResolvedKeeper {
         }
         link.write(file);
         inFile = link;
+    }
+
+    /** The exit's resolver gets all questions, unless they can go on to the machine's own servers by TLS. */
+    private ResolvedLink choose(ResolvedLink own, @Nullable InetAddress exit) {
+        if (exit == null) {
+            losesTls = false;
+            return own;
+        }
+        ResolvedSecurity security = ResolvedSecurity.read(bus, own.index());
+        losesTls = security.usesTls() && !security.keepsTlsThroughExit();
+        return security.keepsTlsThroughExit() ? own : new ResolvedLink(own.index(), exit, own.network(), true);
+    }
+
+    /** What the exit in use does to DNS over TLS; empty if that goes on working, or is not used. */
+    public String lostTls() {
+        return losesTls
+                ? "systemd-resolved is set to use DNS over TLS, but asks the exit's resolver without it, so the exit can"
+                        + " read the questions"
+                : "";
     }
 
     /** Why systemd-resolved does not know the resolver; empty if it does, or does not run. */

@@ -16,8 +16,6 @@ import java.util.List;
 
 /**
  * What systemd-resolved should know about the mesh interface. The settings belong to the interface and vanish with it.
- * They are made by index and with {@code busctl}, since the privileged unit has no network in which {@code resolvectl}
- * could look the interface up.
  *
  * @param index the interface's
  * @param server the mesh address of the resolver to ask
@@ -32,8 +30,6 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
     static final Path RESOLVED_SOCKET = Path.of("/run/systemd/resolve/io.systemd.Resolve");
 
     private static final int MAX_BYTES = 1_024;
-    private static final String SERVICE = "org.freedesktop.resolve1";
-    private static final String OBJECT = "/org/freedesktop/resolve1";
     private static final String NO_SERVERS = "a(iayqs) 0";
     private static final int AF_INET = 2;
     private static final int AF_INET6 = 10;
@@ -72,33 +68,41 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
                             Endpoint.parseAddress(words[1]),
                             words[2],
                             Boolean.parseBoolean(words[3]))
-                    .register(runner);
+                    .register(new ResolvedBus(runner));
         } catch (IOException | IllegalArgumentException | MachineException e) {
             throw new HostsException("cannot give " + file + " to systemd-resolved: " + e.getMessage(), e);
         }
     }
 
-    private String register(CommandRunner runner) {
-        String servers = ask(runner, "DNSEx");
+    private String register(ResolvedBus bus) {
+        String servers = bus.link(index, "DNSEx");
         if (!servers.equals(NO_SERVERS) && !servers.endsWith(" " + NameDuties.DNS_PORT + " \"\"")) {
             throw new HostsException("another program has set DNS servers for interface " + index
                     + ", so they stay; 'resolvectl revert " + index + "' removes them");
         }
+        String dnssec = dnssec(bus);
         // Without domains, a link with a server would get every question. So the server comes last.
-        call(runner, "SetLinkDefaultRoute", "ib", List.of(Boolean.toString(everything)));
-        call(runner, "SetLinkDomains", "ia(sb)", domainWords(""));
-        // Global settings would apply otherwise. WireGuard already encrypts and authenticates the answers.
-        call(runner, "SetLinkDNSOverTLS", "is", List.of("no"));
-        call(runner, "SetLinkDNSSEC", "is", List.of("no"));
-        call(runner, "SetLinkDNSEx", "ia(iayqs)", serverWords(""));
+        bus.set(index, "SetLinkDefaultRoute", "ib", List.of(Boolean.toString(everything)));
+        bus.set(index, "SetLinkDomains", "ia(sb)", domainWords(""));
+        // The resolver speaks no TLS, and its own names are not signed. WireGuard protects the way to it.
+        bus.set(index, "SetLinkDNSOverTLS", "is", List.of("no"));
+        bus.set(index, "SetLinkDNSSECNegativeTrustAnchors", "ias", List.of("1", HostNames.DOMAIN));
+        bus.set(index, "SetLinkDNSSEC", "is", List.of(dnssec));
+        bus.set(index, "SetLinkDNSEx", "ia(iayqs)", serverWords(""));
         return "systemd-resolved asks " + new Endpoint(server, NameDuties.DNS_PORT) + " about "
                 + (everything ? "every domain" : "." + HostNames.DOMAIN);
     }
 
-    /** Whether systemd-resolved has these settings. Any user may ask. */
-    boolean isRegistered(CommandRunner runner) {
-        return ask(runner, "DNSEx").equals("a(iayqs) " + String.join(" ", serverWords("\"")))
-                && ask(runner, "Domains").equals("a(sb) " + String.join(" ", domainWords("\"")));
+    /** Whether systemd-resolved has these settings. */
+    boolean isRegistered(ResolvedBus bus) {
+        return bus.link(index, "DNSEx").equals("a(iayqs) " + String.join(" ", serverWords("\"")))
+                && bus.link(index, "Domains").equals("a(sb) " + String.join(" ", domainWords("\"")))
+                && ResolvedSecurity.text(bus.link(index, "DNSSEC")).equals(dnssec(bus));
+    }
+
+    /** An exit's answers about other domains are validated as strictly as those that it replaces. */
+    private String dnssec(ResolvedBus bus) {
+        return everything ? ResolvedSecurity.read(bus, index).dnssec() : ResolvedSecurity.OFF;
     }
 
     /** Domains for routing only. With several networks, the longer one leads to the resolver of this one. */
@@ -123,23 +127,5 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
         }
         words.addAll(List.of(Integer.toString(NameDuties.DNS_PORT), quote + quote));
         return words;
-    }
-
-    private String ask(CommandRunner runner, String property) {
-        // D-Bus escapes a leading digit as "_3" and the digit.
-        return runner.run(busctl("get-property", OBJECT + "/link/_3" + index, SERVICE + ".Link", property))
-                .strip();
-    }
-
-    private void call(CommandRunner runner, String method, String signature, List<String> values) {
-        List<String> command = busctl("call", OBJECT, SERVICE + ".Manager", method, signature, Integer.toString(index));
-        command.addAll(values);
-        runner.run(command);
-    }
-
-    private static List<String> busctl(String verb, String... arguments) {
-        List<String> command = new ArrayList<>(List.of("busctl", "--auto-start=no", verb, SERVICE));
-        command.addAll(List.of(arguments));
-        return command;
     }
 }

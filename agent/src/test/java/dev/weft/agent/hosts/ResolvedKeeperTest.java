@@ -7,17 +7,23 @@ import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.testing.FakeClock;
 import dev.weft.controlplane.Endpoint;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The timing and the refusals. {@code ./run container} has the real systemd-resolved. */
 class ResolvedKeeperTest {
     private static final ResolvedLink OWN = new ResolvedLink(12, Endpoint.parseAddress("10.86.0.217"), "office", false);
-    private static final ResolvedLink EXIT = new ResolvedLink(12, Endpoint.parseAddress("10.86.0.18"), "office", true);
+    private static final InetAddress EXIT = Endpoint.parseAddress("10.86.0.18");
 
     private final FakeClock clock = new FakeClock();
     private final List<String> commands = new ArrayList<>();
@@ -26,11 +32,20 @@ class ResolvedKeeperTest {
     private String servers = "a(iayqs) 0";
     private boolean isRunning = true;
 
+    /** As systemd 252 shows them; interface 2 is the uplink, and 3 another VPN. */
+    private final Map<String, String> properties = new HashMap<>(Map.of(
+            "resolve1 DNS", "a(iiay) 2 2 2 4 192 168 1 1 3 2 4 10 1 0 1",
+            "resolve1 Domains", "a(isb) 1 2 \".\" true",
+            "_32 DefaultRoute", "b true",
+            "_33 DefaultRoute", "b false",
+            "_312 Domains", "a(sb) 2 \"weft\" true \"office.weft\" true"));
+
     private final CommandRunner bus = new CommandRunner() {
         @Override
         public String run(List<String> command, String input) {
             commands.add(String.join(" ", command));
-            return command.contains("DNSEx") ? servers + "\n" : "a(sb) 2 \"weft\" true \"office.weft\" true\n";
+            String property = command.get(4).replaceAll(".*/", "") + " " + command.get(6);
+            return (command.contains("DNSEx") ? servers : properties.getOrDefault(property, "s \"no\"")) + "\n";
         }
 
         @Override
@@ -49,7 +64,7 @@ class ResolvedKeeperTest {
         int wishes = 0;
         for (int round = 0; round < rounds; round++) {
             clock.nowMillis += 10_000;
-            keeper.update(OWN);
+            keeper.update(OWN, null);
             wishes += Files.deleteIfExists(file) ? 1 : 0;
         }
         return wishes;
@@ -77,19 +92,19 @@ class ResolvedKeeperTest {
     @Test
     void aWishThatWasTakenBackDoesNotStayForTheUnit() {
         servers = "a(iayqs) 1 2 4 10 86 0 217 61053 \"\"";
-        keeper.update(EXIT);
+        keeper.update(OWN, EXIT);
         assertThat(file.resolveSibling(WantedNames.SIGNAL)).exists();
         assertThat(ResolvedLink.apply(file, bus)).endsWith("10.86.0.18:61053 about every domain");
         assertThat(commands).anyMatch(command -> command.endsWith("12 3 weft true office.weft true . true"));
 
-        keeper.update(OWN);
+        keeper.update(OWN, null);
         assertThat(ResolvedLink.apply(file, bus)).isEmpty();
     }
 
     @Test
     void theUnitLeavesOtherServersAloneAndChecksTheWish() throws IOException {
         servers = "a(iayqs) 1 2 4 192 168 1 1 0 \"\"";
-        keeper.update(OWN);
+        keeper.update(OWN, null);
         assertThatThrownBy(() -> ResolvedLink.apply(file, bus)).hasMessageContaining("another program");
 
         servers = "a(iayqs) 0";
@@ -99,5 +114,71 @@ class ResolvedKeeperTest {
             assertThatThrownBy(() -> ResolvedLink.apply(file, bus)).isInstanceOf(HostsException.class);
         }
         assertThat(commands).noneMatch(command -> command.contains(" call "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "resolve1, yes, yes",
+        "resolve1, allow-downgrade, allow-downgrade",
+        "_32, yes, yes",
+        "_33, yes, no",
+        "_312, yes, no"
+    })
+    void anExitsAnswersAreValidatedLikeThoseThatTheyReplace(String object, String mode, String expected) {
+        properties.put(object + " DNSSEC", "s \"" + mode + "\"");
+        keeper.update(OWN, EXIT);
+        ResolvedLink.apply(file, bus);
+
+        assertThat(commands)
+                .anyMatch(command -> command.endsWith("SetLinkDNSSEC is 12 " + expected))
+                .anyMatch(command -> command.endsWith("SetLinkDNSSECNegativeTrustAnchors ias 12 1 weft"));
+    }
+
+    @Test
+    void dnssecThatIsSwitchedOnLaterReachesTheExitsLink() {
+        servers = "a(iayqs) 1 2 4 10 86 0 18 61053 \"\"";
+        properties.put("_312 Domains", "a(sb) 3 \"weft\" true \"office.weft\" true \".\" true");
+        keeper.update(OWN, EXIT);
+        assertThat(file).doesNotExist();
+
+        properties.put("resolve1 DNSSEC", "s \"yes\"");
+        clock.nowMillis += ResolvedKeeper.RECHECK_MILLIS;
+        keeper.update(OWN, EXIT);
+        assertThat(file).exists();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"resolve1", "_32"})
+    void tlsThatAnExitReplacesIsReported(String object) {
+        keeper.update(OWN, EXIT);
+        assertThat(keeper.lostTls()).isEmpty();
+
+        properties.put(object + " DNSOverTLS", "s \"yes\"");
+        clock.nowMillis += ResolvedKeeper.RECHECK_MILLIS;
+        keeper.update(OWN, EXIT);
+        assertThat(keeper.lostTls()).contains("DNS over TLS");
+
+        keeper.update(OWN, null);
+        assertThat(keeper.lostTls()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 0 2 4 203 0 113 53                                    | .   | true
+            2 0 10 16 32 1 13 184 0 0 0 0 0 0 0 0 0 0 0 83 2 2 4 10 0 0 1 | .   | true
+            1 0 2 4 203 0 113 53                                    | lan | false
+            2 0 2 4 203 0 113 53 0 2 4 192 168 1 1                  | .   | false
+            1 1 2 4 127 0 0 1                                       | .   | false
+            0                                                       | .   | false
+            """)
+    void tlsStaysIfServersOnTheInternetGetEveryQuestion(String addresses, String domain, boolean stays) {
+        properties.put("resolve1 DNSOverTLS", "s \"yes\"");
+        properties.put("resolve1 DNS", "a(iiay) " + addresses);
+        properties.put("resolve1 Domains", "a(isb) 1 0 \"" + domain + "\" true");
+        keeper.update(OWN, EXIT);
+
+        assertThat(ResolvedLink.apply(file, bus))
+                .endsWith(stays ? "10.86.0.217:61053 about .weft" : "10.86.0.18:61053 about every domain");
+        assertThat(keeper.lostTls().isEmpty()).isEqualTo(stays);
     }
 }
