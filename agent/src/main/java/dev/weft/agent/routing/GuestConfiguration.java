@@ -1,18 +1,22 @@
 package dev.weft.agent.routing;
 
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,25 +26,102 @@ import java.util.stream.Stream;
 public final class GuestConfiguration {
     private static final String INTERFACE = "[Interface]\n";
 
-    private GuestConfiguration() {}
+    /** Cutting a single IPv6 address out of a range would take more ranges than a QR code holds. */
+    private static final int IPV6_SUBNET_LENGTH = 64;
 
-    static String of(Guest guest, Member gateway, Gateway door, String endpoint, View view) {
-        List<IpPrefix> ranges = new ArrayList<>(guest.exit() ? Ranges.EVERYTHING : Ranges.PRIVATE);
-        Stream.concat(
+    private final Guest guest;
+    private final Member gateway;
+    private final View view;
+    private final boolean withDns;
+    private final List<IpPrefix> ranges = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+
+    /**
+     * @param host where the guest finds its gateway: a DNS name or an address, an IPv6 address in brackets
+     * @param withDns whether the device asks the gateway's resolver
+     */
+    GuestConfiguration(Guest guest, Member gateway, String host, boolean withDns, View view) {
+        this.guest = guest;
+        this.gateway = gateway;
+        this.view = view;
+        this.withDns = withDns;
+        if (guest.exit()) {
+            // With a default route, every app keeps the tunnel's own packets out of the tunnel.
+            ranges.addAll(Ranges.EVERYTHING);
+        } else {
+            ranges.addAll(Ranges.PRIVATE);
+            addRangesInUse();
+            if (!NamedEndpoint.isName(host)) {
+                spare(Endpoint.parseAddress(host.replaceAll("[\\[\\]]", "")));
+            }
+        }
+        notes.add(dnsNote());
+    }
+
+    private void addRangesInUse() {
+        Stream.of(
                         Ranges.mesh(view).stream(),
+                        Ranges.guests(view).stream(),
                         OfferedRoute.in(view).stream()
                                 .filter(route ->
                                         route.isApproved() && !route.offer().isExit())
                                 .map(route -> route.offer().range()))
+                .flatMap(Function.identity())
                 .filter(range -> ranges.stream().noneMatch(wide -> wide.contains(range)))
                 .forEachOrdered(ranges::add);
+    }
+
+    /**
+     * Keeps wg-quick from routing the tunnel's own packets into it. A private range gives way to what the network uses
+     * of it: its fragments around the endpoint would be narrow enough to capture the device's own network.
+     */
+    private void spare(InetAddress endpoint) {
+        for (IpPrefix wide : Ranges.PRIVATE) {
+            if (wide.contains(endpoint)) {
+                ranges.remove(wide);
+                addRangesInUse();
+                notes.add("the endpoint lies in " + Ranges.text(wide) + ", so the configuration names only the parts of"
+                        + " that range that are in use; add the guest again after approving another route in it");
+            }
+        }
+        IpPrefix hole = endpoint instanceof Inet4Address
+                ? IpPrefix.host(endpoint)
+                : new IpPrefix(endpoint, IPV6_SUBNET_LENGTH).network();
+        if (ranges.stream().anyMatch(hole::overlaps)) {
+            List<IpPrefix> rest = ranges.stream()
+                    .flatMap(range -> range.minus(hole).stream())
+                    .distinct()
+                    .toList();
+            ranges.clear();
+            ranges.addAll(rest);
+            notes.add("the guest reaches " + Ranges.text(hole) + " outside the tunnel, because its endpoint is there");
+        }
+    }
+
+    private String dnsNote() {
+        if (withDns) {
+            return "all of the device's DNS goes to the agent on " + gateway.name()
+                    + ", so the device seems to have no internet while that agent is stopped; a guest that is added with"
+                    + " --no-dns keeps its own DNS, but knows no names in .weft";
+        }
+        return "the device keeps its own DNS, so it reaches the members by address and not by their names in .weft"
+                + (guest.exit() ? "; its DNS server must be a public one, since all traffic leaves at the exit" : "");
+    }
+
+    /** What the user should know about this configuration. */
+    List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** Everything but the private key. */
+    String text(Gateway door, String endpoint) {
         InetAddress resolver = Objects.requireNonNullElse(gateway.meshIp4(), gateway.meshIp6());
         return INTERFACE
                 + "Address = "
                 + guest.addresses(view).stream()
                         .map(address -> Ranges.text(address) + "/" + address.prefixLength())
                         .collect(Collectors.joining(", "))
-                + "\nDNS = " + resolver.getHostAddress() + ", weft"
+                + (withDns ? "\nDNS = " + resolver.getHostAddress() + ", weft" : "")
                 + "\nMTU = " + Guest.MTU
                 + "\n\n[Peer]\nPublicKey = " + door.key()
                 + "\nEndpoint = " + endpoint

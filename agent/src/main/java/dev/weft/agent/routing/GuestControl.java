@@ -108,11 +108,12 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
             endpoint = GuestMapping.of(gateway.id(), view).map(endpoint::behind).orElse(endpoint);
         }
         List<String> notes = new ArrayList<>(endpoint.notes(gateway.name(), door.port()));
+        GuestConfiguration configuration =
+                new GuestConfiguration(guest, gateway, endpoint.host(), !Boolean.FALSE.equals(request.dns()), view);
+        notes.addAll(configuration.notes());
         Decisions.tooOld(view).ifPresent(notes::add);
         return new GuestsJson.Added(
-                json(guest, view, null),
-                GuestConfiguration.of(guest, gateway, door, endpoint.text(door.port()), view),
-                notes);
+                json(guest, view, null), configuration.text(door, endpoint.text(door.port())), notes);
     }
 
     private Guest guest(GuestsJson.Request request, Member gateway, View view) {

@@ -82,6 +82,11 @@ final class GuestAddCommand extends WeftCommand {
             description = "Where it reaches the gateway, if that is behind a port forward.")
     private @Nullable String endpoint;
 
+    @Option(
+            names = "--no-dns",
+            description = "Let the device keep its own DNS, which needs no agent but knows no names in .weft.")
+    private boolean noDns;
+
     @Option(names = "--json", description = "Print JSON, with the configuration in it.")
     private boolean json;
 
@@ -102,7 +107,8 @@ final class GuestAddCommand extends WeftCommand {
                 expires == null ? null : expires.toSeconds(),
                 tags,
                 exit,
-                endpoint);
+                endpoint,
+                noDns ? false : null);
         GuestsJson.Added added;
         try {
             added = ask(agent -> agent.post(GuestCommand.PATH, request, GuestsJson.Added.class));
