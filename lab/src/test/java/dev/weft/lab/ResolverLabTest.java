@@ -50,6 +50,7 @@ class ResolverLabTest {
         for (String address : mesh.addresses(1)) {
             await(address, () -> output(1, DIG + "+short -x " + address).equals("node1.weft."));
         }
+        await("the DO bit", () -> output(1, DIG + "+dnssec node2.weft").contains("flags: do;"));
         await("no such name", () -> output(1, DIG + "nobody.weft").contains("status: NXDOMAIN"));
         await("no other domain", () -> output(1, DIG + "other.example").contains("status: REFUSED"));
     }
@@ -119,6 +120,11 @@ class ResolverLabTest {
             await("the key at " + port, () -> output(1, wrong).contains("HOST IDENTIFICATION HAS CHANGED"));
             assertThat(attempt(1, wrong).exitCode()).isNotZero();
         }
+        run(1, "printf 'Host box\\n HostName node2.weft\\nHost *\\nInclude /etc/ssh/ssh_config\\n' >/etc/ssh/ann.conf");
+        for (String name : List.of("box", "Node2.WEFT")) {
+            run(1, ssh.replace(options, options + "-F /etc/ssh/ann.conf ").replace("node2.weft", name));
+        }
+        assertThat(run(1, "ssh -G -T -o HostName=other.example node2.weft")).doesNotContain("weft_known_hosts");
         assertThat(run(1, "ssh -G -T other.example")).doesNotContain("weft");
 
         run(2, "cp /etc/ssh/next.pub /etc/ssh/ssh_host_ed25519_key.pub");
