@@ -7,6 +7,7 @@ import dev.weft.agent.hook.EventHook;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.hosts.MachineNames;
+import dev.weft.agent.hosts.ShortNames;
 import dev.weft.agent.http.EphemeralLeave;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.view.AnswerText;
@@ -171,7 +172,12 @@ public final class AgentLauncher {
         Path hosts = config.hostsFile();
         Netlink network = new Netlink();
         return new NameService(
-                new HostsKeeper(hosts, paths.wantedNames(), Clock.system(), PATIENCE_IN_STARTS * startMillis),
+                new HostsKeeper(
+                        hosts,
+                        new ShortNames(config.shortNames()),
+                        paths.wantedNames(),
+                        Clock.system(),
+                        PATIENCE_IN_STARTS * startMillis),
                 hosts == null ? null : MachineNames.of(hosts, paths.wantedNames()),
                 new HostKeyPublisher(config.sshHostKey(), plane::governance),
                 () -> network.links().stream()

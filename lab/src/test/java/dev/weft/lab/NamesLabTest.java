@@ -62,6 +62,32 @@ class NamesLabTest {
 
     @Test
     @Order(3)
+    void listedNamesResolveWithoutTheDomainAndHideNoLineOfTheFile() throws IOException {
+        // The file gives node1 its own name already.
+        Files.writeString(
+                lab.folder().node("node1").config().resolve("weft.toml"), "shortNames = [\"node1\", \"node2\"]\n");
+        assertThat(lab.attempt(1, List.of("weft", "config", "check")).exitCode())
+                .isZero();
+        lab.end(List.of(1), false);
+        lab.start(List.of(1));
+
+        awaitTrue("node2 has a short name", () -> hosts(1).contains(".weft node2\n"));
+        awaitTrue("and is reached by it", () -> exits(1, "ping", "-c1", "-W1", "node2"));
+        assertThat(lookUp("node2")).containsOnly(mesh.addresses(2).get(0));
+        assertThat(lookUp("node1")).containsOnly("127.0.0.1");
+        assertThat(lookUp("node3")).isEmpty();
+    }
+
+    private static List<String> lookUp(String name) {
+        return lab.attempt(1, List.of("getent", "-s", "files", "ahostsv4", name))
+                .output()
+                .lines()
+                .map(line -> line.replaceFirst(" .*", ""))
+                .toList();
+    }
+
+    @Test
+    @Order(4)
     void aFileThatIsMountedByItselfIsWrittenInPlace() {
         assertThat(exits(2, "cp", "/etc/hosts", "/var/lib/weft/hosts")).isTrue();
         assertThat(exits(2, "mount", "--bind", "/var/lib/weft/hosts", "/etc/hosts"))
@@ -77,7 +103,7 @@ class NamesLabTest {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void theFileIsAsItWasAfterDownAndAfterLeaving() {
         assertThat(lab.attempt(1, List.of("weft", "down")).exitCode()).isZero();
         assertThat(hosts(1)).isEqualTo("127.0.0.1 localhost node1\n::1 localhost\n");

@@ -3,6 +3,7 @@ package dev.weft.agent.cli;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.hosts.HostsException;
 import dev.weft.agent.hosts.MachineNames;
+import dev.weft.agent.hosts.ShortNames;
 import dev.weft.agent.hosts.WantedNames;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.ProcessRunner;
@@ -22,8 +23,8 @@ import picocli.CommandLine.Option;
             "",
             "An agent that may write the hosts file keeps them there by itself. One that may not, as under systemd, leaves",
             "them beside its socket; the unit weft-hosts@NAME takes them from there with --apply, which needs root and",
-            "accepts nothing but names in .weft. It also writes the members' SSH host keys, and registers the agent's",
-            "resolver with systemd-resolved.",
+            "accepts nothing but names in .weft. It adds the short names that the setting shortNames lists, writes the",
+            "members' SSH host keys, and registers the agent's resolver with systemd-resolved.",
             "",
             "Examples:",
             "  weft hosts",
@@ -68,7 +69,12 @@ final class HostsCommand extends WeftCommand {
             return;
         }
         try {
-            MachineNames.apply(paths().wantedNames(), hosts, ProcessRunner.local(), out()::println);
+            MachineNames.apply(
+                    paths().wantedNames(),
+                    hosts,
+                    new ShortNames(config().shortNames()),
+                    ProcessRunner.local(),
+                    out()::println);
         } catch (HostsException e) {
             throw new CliException(String.valueOf(e.getMessage()));
         }

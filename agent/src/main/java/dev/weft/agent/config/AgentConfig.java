@@ -6,6 +6,7 @@ import dev.weft.program.log.LogFormat;
 import dev.weft.program.log.LogLevel;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param httpListen TCP address of the read-only interface; null when it is off
  * @param metricsPort TCP port on the mesh addresses for metrics; 0: none
  * @param hostsFile receives the members' names; null when names are disabled
+ * @param shortNames the names that the hosts file also gets without their domain
  * @param sshHostKey the public key to publish; null for none
  * @param relay whether this machine carries the traffic of members that cannot reach each other
  * @param readableRelays whether its own traffic may pass a relay that can read it
@@ -51,6 +53,7 @@ public record AgentConfig(
         @Nullable Endpoint httpListen,
         int metricsPort,
         @Nullable Path hostsFile,
+        Set<String> shortNames,
         @Nullable Path sshHostKey,
         boolean relay,
         boolean readableRelays,
@@ -77,6 +80,7 @@ public record AgentConfig(
     public AgentConfig {
         endpoints = List.copyOf(endpoints);
         controlEndpoints = List.copyOf(controlEndpoints);
+        shortNames = Set.copyOf(shortNames);
     }
 
     /** Whether the router is asked for a mapping. Somebody who names the endpoints has seen to the router already. */

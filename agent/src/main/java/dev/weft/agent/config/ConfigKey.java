@@ -34,6 +34,10 @@ public enum ConfigKey {
     HOSTS_FILE(
             "hostsFile",
             "the hosts file that gets the members' names, NAME.weft: an absolute path, or \"off\" for no names"),
+    SHORT_NAMES(
+            "shortNames",
+            "the names that also resolve without .weft on this machine: a list such as [\"cloud\", \"nas\"], in lower case"
+                    + " and without localhost"),
     SSH_HOST_KEY(
             "sshHostKey",
             "the public Ed25519 key of this machine's SSH server, which the members are told: an absolute path, or \"off\""),

@@ -7,10 +7,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Returns validated values. An invalid value is recorded and replaced by its default, so that all errors are found. */
@@ -169,6 +172,22 @@ final class TomlTable {
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /** Reads a list of strings, each of which must be valid. */
+    Set<String> texts(ConfigKey key, Predicate<String> isValid) {
+        JsonNode value = value(key);
+        if (value == null) {
+            return Set.of();
+        }
+        Set<String> texts = new HashSet<>();
+        for (JsonNode element : value) {
+            if (!element.isTextual() || !isValid.test(element.textValue())) {
+                return wrong(key, Set.of());
+            }
+            texts.add(element.textValue());
+        }
+        return value.isArray() ? texts : wrong(key, Set.of());
     }
 
     /** Reads the table of inbound access rules. */

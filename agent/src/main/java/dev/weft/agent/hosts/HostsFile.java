@@ -48,9 +48,11 @@ final class HostsFile {
 
     private final Path path;
     private final BlockKind kind;
+    private final ShortNames shortNames;
     private final Clock clock;
 
-    HostsFile(Path path, BlockKind kind, Clock clock) {
+    HostsFile(Path path, BlockKind kind, ShortNames shortNames, Clock clock) {
+        this.shortNames = shortNames;
         this.kind = kind;
         this.path = path;
         this.clock = clock;
@@ -91,7 +93,10 @@ final class HostsFile {
     }
 
     private byte[] changed(byte[] content, NetworkId network, List<String> lines) {
-        return HostsText.parse(content, network, kind).with(lines).bytes();
+        return HostsText.parse(content, network, kind)
+                .with(lines)
+                .withShortNames(shortNames)
+                .bytes();
     }
 
     static byte[] read(Path file) throws IOException {

@@ -28,6 +28,7 @@ public final class HostsKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(HostsKeeper.class);
 
     private final @Nullable Path hosts;
+    private final ShortNames shortNames;
     private final Path wanted;
     private final Clock clock;
     private @Nullable NetworkId network;
@@ -53,17 +54,18 @@ public final class HostsKeeper {
      * @param wanted where to leave the names when {@code hosts} cannot be written
      */
     public HostsKeeper(@Nullable Path hosts, Path wanted, Clock clock) {
-        this(hosts, wanted, clock, TAKEN_WITHIN_MILLIS);
+        this(hosts, ShortNames.NONE, wanted, clock, TAKEN_WITHIN_MILLIS);
     }
 
     /**
-     * Allows a longer timeout, for slow machines.
+     * Allows short names, and a longer timeout for slow machines.
      *
      * @param takenWithinMillis how long a privileged process may take to pick up the names
      */
-    public HostsKeeper(@Nullable Path hosts, Path wanted, Clock clock, long takenWithinMillis) {
+    public HostsKeeper(@Nullable Path hosts, ShortNames shortNames, Path wanted, Clock clock, long takenWithinMillis) {
         this.handOver = new HandOver(Math.max(TAKEN_WITHIN_MILLIS, takenWithinMillis));
         this.hosts = hosts;
+        this.shortNames = shortNames;
         this.wanted = wanted;
         this.clock = clock;
     }
@@ -111,7 +113,7 @@ public final class HostsKeeper {
     private void set(Path file, View view, List<String> lines) {
         NetworkId whose = java.util.Objects.requireNonNull(network);
         try {
-            HostsFile.Outcome outcome = new HostsFile(file, BlockKind.HOSTS, clock).setBlock(whose, lines);
+            HostsFile.Outcome outcome = new HostsFile(file, BlockKind.HOSTS, shortNames, clock).setBlock(whose, lines);
             switch (outcome) {
                 // A sandbox may make the file read-only for this process only.
                 case DENIED, READ_ONLY -> leave(file, whose, lines);

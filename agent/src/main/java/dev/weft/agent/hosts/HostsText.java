@@ -57,7 +57,7 @@ final class HostsText {
             boolean first = !found;
             found = true;
             unended = first ? afterUnended : unended;
-            while (next < lines.size() && kind.allows(lines.get(next))) {
+            while (next < lines.size() && kind.allows(ShortNames.removeFrom(lines.get(next)))) {
                 String ours = lines.get(next++).stripTrailing();
                 if (first) {
                     block.add(ours);
@@ -113,6 +113,11 @@ final class HostsText {
             throw new IllegalArgumentException("\"" + line + "\" is not a line with names in ." + HostNames.DOMAIN);
         });
         return new HostsText(network, kind, before, unended, lines, after);
+    }
+
+    /** Call it after {@link #with}, which accepts no short names. */
+    HostsText withShortNames(ShortNames names) {
+        return new HostsText(network, kind, before, unended, names.addTo(block, before + after), after);
     }
 
     byte[] bytes() {

@@ -47,7 +47,9 @@ public final class KnownHostsKeeper {
      */
     static String apply(Path wanted, Path hosts) {
         Path file = beside(hosts);
-        return Files.exists(wanted) && hasSsh(file) ? WantedNames.apply(wanted, file, BlockKind.KNOWN_HOSTS) : "";
+        return Files.exists(wanted) && hasSsh(file)
+                ? WantedNames.apply(wanted, file, BlockKind.KNOWN_HOSTS, ShortNames.NONE)
+                : "";
     }
 
     /** Updates the file to match the snapshot, if it differs. */
@@ -75,7 +77,7 @@ public final class KnownHostsKeeper {
             return;
         }
         try {
-            switch (new HostsFile(file, BlockKind.KNOWN_HOSTS, clock).setBlock(network, lines)) {
+            switch (new HostsFile(file, BlockKind.KNOWN_HOSTS, ShortNames.NONE, clock).setBlock(network, lines)) {
                 case WRITTEN, UNCHANGED -> {
                     handOver.done();
                     trouble = "";

@@ -29,10 +29,11 @@ public record MachineNames(KnownHostsKeeper knownHosts, ResolvedKeeper resolved)
      * The privileged side: applies the names, the keys and the registration that an agent has left. One that fails does
      * not hold back the others.
      */
-    public static void apply(Path wantedNames, Path hosts, CommandRunner runner, Consumer<String> report) {
+    public static void apply(
+            Path wantedNames, Path hosts, ShortNames shortNames, CommandRunner runner, Consumer<String> report) {
         List<String> failures = new ArrayList<>();
         for (Supplier<String> step : List.<Supplier<String>>of(
-                () -> WantedNames.apply(wantedNames, hosts),
+                () -> WantedNames.apply(wantedNames, hosts, shortNames),
                 () -> KnownHostsKeeper.apply(wantedNames.resolveSibling(KnownHostsKeeper.FILE), hosts),
                 () -> ResolvedLink.apply(wantedNames.resolveSibling(ResolvedLink.FILE), runner))) {
             try {

@@ -61,13 +61,14 @@ public final class WantedNames {
      * Writes the agent's requested names to the hosts file. The caller has a privilege that the agent lacks, so each
      * line is validated and may only define names in the mesh's own domain.
      *
+     * @param shortNames from the settings, never from the agent
      * @return a summary for the user
      */
-    public static String apply(Path file, Path hosts) {
-        return apply(file, hosts, BlockKind.HOSTS);
+    public static String apply(Path file, Path hosts, ShortNames shortNames) {
+        return apply(file, hosts, BlockKind.HOSTS, shortNames);
     }
 
-    static String apply(Path file, Path hosts, BlockKind kind) {
+    static String apply(Path file, Path hosts, BlockKind kind, ShortNames shortNames) {
         try {
             if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 return "nothing to do: no agent has left names in " + file;
@@ -80,8 +81,8 @@ public final class WantedNames {
                 throw new HostsException(file + " is empty");
             }
             NetworkId network = NetworkId.parse(lines.get(0));
-            HostsFile.Outcome outcome =
-                    new HostsFile(hosts, kind, Clock.system()).setBlock(network, lines.subList(1, lines.size()));
+            HostsFile.Outcome outcome = new HostsFile(hosts, kind, shortNames, Clock.system())
+                    .setBlock(network, lines.subList(1, lines.size()));
             return switch (outcome) {
                 case UNCHANGED -> hosts + " has these names already";
                 case WRITTEN -> hosts + " has " + (lines.size() - 1) + " lines of network " + network.shortText();

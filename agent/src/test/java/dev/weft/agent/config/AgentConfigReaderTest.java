@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class AgentConfigReaderTest {
             Endpoint.parse("127.0.0.1:51822"),
             0,
             Path.of("/etc/hosts"),
+            Set.of(),
             Path.of("/etc/ssh/ssh_host_ed25519_key.pub"),
             false,
             true,
@@ -128,6 +130,11 @@ class AgentConfigReaderTest {
     }
 
     @Test
+    void shortNamesAreListed() throws IOException {
+        assertThat(read("shortNames = [\"cloud\", \"nas\"]").shortNames()).containsOnly("cloud", "nas");
+    }
+
+    @Test
     void readableRelaysCanBeForbidden() throws IOException {
         assertThat(read("readableRelays = false").readableRelays()).isFalse();
     }
@@ -148,6 +155,7 @@ class AgentConfigReaderTest {
                 Endpoint.parse("[::1]:7"),
                 9586,
                 Path.of("/etc/hosts.mesh"),
+                Set.of(),
                 AgentConfig.DEFAULT_SSH_HOST_KEY,
                 true,
                 true,
@@ -253,6 +261,12 @@ class AgentConfigReaderTest {
                     hostsFile = "/"                | hostsFile
                     hostsFile = "/e\\u0000/hosts"  | hostsFile
                     hostsFile = false              | hostsFile
+                    shortNames = "cloud"           | shortNames
+                    shortNames = true              | shortNames
+                    shortNames = [7]               | shortNames
+                    shortNames = ["*"]             | shortNames
+                    shortNames = ["bank.example"]  | shortNames
+                    shortNames = ["localhost"]     | shortNames
                     logFormat = "xml"              | logFormat
                     logLevel = "loud"              | logLevel
                     """)

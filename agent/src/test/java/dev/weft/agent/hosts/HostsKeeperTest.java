@@ -166,9 +166,9 @@ class HostsKeeperTest {
         assertThat(told()).doesNotContain("names.missing");
         assertThat(keeper.trouble()).isEmpty();
 
-        assertThat(WantedNames.apply(wanted, hosts)).contains("lines of network");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("lines of network");
         assertThat(Files.readString(hosts)).startsWith(BEFORE).contains(" node2.weft ");
-        assertThat(WantedNames.apply(wanted, hosts)).contains("already");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("already");
         assertThat(WantedNames.inFile(hosts, snapshot.view().network()))
                 .isEqualTo(HostNames.of(snapshot.view()).lines());
 
@@ -179,7 +179,7 @@ class HostsKeeperTest {
         assertThat(keeper.trouble()).contains(forbidden.toString(), "nobody took the names", "weft hosts --apply");
 
         keeper.remove(snapshot);
-        assertThat(WantedNames.apply(wanted, hosts)).contains("0 lines");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("0 lines");
         assertThat(hosts).hasContent(BEFORE);
     }
 
@@ -217,13 +217,14 @@ class HostsKeeperTest {
                 network + "\n10.86.1.1 a.weft\n\n",
                 network + "\n" + "x".repeat(WantedNames.MAX_BYTES))) {
             Files.writeString(wanted, text);
-            assertThatExceptionOfType(HostsException.class).isThrownBy(() -> WantedNames.apply(wanted, hosts));
+            assertThatExceptionOfType(HostsException.class)
+                    .isThrownBy(() -> WantedNames.apply(wanted, hosts, ShortNames.NONE));
         }
         Files.delete(wanted);
         Files.createSymbolicLink(wanted, Path.of("/etc/hostname"));
-        assertThat(WantedNames.apply(wanted, hosts)).contains("nothing to do");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("nothing to do");
         Files.delete(wanted);
-        assertThat(WantedNames.apply(wanted, hosts)).contains("nothing to do");
+        assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("nothing to do");
         assertThat(hosts).hasContent(BEFORE);
     }
 }
