@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -184,18 +183,20 @@ final class HostLab implements AutoCloseable {
     }
 
     /** What {@code weft doctor} prints, with each check on one line. */
-    String doctor(String... options) {
+    String doctor() {
+        return type("weft doctor");
+    }
+
+    /**
+     * The same for any command line. Repairs may take longer than the lab allows a command, as firewall-cmd is slow.
+     */
+    String type(String line) {
         try {
-            // firewall-cmd takes seconds for each change, which adds up to more than the lab allows a command.
-            ProcessBuilder doctor = new ProcessBuilder(network.lab.inNode(
-                    SUBJECT,
-                    Stream.concat(Stream.of("weft", "doctor"), Stream.of(options))
-                            .toList()));
-            doctor.environment().putAll(network.lab.environment());
-            byte[] output = doctor.redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .getInputStream()
-                    .readAllBytes();
+            ProcessBuilder shell =
+                    new ProcessBuilder(network.lab.inNode(SUBJECT, List.of("timeout", "120", "sh", "-c", line)));
+            shell.environment().putAll(network.lab.environment());
+            byte[] output =
+                    shell.redirectErrorStream(true).start().getInputStream().readAllBytes();
             return new String(output, StandardCharsets.UTF_8).replaceAll("\n +", " ");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -213,7 +214,7 @@ final class HostLab implements AutoCloseable {
                                 when,
                                 failing(probes),
                                 doctor(),
-                                sites.sh(SUBJECT, "ip rule; ip -6 rule; nft list ruleset | head -n 150")))
+                                sites.sh(SUBJECT, "ip rule; ip -6 rule; nft list tables")))
                 .isTrue();
     }
 

@@ -134,10 +134,10 @@ class HostMatrixLabTest {
         List<String> typed = new ArrayList<>();
         if (printed.contains("doctor --fix")) {
             typed.add("weft doctor --fix --yes");
-            printed = lab.doctor("--fix", "--yes");
+            printed = lab.type(typed.get(0));
             assertThat(printed)
                     .as("nothing is left to repair")
-                    .contains("settings")
+                    .contains("\nsettings ")
                     .doesNotContain("doctor --fix");
         }
         for (Matcher remedy = REMEDY.matcher(printed); remedy.find(); ) {

@@ -44,8 +44,12 @@ class OrdinaryHostsLabTest {
                             "Nothing was changed");
             assertThat(lab.sites.sh(SUBJECT, "iptables -S")).isEqualTo(rules);
 
-            // No to the agent's ports and to the members, and yes to forwarding, to IPv6 and to forwarding that.
-            lab.sites.sh(SUBJECT, "printf 'n\\nn\\ny\\ny\\ny\\n' | script -qec 'weft doctor --fix' /dev/null");
+            // No to the agent's ports and to the members, and yes to forwarding and to IPv6.
+            String dialog = lab.type("printf 'n\\nn\\ny\\ny\\n' | script -qec 'weft doctor --fix' /dev/null");
+            System.out.println(dialog);
+            assertThat(dialog)
+                    .contains("Make this change? [y/N]", "[members-filtered]")
+                    .doesNotContain("[forwarding-blocked]");
 
             lab.awaitPassing("with the rules for forwarding alone", probes);
             List<Probe> services = Stream.of(OWNER, PHONE)

@@ -42,7 +42,8 @@ record Firewalld(Function<List<String>, String> ask) implements Manager {
                 if (!exists("--get-policies", POLICY)) {
                     changes.add(permanent("--new-policy=" + POLICY));
                 }
-                changes.add(permanent("--policy=" + POLICY, "--add-ingress-zone=ANY", "--add-egress-zone=" + ZONE));
+                changes.add(permanent("--policy=" + POLICY, "--add-ingress-zone=ANY"));
+                changes.add(permanent("--policy=" + POLICY, "--add-egress-zone=" + ZONE));
                 changes.add(permanent(
                         "--policy=" + POLICY,
                         "--add-rich-rule=rule family=" + (site.lan().isIpv4() ? "ipv4" : "ipv6") + " source address="

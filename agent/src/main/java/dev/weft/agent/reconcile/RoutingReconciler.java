@@ -185,6 +185,7 @@ public final class RoutingReconciler {
                                 .toList(),
                         settings.guestPort(),
                         LibC.geteuid(),
+                        (exit != null || !carriers.isEmpty()) && table.isPossible(),
                         hasIpv6,
                         topology.forwards() && machine.passesIpv6(),
                         underlay.onLink(),

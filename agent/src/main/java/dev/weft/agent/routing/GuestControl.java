@@ -4,6 +4,7 @@ import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.hosts.NamedHost;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.reconcile.RoutingReconciler;
+import dev.weft.agent.reconcile.plan.Flow;
 import dev.weft.agent.reconcile.plan.RoutingBuilder;
 import dev.weft.agent.reconcile.plan.Topology;
 import dev.weft.agent.wireguard.PeerState;
@@ -48,9 +49,20 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
 
     public GuestsJson list() {
         List<GuestJson> guests = guests();
+        View view = view();
+        Stream<String> faults = Guest.in(view).stream()
+                .map(guest -> guest.value().gateway())
+                .distinct()
+                .flatMap(gateway -> ForwardingFaults.statedBy(gateway, view)
+                        .note(
+                                Flow.Duty.GUESTS,
+                                "the gateway " + Decisions.named(view, gateway).name())
+                        .stream());
         return new GuestsJson(
                 guests,
-                guests.isEmpty() ? List.of() : Decisions.tooOld(view()).stream().toList());
+                guests.isEmpty()
+                        ? List.of()
+                        : Stream.concat(faults, Decisions.tooOld(view).stream()).toList());
     }
 
     public List<GuestJson> guests() {

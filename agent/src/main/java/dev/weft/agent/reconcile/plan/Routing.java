@@ -37,6 +37,9 @@ public record Routing(
     /** The bit for connections that came in beside the exit, and whose replies therefore leave beside it. */
     static final int BESIDE_EXIT = 0x0800_0000;
 
+    /** The bit for IPv6 packets that came out of the mesh, so that a check of their source finds the way back there. */
+    static final int FROM_MESH = 0x1000_0000;
+
     /** A setting of an interface that the agent switches on, and off again when it no longer needs it. */
     public enum Setting {
         FORWARDING(15),

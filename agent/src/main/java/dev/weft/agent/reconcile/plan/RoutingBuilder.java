@@ -47,6 +47,7 @@ public record RoutingBuilder(
      * @param ports the UDP ports of WireGuard and of the agent, whose packets never enter the mesh by a route
      * @param guestPort the one among them that guests connect to, if there are any
      * @param user the agent's user, for which the same holds; 0 if that is root, which is not exempt
+     * @param hasNft whether nft is installed; looked up only if the machine uses routes or an exit
      * @param onLink the networks that its other interfaces are in
      * @param forwarding the other interfaces on which the agent has to keep forwarding switched on
      * @param sourceMarks the same for {@code src_valid_mark}
@@ -56,6 +57,7 @@ public record RoutingBuilder(
             List<Integer> ports,
             int guestPort,
             int user,
+            boolean hasNft,
             boolean hasIpv6,
             boolean forwardsIpv6,
             List<IpPrefix> onLink,
@@ -92,6 +94,16 @@ public record RoutingBuilder(
         return topology.forwards() ? List.of(site.meshInterface()) : List.of();
     }
 
+    /**
+     * Whether IPv6 packets from beyond the members need help with firewalld's check of their source. On recent kernels
+     * that check ignores {@code suppress_prefixlength}, finds the machine's default route, and drops them.
+     */
+    boolean marksIpv6Sources() {
+        return site.hasIpv6()
+                && site.hasNft()
+                && (exit != null || carriers.keySet().stream().anyMatch(range -> !range.isIpv4()));
+    }
+
     private void addRules(IpPrefix mesh, Set<Rule> rules) {
         Routing.Numbers numbers = numbers();
         BiConsumer<Integer, String> all =
@@ -103,6 +115,10 @@ public record RoutingBuilder(
         all.accept(1, Rule.marked(Rule.UNDERLAY_MARK) + main);
         if (site.user() != 0) {
             local.accept(2, "uidrange " + site.user() + "-" + site.user() + main);
+        }
+        if (!mesh.isIpv4() && marksIpv6Sources()) {
+            local.accept(2, Rule.marked(Routing.FROM_MESH) + " lookup " + numbers.routesTable());
+            local.accept(2, Rule.marked(Routing.FROM_MESH) + " lookup " + numbers.exitTable());
         }
         // Every route of the machine's own wins, except those that stand for its default route.
         all.accept(3, Rule.LOOKUP_MAIN + " suppress_prefixlength " + UnderlayRoutes.MAX_DEFAULT_PREFIX_LENGTH);

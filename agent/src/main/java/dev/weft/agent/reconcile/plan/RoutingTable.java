@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Generates the nftables table of a router, an exit, a gateway, or a machine that uses an exit. It decides where
- * packets may go and translates addresses; who may send them is up to the {@link AccessTable}.
+ * Generates the nftables table of a router, an exit, a gateway, or a machine that uses an exit or an IPv6 route. It
+ * decides where packets may go and translates addresses; who may send them is up to the {@link AccessTable}.
  */
 final class RoutingTable {
     private static final String ADMIT = "meta mark set meta mark | " + Routing.ADMITTED;
@@ -63,6 +63,13 @@ final class RoutingTable {
         if (exit != null) {
             redirectDns(exit.addresses());
             confine();
+        }
+        if (inputs.marksIpv6Sources()) {
+            chain(
+                    "sources",
+                    "filter hook prerouting priority dstnat + 10",
+                    List.of("iifname \"" + site.meshInterface() + "\" meta nfproto ipv6 meta mark set meta mark | "
+                            + Routing.FROM_MESH));
         }
         return chains.isEmpty()
                 ? ""
