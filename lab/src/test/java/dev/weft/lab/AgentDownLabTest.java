@@ -92,14 +92,14 @@ class AgentDownLabTest {
     void aMachineWithoutPowerIsGivenUpSoonAndReachedAtOnceWhenItIsBack() {
         PublicKey32 key = mesh.key(3);
         lab.cutPower(3);
-        Deadline clock = Deadline.unlimited();
-        awaitTrue(
-                "nothing is sent to it any more",
+        Deadline clock = Deadline.of(LIMIT);
+        boolean isGivenUp = clock.until(
                 () -> List.of(1, 2).stream()
                         .allMatch(
                                 node -> Objects.requireNonNull(mesh.peers(node).get(key))
                                         .allowedIps()
                                         .isEmpty()));
+        assertThat(isGivenUp).as("nothing is sent to it any more").isTrue();
         Figures.tell("power cut: its peer has no addresses on all others after " + clock.elapsedMillis() + " ms");
         assertThat(clock.elapsedMillis()).isLessThanOrEqualTo(MAX_SILENT_MILLIS);
 
@@ -154,7 +154,7 @@ class AgentDownLabTest {
     }
 
     private static void awaitTrue(String what, BooleanSupplier condition) {
-        assertThat(Deadline.of(LIMIT).until(condition))
+        assertThat(Deadline.of(LIMIT).eventually(condition))
                 .as(() -> what + " within " + LIMIT.toSeconds() + " s; views: "
                         + OTHERS.stream().map(mesh::view).toList())
                 .isTrue();

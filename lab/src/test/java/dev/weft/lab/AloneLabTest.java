@@ -26,7 +26,7 @@ class AloneLabTest {
 
     @Test
     void theLastKnownPeersAreThereBeforeAnybodyIsHeard() throws IOException {
-        assertThat(Deadline.of(SETTLED_LIMIT).until(() -> mesh.allAlive(ALL) && mesh.sameView(ALL)))
+        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> mesh.allAlive(ALL) && mesh.sameView(ALL)))
                 .isTrue();
         List<String> addresses = mesh.addresses(1);
         List<PublicKey32> others = List.of(mesh.key(2), mesh.key(3));
@@ -54,7 +54,7 @@ class AloneLabTest {
         assertThat(life.indexOf("plan.applied")).isLessThan(life.indexOf("event=ready"));
 
         lab.start(List.of(2, 3));
-        assertThat(Deadline.of(SETTLED_LIMIT).until(() -> mesh.allAlive(ALL) && mesh.sameView(ALL)))
+        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> mesh.allAlive(ALL) && mesh.sameView(ALL)))
                 .isTrue();
         assertThat(mesh.pingAllPairs(ALL, Duration.ofSeconds(20))).hasSize(ALL.size() * (ALL.size() - 1) * 2);
     }

@@ -122,7 +122,7 @@ class BareHostsLabTest {
         ProcessMark sleeper =
                 LabTool.background(place.inNode(node, List.of("sleep", "1000")), Map.of(), folder.switchLog());
         assertThat(Deadline.of(Duration.ofSeconds(5))
-                        .until(() -> ProcessTable.programName(sleeper.pid()).equals("sleep")))
+                        .eventually(() -> ProcessTable.programName(sleeper.pid()).equals("sleep")))
                 .as("sleep runs in node%d", node)
                 .isTrue();
         return sleeper;
@@ -134,7 +134,7 @@ class BareHostsLabTest {
 
     /** Hosts that could not ask for each other's hardware address a moment ago wait a second before they ask again. */
     private static void reaches(int from, int to) {
-        assertThat(Deadline.of(Duration.ofSeconds(5)).until(() -> pings(from, to)))
+        assertThat(Deadline.of(Duration.ofSeconds(5)).eventually(() -> pings(from, to)))
                 .as("node%d reaches node%d", from, to)
                 .isTrue();
     }

@@ -75,7 +75,7 @@ class ChatDayLabTest {
         int[] knocks = {0};
         await("the bot listens", () -> {
             posts.post(BOT, List.of(new ChatPosts.Text(0, KNOCK + knocks[0]++)));
-            return Deadline.of(Duration.ofMillis(500)).until(() -> !bot.heard().isEmpty());
+            return Deadline.of(Duration.ofMillis(500)).eventually(() -> !bot.heard().isEmpty());
         });
     }
 
@@ -125,7 +125,7 @@ class ChatDayLabTest {
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        assertThat(Deadline.of(SOON).until(condition)).as(what).isTrue();
+        assertThat(Deadline.of(SOON).eventually(condition)).as(what).isTrue();
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -70,11 +71,30 @@ class ChatLabTest {
                 .orElse(JSON.missingNode());
     }
 
-    private static void awaitState(int node, String id, String state) {
-        assertThat(Deadline.of(SOON)
-                        .until(() -> item(node, id).path("state").asText().equals(state)))
-                .as("%s of node%s: %s", id, node, item(node, id))
+    /** What {@link #item} returns, over HTTP: waits do not start a command for each poll. */
+    private static JsonNode polled(int node, String id) {
+        return new ChatPosts(lab).get(node, "/v1/conversation?limit=200").path("items").valueStream()
+                .filter(item -> item.path("id").asText().equals(id))
+                .findFirst()
+                .orElse(JSON.missingNode());
+    }
+
+    private static void await(int node, String id, Predicate<JsonNode> condition) {
+        assertThat(Deadline.of(SOON).eventually(() -> condition.test(polled(node, id))))
+                .as(() -> "%s of node%s: %s".formatted(id, node, item(node, id)))
                 .isTrue();
+    }
+
+    private static void awaitItem(int node, String id) {
+        await(node, id, item -> !item.isMissingNode());
+    }
+
+    private static void awaitState(int node, String id, String state) {
+        await(node, id, item -> item.path("state").asText().equals(state));
+    }
+
+    private static void awaitStored(int node, String id, int others) {
+        await(node, id, item -> item.path("marks").path("stored").asInt() == others);
     }
 
     @Test
@@ -92,17 +112,14 @@ class ChatLabTest {
     void aMessageToAllArrivesWithItsAuthorAndNumber() throws IOException {
         String id = chat(2, "send", "hello");
         for (int node : List.of(1, 3)) {
-            assertThat(Deadline.of(SOON).until(() -> !item(node, id).isMissingNode()))
-                    .isTrue();
+            awaitItem(node, id);
             JsonNode item = item(node, id);
             assertThat(item.path("text").asText()).isEqualTo("hello");
             assertThat(item.path("author").path("name").asText()).isEqualTo("node2");
             assertThat(item.path("sequence").asLong()).isEqualTo(1);
             assertThat(item.path("verified").asBoolean()).isTrue();
         }
-        assertThat(Deadline.of(SOON)
-                        .until(() -> item(2, id).path("marks").path("stored").asInt() == 2))
-                .isTrue();
+        awaitStored(2, id, 2);
         // Both ends name their connection as their own logs do.
         for (int node : List.of(1, 2)) {
             String peer = node == 1 ? "node2" : "node1";
@@ -133,17 +150,14 @@ class ChatLabTest {
         String room =
                 json(chat(1, "room", "--json", "Küche 1", "node3")).path("id").asText();
         String first = chat(1, "send", "--room", "Küche 1", "before node2 came");
-        assertThat(Deadline.of(SOON)
-                        .until(() -> item(1, first).path("marks").path("stored").asInt() == 1))
-                .isTrue();
+        awaitStored(1, first, 1);
         assertThat(item(3, first).path("text").asText()).isEqualTo("before node2 came");
         assertThat(chat(2, "room")).startsWith("no rooms yet");
         assertThat(chat(3, "room", "Küche 1", "node2")).isEqualTo("#Küche 1: node1, node2, node3");
-        assertThat(Deadline.of(SOON).until(() -> chat(2, "room").equals("#Küche 1: node1, node2, node3")))
+        assertThat(Deadline.of(SOON).eventually(() -> chat(2, "room").equals("#Küche 1: node1, node2, node3")))
                 .isTrue();
         String second = chat(3, "send", "--room", room, "welcome");
-        assertThat(Deadline.of(SOON).until(() -> !item(2, second).isMissingNode()))
-                .isTrue();
+        awaitItem(2, second);
         assertThat(item(2, first).isMissingNode()).isTrue();
     }
 
@@ -179,9 +193,7 @@ class ChatLabTest {
         log(3).forEach(item -> stored.add(item.path("id").asText()));
         assertThat(stored).containsAll(delivered);
         ids.forEach(id -> awaitState(1, id, "delivered"));
-        assertThat(Deadline.of(SOON).until(() -> !item(3, missed).isMissingNode()))
-                .as("recovered")
-                .isTrue();
+        awaitItem(3, missed);
         List<String> order = log(3).stream()
                 .map(item -> item.path("id").asText())
                 .filter(ids::contains)
@@ -223,8 +235,8 @@ class ChatLabTest {
                 .contains("member-replaced: node3")
                 .contains("expired: replaced");
         assertThat(Deadline.of(SOON)
-                        .until(() -> chat(1, "members").lines().anyMatch(line -> line.matches("node3 .* online .*"))))
-                .as("%s", chat(1, "members"))
+                        .eventually(() -> chat(1, "members").lines().anyMatch(line -> line.matches("node3 .* online .*"))))
+                .as(() -> chat(1, "members"))
                 .isTrue();
         String anew = chat(1, "dm", "node3", "for the new one");
         awaitState(1, anew, "delivered");
@@ -237,16 +249,13 @@ class ChatLabTest {
     @Order(7)
     void whatIsTypedOrPipedArrivesAsItIs() {
         String typed = chat(1, "send", "hi", "@/etc/hostname", "- milk");
-        assertThat(Deadline.of(SOON).until(() -> !item(2, typed).isMissingNode()))
-                .isTrue();
+        awaitItem(2, typed);
         assertThat(item(2, typed).path("text").asText()).isEqualTo("hi @/etc/hostname - milk");
         String text = "a line of a log that somebody wants to show\n".repeat(200) + "its end";
         String ids = lab.attempt(1, List.of("sh", "-c", "printf %s \"$1\" | weft-chat send -", "sh", text))
                 .output();
         assertThat(ids.lines().toList()).hasSizeGreaterThan(1);
-        assertThat(Deadline.of(SOON)
-                        .until(() -> ids.lines().noneMatch(id -> item(2, id).isMissingNode())))
-                .isTrue();
+        ids.lines().forEach(id -> awaitItem(2, id));
         StringBuilder whole = new StringBuilder();
         ids.lines().forEach(id -> whole.append(item(2, id).path("text").asText()));
         assertThat(whole).hasToString(text);
@@ -264,7 +273,7 @@ class ChatLabTest {
         assertThat(lab.attempt(1, List.of("weft", "revoke", "node3")).exitCode())
                 .isZero();
         assertThat(Deadline.of(SOON)
-                        .until(() -> chat(3, "status").contains("This machine was removed from the network.")))
+                        .eventually(() -> chat(3, "status").contains("This machine was removed from the network.")))
                 .isTrue();
         for (List<String> command :
                 List.of(List.of("weft-chat", "send", "in vain"), List.of("weft-chat", "dm", "node1", "in vain"))) {

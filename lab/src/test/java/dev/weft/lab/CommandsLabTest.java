@@ -46,13 +46,13 @@ class CommandsLabTest {
         weft(2, token + "\n", "join", "-");
         lab.start(List.of(2));
 
-        assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(BOTH))).isTrue();
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(BOTH))).isTrue();
         assertThat(mesh.pingAllPairs(BOTH, LIMIT)).hasSize(4).allMatch(Mesh.Ping::answered);
         assertThat(weft(2, "", "members").output()).contains("node1").contains("alive");
         assertThat(weft(2, "", "plan", "--json").output()).contains("\"steps\" : [ ]");
 
         lab.end(List.of(2), true);
-        assertThat(Deadline.of(LIMIT).until(() -> mesh.status(1, 2).equals("dead")))
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.status(1, 2).equals("dead")))
                 .isTrue();
         assertThat(weft(1, "", "explain", "node2").output())
                 .contains(
@@ -61,23 +61,23 @@ class CommandsLabTest {
                         "node1 declared it dead, based on",
                         "node2 is dead");
         lab.start(List.of(2));
-        assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(BOTH))).isTrue();
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(BOTH))).isTrue();
         String returned = weft(1, "", "explain", "node2").output();
         assertThat(returned).contains("node1 declared it dead, based on", "it came back online");
         Figures.tell(returned);
 
         weft(2, "", "down");
         assertThat(interfaceIsThere(2)).isFalse();
-        assertThat(Deadline.of(LIMIT).until(() -> !lab.agents().runs(lab.node(2))))
+        assertThat(Deadline.of(LIMIT).eventually(() -> !lab.agents().runs(lab.node(2))))
                 .isTrue();
         lab.start(List.of(2));
         assertThat(mesh.pingAllPairs(BOTH, LIMIT)).allMatch(Mesh.Ping::answered);
 
         weft(2, "", "leave", "--yes");
-        assertThat(Deadline.of(LIMIT).until(() -> mesh.status(1, 2).equals("left")))
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.status(1, 2).equals("left")))
                 .isTrue();
         assertThat(interfaceIsThere(2)).isFalse();
-        assertThat(Deadline.of(LIMIT).until(() -> !lab.agents().runs(lab.node(2))))
+        assertThat(Deadline.of(LIMIT).eventually(() -> !lab.agents().runs(lab.node(2))))
                 .isTrue();
         assertThat(weft(2, "", "down").output()).contains("There is no wg0");
         LabTool.Outcome asked = lab.attempt(2, List.of("weft", "status"));

@@ -36,7 +36,7 @@ class CopiedDiskLabTest {
         lab.start(List.of(1));
         Enrolment.join(state(2), lab.agents().invite(lab.node(1), 1));
         lab.start(List.of(2));
-        assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(List.of(1, 2)))).isTrue();
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(List.of(1, 2)))).isTrue();
         lab.end(List.of(2), false);
         LabTool.run(List.of("cp", "-aT", state(2).toString(), state(3).toString()), "");
         lab.start(List.of(2, 3));
@@ -50,12 +50,12 @@ class CopiedDiskLabTest {
         LabTool.Outcome joined = lab.attempt(
                 3, List.of("weft", "join", "--new-identity", lab.agents().invite(lab.node(1), 1)));
         assertThat(joined.output()).as(joined.errors()).contains("Ready to join", "put aside");
-        assertThat(Deadline.of(LIMIT).until(() -> !lab.agents().runs(lab.node(3))))
+        assertThat(Deadline.of(LIMIT).eventually(() -> !lab.agents().runs(lab.node(3))))
                 .isTrue();
         lab.start(List.of(3));
 
         assertThat(Deadline.of(LIMIT)
-                        .until(() -> mesh.allAlive(List.of(1, 2, 3)) && mesh.pings(3, 2) && mesh.pings(1, 2)))
+                        .eventually(() -> mesh.allAlive(List.of(1, 2, 3)) && mesh.pings(3, 2) && mesh.pings(1, 2)))
                 .as(() -> warnings(1) + warnings(2) + warnings(3))
                 .isTrue();
     }
@@ -65,7 +65,7 @@ class CopiedDiskLabTest {
     }
 
     private void awaitWarning(int node, String text) {
-        assertThat(Deadline.of(LIMIT).until(() -> warnings(node).contains(text)))
+        assertThat(Deadline.of(LIMIT).eventually(() -> warnings(node).contains(text)))
                 .as(() -> warnings(node))
                 .isTrue();
     }

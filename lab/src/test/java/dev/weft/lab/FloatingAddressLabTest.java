@@ -36,7 +36,7 @@ class FloatingAddressLabTest {
                 """.formatted(FLOATING));
         nat.join(BEHIND_A, "");
         assertThat(Deadline.of(LIMIT)
-                        .until(() -> nat.mesh.allAlive(List.of(OPEN, BEHIND_A)) && nat.pings(BEHIND_A, OPEN)))
+                        .eventually(() -> nat.mesh.allAlive(List.of(OPEN, BEHIND_A)) && nat.pings(BEHIND_A, OPEN)))
                 .as(nat::story)
                 .isTrue();
 
@@ -49,7 +49,7 @@ class FloatingAddressLabTest {
                         .id();
         shell(OPEN, coordinator + " </dev/null >/run/coordinator.log 2>&1 &");
         String findKey = "grep -m1 -o 'sha256//[A-Za-z0-9+/]*=' /run/coordinator.log";
-        assertThat(Deadline.of(LIMIT).until(() -> shell(OPEN, findKey).exitCode() == 0))
+        assertThat(Deadline.of(LIMIT).eventually(() -> shell(OPEN, findKey).exitCode() == 0))
                 .as(() -> shell(OPEN, "cat /run/coordinator.log").output())
                 .isTrue();
         String key = shell(OPEN, findKey).output().lines().findFirst().orElseThrow();
@@ -60,7 +60,7 @@ class FloatingAddressLabTest {
 
         new LabCoordinator(nat.lab).awaitLead("coordinator");
         // Long enough for a machine that gets no datagram back to complain.
-        assertThat(Deadline.of(Duration.ofSeconds(15)).until(() -> status().contains("UDP")))
+        assertThat(Deadline.of(Duration.ofSeconds(15)).eventually(() -> status().contains("UDP")))
                 .as(this::status)
                 .isFalse();
         assertThat(status()).contains("control plane coordinator", "2 alive").doesNotContain("warning");

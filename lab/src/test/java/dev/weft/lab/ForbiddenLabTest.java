@@ -47,12 +47,12 @@ class ForbiddenLabTest {
     void whoPingsItGoesOn(String answer) {
         ProcessMark agent = Objects.requireNonNull(lab.node(1).agent());
         LabTool.run(lab.inNode(2, List.of("nft", "-f", "-")), FIREWALL.formatted(answer));
-        assertThat(Deadline.of(LIMIT).until(() -> mesh.status(1, 2).equals("dead")))
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.status(1, 2).equals("dead")))
                 .as(() -> LogTail.of(lab.folder().node("node1").agentLog()))
                 .isTrue();
 
         LabTool.run(lab.inNode(2, List.of("nft", "delete", "table", "inet", "forbidden")), "");
-        assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(BOTH))).isTrue();
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(BOTH))).isTrue();
         assertThat(lab.node(1).agent()).isEqualTo(agent);
         assertThat(ProcessTable.runs(agent)).isTrue();
     }

@@ -51,14 +51,14 @@ final class ForwardedLab {
     }
 
     void awaitPing() {
-        assertThat(Deadline.of(LIMIT).until(() -> nat.pings(LAPTOP, nat.address(FOUNDER))))
+        assertThat(Deadline.of(LIMIT).eventually(() -> nat.pings(LAPTOP, nat.address(FOUNDER))))
                 .as(nat::story)
                 .isTrue();
     }
 
     void awaitStatus(int node, String text) {
         assertThat(Deadline.of(LIMIT)
-                        .until(() -> nat.lab
+                        .eventually(() -> nat.lab
                                 .attempt(node, List.of("weft", "status"))
                                 .output()
                                 .replaceAll("\\s+", " ")

@@ -168,6 +168,6 @@ class FullDiskLabTest {
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        assertThat(Deadline.of(SOON).until(condition)).as(what).isTrue();
+        assertThat(Deadline.of(SOON).eventually(condition)).as(what).isTrue();
     }
 }

@@ -10,11 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A chat daemon in one lab node, run from the packaged jar. */
+/** A chat daemon in one lab node, with a state folder and options of its own. */
 final class LabChat implements AutoCloseable {
-    private static final Path JAR = Path.of("..", "messaging-app", "target", "weft-chat.jar")
-            .toAbsolutePath()
-            .normalize();
     private static final long END_SECONDS = 10;
 
     private final Lab lab;
@@ -53,7 +50,7 @@ final class LabChat implements AutoCloseable {
         builder.environment().putAll(lab.environment());
         LabChat chat = new LabChat(lab, node, state, seenState, builder.start());
         boolean listens = Deadline.of(java.time.Duration.ofSeconds(30))
-                .until(() -> Files.exists(seenState.resolve("daemon.json")) || !chat.runs());
+                .eventually(() -> Files.exists(seenState.resolve("daemon.json")) || !chat.runs());
         if (!listens || !chat.runs()) {
             String log = Files.readString(folder.resolve("chat" + node + ".log"));
             chat.close();
@@ -63,17 +60,7 @@ final class LabChat implements AutoCloseable {
     }
 
     private static List<String> command(String verb, Path state) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return List.of(
-                java,
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xmx128m",
-                "-jar",
-                JAR.toString(),
-                verb,
-                "--state",
-                state.toString());
+        return List.of("weft-chat", verb, "--state", state.toString());
     }
 
     boolean runs() {

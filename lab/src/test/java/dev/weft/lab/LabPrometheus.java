@@ -34,7 +34,7 @@ final class LabPrometheus {
     static final Path PROMTOOL = UNPACKED.resolve("usr/bin/promtool");
     private static final Path PROGRAM = UNPACKED.resolve("usr/bin/prometheus");
     private static final Path RULES = Path.of("../agent/src/main/dist/prometheus/weft-alerts.yml");
-    private static final Duration SOON = Duration.ofSeconds(60);
+    static final Duration SOON = Duration.ofSeconds(60);
 
     private final Lab lab;
     private final Path log;
@@ -127,7 +127,7 @@ final class LabPrometheus {
     }
 
     void awaitTrue(String what, BooleanSupplier condition) {
-        assertThat(Deadline.of(SOON).until(condition))
+        assertThat(Deadline.of(SOON).eventually(condition))
                 .as(() -> what + "; firing: " + firing() + "; targets: " + targets() + LogTail.of(log))
                 .isTrue();
     }

@@ -14,7 +14,7 @@ final class LabWait {
     private LabWait() {}
 
     static void await(Lab lab, int node, String what, BooleanSupplier condition) {
-        assertThat(Deadline.of(SOON).until(condition))
+        assertThat(Deadline.of(SOON).eventually(condition))
                 .as(() -> what + "\n"
                         + LogTail.of(lab.folder().node("node" + node).agentLog()))
                 .isTrue();

@@ -76,11 +76,7 @@ class LargeMeshLabTest {
                 .isTrue();
         Figures.tell("first ping to a member behind a firewall after " + clock.elapsedMillis() + " ms");
 
-        assertThat(Deadline.of(Duration.ofMinutes(7)).until(() -> {
-                    // Once a second is often enough.
-                    lab.attempt(idle, List.of("sleep", "1"));
-                    return tunnel(mesh, idle, OPEN).equals("idle");
-                }))
+        assertThat(Deadline.of(Duration.ofMinutes(7)).eventually(() -> tunnel(mesh, idle, OPEN).equals("idle")))
                 .as("an unused session lapses")
                 .isTrue();
         assertThat(tunnel(mesh, caller, FIREWALLED)).isEqualTo("up");

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  * Five real agents with five real WireGuard interfaces. Each test finds the mesh settled; the last one ends a member.
  */
 @Tag("lab")
-@Tag("timing")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MeshLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
@@ -115,6 +114,7 @@ class MeshLabTest {
 
     @Test
     @Order(4)
+    @Tag("timing")
     void aPeerRemovedByHandIsThePlanAndComesBackAlone() {
         PublicKey32 removed = mesh.key(2);
         assertAnswered(mesh.pingAllPairs(ALL, PING_LIMIT));
@@ -145,6 +145,7 @@ class MeshLabTest {
 
     @Test
     @Order(5)
+    @Tag("timing")
     void addressesStayAndPairsPingAtOnceAfterACrash() {
         lab.end(List.of(3), true);
         lab.start(List.of(3));
@@ -155,6 +156,7 @@ class MeshLabTest {
 
     @Test
     @Order(6)
+    @Tag("timing")
     void addressesStayAndPairsPingAtOnceAfterAPowerCut() {
         lab.cutPower(4);
         lab.start(List.of(4));
@@ -178,6 +180,7 @@ class MeshLabTest {
 
     @Test
     @Order(8)
+    @Tag("timing")
     void aKilledAgentIsDeadToAllWithinThreeSeconds() {
         List<Long> millis = new ArrayList<>();
         List<Integer> others = without(3);
@@ -197,6 +200,7 @@ class MeshLabTest {
 
     @Test
     @Order(9)
+    @Tag("timing")
     void aPartitionClosesByItself() {
         lab.breakUp(faults -> faults.withGroups(new NodeNames(5).groups("1,2/3,4,5")));
         Deadline since = Deadline.of(PARTITION);
@@ -217,6 +221,7 @@ class MeshLabTest {
 
     @Test
     @Order(10)
+    @Tag("timing")
     void aMemberThatLeavesIsNeverDead() {
         List<Integer> others = without(3);
         Set<String> seen = new TreeSet<>();

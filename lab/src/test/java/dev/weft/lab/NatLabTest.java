@@ -64,7 +64,7 @@ class NatLabTest {
         joinAndPing(lab, BEHIND_A, OPEN, "public and NAT, symmetric");
         joinAndPing(lab, BEHIND_B, BEHIND_A, "NAT and NAT, symmetric");
 
-        assertThat(Deadline.of(SETTLED_LIMIT).until(() -> bothShow(lab, "relayed")))
+        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "relayed")))
                 .isTrue();
         settled(lab);
         assertThat(lab.lab.agents().plan(lab.lab.node(OPEN)).steps()).isEmpty();
@@ -75,7 +75,7 @@ class NatLabTest {
         String ipv6 = lab.mesh.addresses(BEHIND_B).get(1);
 
         assertThat(Deadline.of(SETTLED_LIMIT)
-                        .until(() -> lab.pings(BEHIND_A, ipv6)
+                        .eventually(() -> lab.pings(BEHIND_A, ipv6)
                                 && !status(lab, BEHIND_A).contains("warning")))
                 .as(() -> "IPv6 is inside the nested tunnel, so the relay need not forward it" + lab.story())
                 .isTrue();
@@ -87,7 +87,7 @@ class NatLabTest {
         lab.block();
         joinAndPing(lab, BEHIND_A, OPEN, "public and NAT");
         joinAndPing(lab, BEHIND_B, BEHIND_A, "NAT and NAT, the direct way blocked");
-        assertThat(Deadline.of(SETTLED_LIMIT).until(() -> bothShow(lab, "relayed")))
+        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "relayed")))
                 .as(() -> "both show the relay: " + lab.tunnel(BEHIND_A, BEHIND_B) + ", "
                         + lab.tunnel(BEHIND_B, BEHIND_A) + lab.story())
                 .isTrue();
@@ -100,7 +100,7 @@ class NatLabTest {
                 .isTrue();
         long direct = clock.elapsedMillis();
         // The two ends leave the relay one after the other, and what is under way between them then is lost.
-        assertThat(Deadline.of(MOVED_LIMIT).until(() -> lab.pings(BEHIND_B, BEHIND_A)))
+        assertThat(Deadline.of(MOVED_LIMIT).eventually(() -> lab.pings(BEHIND_B, BEHIND_A)))
                 .as(() -> "the direct way carries" + lab.story())
                 .isTrue();
         RunningPing.Result result = ping.stop();
@@ -116,7 +116,7 @@ class NatLabTest {
         NatLab lab = up("broken", Kind.ENDPOINT_INDEPENDENT, "relay = true\n");
         joinAndPing(lab, BEHIND_A, OPEN, "public and NAT");
         joinAndPing(lab, BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
-        assertThat(Deadline.of(SETTLED_LIMIT).until(() -> bothShow(lab, "up") && bothProbed(lab)))
+        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "up") && bothProbed(lab)))
                 .isTrue();
 
         lab.block();
@@ -125,12 +125,12 @@ class NatLabTest {
                 .as(() -> "the relay carries" + lab.story())
                 .isTrue();
         Figures.tell("a direct way broke: pings go on by the relay after %d ms".formatted(clock.elapsedMillis()));
-        assertThat(Deadline.of(SETTLED_LIMIT).until(() -> bothShow(lab, "relayed")))
+        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "relayed")))
                 .isTrue();
         assertNobodyWasAccused(lab);
 
         lab.unblock();
-        assertThat(Deadline.of(DIRECT_LIMIT).until(() -> bothShow(lab, "up")))
+        assertThat(Deadline.of(DIRECT_LIMIT).eventually(() -> bothShow(lab, "up")))
                 .as(() -> "and the direct way is found again" + lab.story())
                 .isTrue();
     }
@@ -140,7 +140,7 @@ class NatLabTest {
         NatLab lab = up("moved", Kind.ENDPOINT_INDEPENDENT, "");
         joinAndPing(lab, BEHIND_A, OPEN, "public and NAT");
         joinAndPing(lab, BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
-        assertThat(Deadline.of(SETTLED_LIMIT).until(() -> bothShow(lab, "up") && bothProbed(lab)))
+        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "up") && bothProbed(lab)))
                 .isTrue();
 
         lab.moveBehindAnotherNat();
@@ -200,7 +200,7 @@ class NatLabTest {
     }
 
     private static void settled(NatLab lab) {
-        assertThat(Deadline.of(SETTLED_LIMIT).until(() -> lab.mesh.allAlive(ALL) && lab.mesh.sameView(ALL)))
+        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> lab.mesh.allAlive(ALL) && lab.mesh.sameView(ALL)))
                 .isTrue();
     }
 

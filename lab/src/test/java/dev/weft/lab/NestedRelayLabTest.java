@@ -188,7 +188,7 @@ class NestedRelayLabTest {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        assertThat(Deadline.of(LIMIT).until(condition))
+        assertThat(Deadline.of(LIMIT).eventually(condition))
                 .as(() -> what + nat.story())
                 .isTrue();
     }

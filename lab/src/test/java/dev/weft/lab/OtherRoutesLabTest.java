@@ -31,7 +31,7 @@ class OtherRoutesLabTest {
         shell(lab, "ip address add 192.0.2.1/32 dev vpn0; ip route add 10.0.0.0/8 dev vpn0");
         lab.end(List.of(1), false);
         lab.start(List.of(1));
-        assertThat(Deadline.of(LIMIT).until(() -> new Mesh(lab).pings(1, other)))
+        assertThat(Deadline.of(LIMIT).eventually(() -> new Mesh(lab).pings(1, other)))
                 .isTrue();
         assertThat(status(lab)).doesNotContain("route");
 
@@ -48,14 +48,14 @@ class OtherRoutesLabTest {
 
         shell(lab, remedy);
         assertThat(Deadline.of(LIMIT)
-                        .until(() ->
+                        .eventually(() ->
                                 new Mesh(lab).pings(1, other) && !status(lab).contains("route")))
                 .as(() -> status(lab))
                 .isTrue();
     }
 
     private static void await(Lab lab, String text) {
-        assertThat(Deadline.of(LIMIT).until(() -> status(lab).contains(text)))
+        assertThat(Deadline.of(LIMIT).eventually(() -> status(lab).contains(text)))
                 .as(() -> status(lab))
                 .isTrue();
     }

@@ -58,7 +58,7 @@ class PacketSizeLabTest {
 
     /** Waits until both ends have found a size, of at least that many bytes, and moves data each way. */
     private void carries(int one, int other, int bytes) throws IOException {
-        assertThat(Deadline.of(LIMIT).until(() -> passing(one, other) >= bytes && passing(other, one) >= bytes))
+        assertThat(Deadline.of(LIMIT).eventually(() -> passing(one, other) >= bytes && passing(other, one) >= bytes))
                 .as(() -> passing(one, other) + " and " + passing(other, one) + " bytes pass" + nat.story())
                 .isTrue();
         for (String address : nat.mesh.addresses(other)) {

@@ -34,7 +34,7 @@ class PingLabTest {
         nat.join(BEHIND_A, "");
         nat.join(BEHIND_B, "");
         assertThat(Deadline.of(LIMIT)
-                        .until(() -> nat.pings(BEHIND_A, BEHIND_B)
+                        .eventually(() -> nat.pings(BEHIND_A, BEHIND_B)
                                 && ping("node5").output().contains("bytes get through")))
                 .as(nat::story)
                 .isTrue();

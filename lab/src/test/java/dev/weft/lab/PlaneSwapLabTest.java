@@ -50,7 +50,7 @@ class PlaneSwapLabTest {
         coordinator = new LabCoordinator(lab);
         posts = new ChatPosts(lab);
         assertThat(Deadline.of(LIMIT)
-                        .until(() -> CHATTING.stream()
+                        .eventually(() -> CHATTING.stream()
                                 .allMatch(
                                         node -> posts.status(node).path("ready").asBoolean())))
                 .isTrue();
@@ -64,13 +64,13 @@ class PlaneSwapLabTest {
     }
 
     private static RunningTraffic startTraffic() {
-        assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(ALL))).isTrue();
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(ALL))).isTrue();
         assertThat(mesh.pingAllPairs(ALL, LIMIT)).allMatch(Mesh.Ping::answered);
         return RunningTraffic.start(lab, ALL, CHATTING, posts, judge);
     }
 
     private static void stopTraffic(RunningTraffic traffic, String meanwhile) {
-        assertThat(Deadline.of(LIMIT).until(() -> mesh.allAlive(ALL))).isTrue();
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(ALL))).isTrue();
         RunningTraffic.Outcome outcome = traffic.stop();
         Figures.tell(meanwhile + ": " + outcome);
         assertThat(outcome.pingsAnswered()).isPositive();
@@ -111,7 +111,7 @@ class PlaneSwapLabTest {
         coordinator.useAgain();
         lab.start(List.of(ABSENT));
         assertThat(Deadline.of(LIMIT)
-                        .until(() -> coordinator.plane(ABSENT).plane().equals("coordinator")))
+                        .eventually(() -> coordinator.plane(ABSENT).plane().equals("coordinator")))
                 .as("it follows when it is back")
                 .isTrue();
         traffic.look();

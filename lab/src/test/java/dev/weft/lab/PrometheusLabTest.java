@@ -89,10 +89,9 @@ class PrometheusLabTest {
         assertThat(prometheus.values("count(weft_reconcile_seconds_count > 0)")).containsExactly("3");
 
         lab.end(List.of(3), true);
-        Deadline clock = Deadline.unlimited();
-        prometheus.awaitTrue(
-                "the killed one is down",
-                () -> prometheus.values("up{node=\"node3\"} == 0").equals(List.of("0")));
+        Deadline clock = Deadline.of(LabPrometheus.SOON);
+assertThat(clock.until(
+                () -> prometheus.values("up{node=\"node3\"} == 0").equals(List.of("0")))).as("the killed one is down").isTrue();
         Figures.tell("Prometheus sees a killed member as down after " + clock.elapsedMillis() + " ms");
         prometheus.awaitTrue(
                 "and the others say so",

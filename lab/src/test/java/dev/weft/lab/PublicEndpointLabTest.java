@@ -56,7 +56,7 @@ class PublicEndpointLabTest {
 
         assertThat(lab.weft(LAPTOP, "join", token(lab, NatLab.WAN_A)).output()).contains("Ready to join", "put aside");
         assertThat(Deadline.of(Duration.ofSeconds(20))
-                        .until(() -> !lab.nat.lab.agents().runs(lab.nat.lab.node(LAPTOP))))
+                        .eventually(() -> !lab.nat.lab.agents().runs(lab.nat.lab.node(LAPTOP))))
                 .isTrue();
         lab.nat.lab.start(List.of(LAPTOP));
         lab.awaitPing();

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** A pair behind symmetric NATs, and two relays of which one fails. */
 @Tag("lab")
-@Tag("timing")
 @Timeout(240)
 class RelayChangeLabTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -32,11 +31,13 @@ class RelayChangeLabTest {
     }
 
     @Test
+    @Tag("timing")
     void aRelayThatBeginsToDropIsReplaced() {
         replace("began to drop", nat::dropForwarded);
     }
 
     @Test
+    @Tag("timing")
     void aRelayThatVanishesIsReplaced() {
         replace("vanished", relay -> {
             nat.run(relay, "ip", "link", "set", "eth0", "down");
@@ -72,7 +73,7 @@ class RelayChangeLabTest {
         failure.accept(first);
 
         Deadline clock = Deadline.of(LIMIT);
-        await("pings go on", () -> nat.pings(BEHIND_A, BEHIND_B));
+        assertThat(clock.until(() -> nat.pings(BEHIND_A, BEHIND_B))).as(() -> "pings go on" + nat.story()).isTrue();
         long millis = clock.elapsedMillis();
         Figures.tell("a relay %s: pings go on by another after %d ms".formatted(what, millis));
         assertThat(millis).as(nat::story).isLessThan(REPLACED_MILLIS);
@@ -90,7 +91,7 @@ class RelayChangeLabTest {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        assertThat(Deadline.of(LIMIT).until(condition))
+        assertThat(Deadline.of(LIMIT).eventually(condition))
                 .as(() -> what + nat.story())
                 .isTrue();
     }

@@ -58,6 +58,6 @@ class RelayedRulesLabTest {
     }
 
     private static void await(NatLab nat, java.util.function.BooleanSupplier condition) {
-        assertThat(Deadline.of(LIMIT).until(condition)).as(nat::story).isTrue();
+        assertThat(Deadline.of(LIMIT).eventually(condition)).as(nat::story).isTrue();
     }
 }

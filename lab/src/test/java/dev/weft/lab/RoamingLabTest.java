@@ -39,7 +39,7 @@ class RoamingLabTest {
             Endpoint moved = Endpoint.parse("198.18.9." + move + ":51820");
             assertThat(mesh.session(1, 2).endpoint()).contains(moved);
             assertThat(Deadline.of(SETTLED_LIMIT)
-                            .until(() -> mesh.member(3, 2)
+                            .eventually(() -> mesh.member(3, 2)
                                     .filter(member -> member.endpoints().equals(List.of(moved.toString())))
                                     .isPresent()))
                     .as("the new address is announced, and the former one no more")
@@ -49,7 +49,7 @@ class RoamingLabTest {
     }
 
     private static void settled() {
-        assertThat(Deadline.of(SETTLED_LIMIT).until(() -> mesh.allAlive(ALL) && mesh.sameView(ALL)))
+        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> mesh.allAlive(ALL) && mesh.sameView(ALL)))
                 .isTrue();
     }
 

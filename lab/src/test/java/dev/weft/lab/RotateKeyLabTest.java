@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** One of three changes its WireGuard key: under traffic, and killed at any moment of it. */
 @WithLab(nodes = 3)
-@Tag("timing")
 class RotateKeyLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);
@@ -48,6 +47,7 @@ class RotateKeyLabTest {
     }
 
     @Test
+    @Tag("timing")
     void theTunnelsOfOneBeginAnewAndThoseOfOthersGoOn() throws IOException {
         List<String> addresses = mesh.addresses(1);
         long handshake = mesh.session(2, 3).latestHandshakeSeconds();

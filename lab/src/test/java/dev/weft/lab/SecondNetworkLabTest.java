@@ -35,7 +35,7 @@ class SecondNetworkLabTest {
 
         shell(lab, "weft --instance shop agent </dev/null >/run/shop.log 2>&1 &");
         assertThat(Deadline.of(Duration.ofSeconds(60))
-                        .until(() -> shell(lab, "ip -4 -o address")
+                        .eventually(() -> shell(lab, "ip -4 -o address")
                                         .output()
                                         .matches("(?s).*wg0 +inet 10\\.86\\..*wg1 +inet 10\\.87\\..*")
                                 && shell(lab, "weft --instance shop status && weft status")

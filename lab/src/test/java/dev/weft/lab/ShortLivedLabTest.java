@@ -72,7 +72,7 @@ class ShortLivedLabTest {
             if (AWAITS_REMOVAL) {
                 network.start(1);
                 assertThat(Deadline.of(Duration.ofMinutes(3))
-                                .until(() -> runner(network).isEmpty()))
+                                .eventually(() -> runner(network).isEmpty()))
                         .as("forgotten")
                         .isTrue();
                 network.stop(2);

@@ -186,7 +186,7 @@ class TcpLabTest {
 
     private void await(String what, BooleanSupplier condition) {
         long start = System.nanoTime();
-        assertThat(Deadline.of(LIMIT).until(condition))
+        assertThat(Deadline.of(LIMIT).eventually(condition))
                 .as(() -> what + nat.story())
                 .isTrue();
         System.out.printf("%s: after %.1f s%n", what, (System.nanoTime() - start) / 1e9);

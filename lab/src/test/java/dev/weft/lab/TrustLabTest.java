@@ -38,10 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Real agents that are set back to old backups and thrown out. The founder, node1, has invited node2, node3 and, as an
- * admin, node4; node4 invites node5. Each test goes on where the one before it ended.
+ * admin, node4; node4 invites node5. Each test goes on where the one before it ended; those with the tag {@code timing} need none of the others.
  */
 @Tag("lab")
-@Tag("timing")
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TrustLabTest {
@@ -172,6 +171,7 @@ class TrustLabTest {
 
     @Test
     @Order(4)
+    @Tag("timing")
     void aRevokedAdminAndWhomItInvitedAfterTheCutAreCutOffEverywhere() throws IOException {
         assertThat(token(4, "--valid", "1h")).as("one before the cut").isNotEmpty();
         lab.end(List.of(4), false);
@@ -219,6 +219,7 @@ class TrustLabTest {
 
     @Test
     @Order(5)
+    @Tag("timing")
     void aRestartOfAllBringsNobodyBack() {
         PublicKey32 member = mesh.key(1);
         lab.end(ALL, false);
@@ -235,6 +236,7 @@ class TrustLabTest {
 
     @Test
     @Order(6)
+    @Tag("timing")
     void anOldCopyOfItsStateBringsNobodyBack() {
         lab.end(List.of(4), false);
         backup(4).restore();
@@ -249,6 +251,7 @@ class TrustLabTest {
 
     @Test
     @Order(7)
+    @Tag("timing")
     void whoIsOutComesBackInTheWayThatItsStatusSays() {
         assertThat(text(4, "weft", "status"))
                 .contains(

@@ -5,20 +5,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for a condition, with a deadline. */
+/** Waits for a condition, with a deadline. The longer it waits, the less often it looks. */
 public final class Await {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private Await() {}
 
     public static void until(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + LIMIT.toNanos();
+        long start = System.nanoTime();
+        long end = start + LIMIT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
                 throw new AssertionError("not within " + LIMIT.toSeconds() + " s: " + what);
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(Math.min(MAX_PAUSE_NANOS, Math.max(LOOK_NANOS, (System.nanoTime() - start) / 10)));
         }
     }
 }

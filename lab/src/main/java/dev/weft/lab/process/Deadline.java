@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 /** Waits for a condition until a deadline. This is the lab's only clock. */
 public final class Deadline {
     private static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
+    private static final long MAX_PAUSE_NANOS = Duration.ofMillis(250).toNanos();
 
     private static final DateTimeFormatter TIME_OF_DAY = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
@@ -32,7 +33,10 @@ public final class Deadline {
         return new Deadline(Duration.ofDays(365));
     }
 
-    /** Polls every few milliseconds until the condition holds or the deadline passes; returns whether it held. */
+    /**
+     * Polls every few milliseconds until the condition holds or the deadline passes; returns whether it held. This is
+     * for waits that are timed, or that must not miss a moment.
+     */
     public boolean until(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             if (isOver()) {
@@ -41,6 +45,26 @@ public final class Deadline {
             rest();
         }
         return true;
+    }
+
+    /** Like {@link #until}, but backs off, which leaves the processors to whatever is being waited for. */
+    public boolean eventually(BooleanSupplier condition) {
+        long firstNanos = System.nanoTime();
+        for (long pollNanos = firstNanos; !condition.getAsBoolean(); pollNanos = System.nanoTime()) {
+            if (isOver()) {
+                return condition.getAsBoolean();
+            }
+            long nowNanos = System.nanoTime();
+            LockSupport.parkNanos(
+                    pauseNanos(nowNanos - firstNanos, nowNanos - pollNanos, limitNanos - (nowNanos - startNanos)));
+        }
+        return true;
+    }
+
+    /** A tenth of the wait so far, or as long as the last poll took; it never reaches beyond the deadline. */
+    static long pauseNanos(long waitedNanos, long pollNanos, long leftNanos) {
+        long wanted = Math.max(POLL_NANOS, Math.max(waitedNanos / 10, pollNanos));
+        return Math.min(wanted, Math.min(MAX_PAUSE_NANOS, leftNanos));
     }
 
     public boolean isOver() {

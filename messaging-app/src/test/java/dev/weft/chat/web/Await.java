@@ -5,10 +5,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for a condition, with a deadline. */
+/** Waits for a condition, with a deadline. The longer it waits, the less often it looks. */
 public final class Await {
     private static final long LIMIT_SECONDS = 30;
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private Await() {}
 
@@ -18,12 +19,13 @@ public final class Await {
 
     /** {@code what} is evaluated only on timeout. */
     public static void until(Supplier<String> what, BooleanSupplier condition) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
+        long start = System.nanoTime();
+        long end = start + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
                 throw new AssertionError("not within " + LIMIT_SECONDS + " s: " + what.get());
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(Math.min(MAX_PAUSE_NANOS, Math.max(LOOK_NANOS, (System.nanoTime() - start) / 10)));
         }
     }
 }
