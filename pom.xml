@@ -278,7 +278,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.5.5</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <!-- sqlite-jdbc loads a native library, which JDK 24 and newer warn about unless it is allowed. -->
@@ -368,6 +368,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- The module lab runs the lab tests of all modules: see lab/pom.xml. -->
+      <id>lab-pool</id>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
     </profile>
   </profiles>
 </project>

@@ -149,4 +149,49 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- For ./run test: the lab tests of all modules in one queue, the longest first. -->
+      <id>lab-pool</id>
+      <properties>
+        <skipTests>false</skipTests>
+      </properties>
+      <dependencies>
+        <!-- The chat's own libraries. -->
+        <dependency>
+          <groupId>org.eclipse.jetty</groupId>
+          <artifactId>jetty-client</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.jline</groupId>
+          <artifactId>jline-reader</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <dependenciesToScan>
+                <dependency>dev.weft:weft-agent:test-jar</dependency>
+                <dependency>dev.weft:weft-messaging-app:test-jar</dependency>
+              </dependenciesToScan>
+              <!-- The order is that of target/.surefire-order, which tools/tests.sh writes. -->
+              <runOrder>balanced</runOrder>
+              <runOrderStatisticsFileChecksum>order</runOrderStatisticsFileChecksum>
+              <basedir>${project.build.directory}</basedir>
+              <workingDirectory>${project.basedir}</workingDirectory>
+              <systemPropertyVariables>
+                <!-- As in messaging-app/pom.xml. -->
+                <org.sqlite.tmpdir>${project.build.directory}</org.sqlite.tmpdir>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -4,7 +4,7 @@
 # Everything happens in namespaces of its own, which end with the bench, whatever becomes of it.
 bench() {
     local folder code=0 argument absolute=()
-    local class labs= flags=(-XX:+UseSerialGC)
+    local class labs="" flags=(-XX:+UseSerialGC)
     case ${1:-} in
         --check)
             check_limits
@@ -60,7 +60,7 @@ bench() {
     fi
     trap 'as_root rm -rf "$folder"' EXIT
     if [[ $class == *.ReconcileBench || $class == *.MembershipBench ]]; then # parts of the agent, so Java gets its flags
-        read -ra flags < <(WEFT_JAVA=echo "$launcher" agent)
+        read -ra flags < <(WEFT_JAVA="echo" "$launcher" agent)
         flags=("${flags[@]:0:${#flags[@]}-4}") # without the jar, its class and the command
     fi
     as_root unshare --net --mount --pid --fork --kill-child --mount-proc \

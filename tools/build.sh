@@ -41,6 +41,10 @@ build_jar() {
         printf '%s\n' "$hash" >"$logs/built"
         touch -r "$logs/building" "$logs/built"
     fi
+    prepare_quick_starts
+}
+
+prepare_quick_starts() {
     if $quick_starts && [[ ! -f $archive || ! -f $chat_archive || $jar -nt $archive || $lab_jar -nt $archive ]]; then
         (step "Preparing quick starts" prepare "all works without, only slower" prepare_jars) || true
     fi

@@ -43,7 +43,7 @@ tell_version() { # version, seconds, the stage
     for jar in "$3"/weft{,-chat}.jar; do
         folder=$(mktemp -d "$3/manifest.XXXXXX")
         (
-            cd "$folder"
+            cd "$folder" || exit
             "$JAVA_HOME/bin/jar" xf "$root/$jar" META-INF/MANIFEST.MF
             # No line of a manifest is longer than 72 bytes; a further one begins with a space.
             sed -i -E "s/^Implementation-Version: .*/Implementation-Version: ${1:0:40}\r${rest:+\n $rest\r}/" META-INF/MANIFEST.MF

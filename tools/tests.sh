@@ -2,9 +2,15 @@
 # ./run test: runs the tests, and checks that they leave nothing behind.
 
 # How many labs run side by side. With 1, no test runs beside another.
-jobs=${WEFT_TEST_JOBS:-3}
+jobs=${WEFT_TEST_JOBS:-4}
 reports=target/test-reports
 all_tests='*Test'
+
+# The lab tests that take longest, in the order in which they start. A class that is not named here starts after them.
+longest=(HostMatrixLabTest LostMachineLabTest NestedRelayLabTest AccessWalkLabTest RoutesLabTest FailClosedLabTest NatLabTest
+    PortMappingLabTest PublicEndpointLabTest RulesLabTest ChatFailuresLabTest ExitLabTest GuestsLabTest TcpLabTest ChatDayLabTest
+    AlertsLabTest ChatLabTest PlaneSwapLabTest ChatPageLabTest AgentDownLabTest PacketSizeLabTest FullDiskLabTest
+    MixedVersionsLabTest MixedTrustLabTest ResolverLabTest PrometheusLabTest LabPageLabTest AgentPageTest FloatingAddressLabTest)
 
 lab_folders() {
     local place
@@ -36,22 +42,42 @@ compile_tests() { # options of Maven
     step "Compiling the tests" test-compile "mend the errors above; ./run format mends the layout" maven -T 2 test-compile "$@"
 }
 
+lint_scripts() {
+    grep -rlIZE --exclude-dir=target --exclude-dir=.git -m 1 '^(#!.*[/ ](ba)?sh|# shellcheck shell=.*)$' . |
+        while IFS= read -rd '' file; do
+            ! head -n 1 "$file" | grep -qE '^(#!|# shellcheck)' || printf '%s\0' "$file"
+        done | xargs -0 shellcheck --severity=warning
+}
+
+beside_the_build() { # options of Maven
+    step "Checking the scripts" shellcheck "mend the warnings above" lint_scripts
+    ! needs_old_versions "$@" || (tool versions)
+    step "Checking the layout" layout "./run format mends it" maven spotless:check "$@"
+}
+
+# The compiler keeps only one processor busy, so the other one does what need not wait for it.
 build_for_tests() { # options of Maven
-    local builder code=0
-    if needs_old_versions "$@"; then
-        tool versions 2>"$logs/versions.log" &
-        builder=$!
-    fi
-    build_jar
-    compile_tests "$@"
-    [[ -n ${builder:-} ]] || return 0
-    wait "$builder" || code=$?
-    cat "$logs/versions.log" >&2
+    local others archives code=0
+    beside_the_build "$@" 2>"$logs/beside.log" &
+    others=$!
+    quick_starts=false build_jar
+    prepare_quick_starts 2>"$logs/archives.log" &
+    archives=$!
+    compile_tests -Dspotless.check.skip=true "$@"
+    wait "$archives"
+    wait "$others" || code=$?
+    cat "$logs/archives.log" "$logs/beside.log" >&2
     return "$code"
 }
 
 # Surefire announces every module, also those in which a pass has nothing to run.
 without_banners() { sed -uE 's/\x1b\[0m//g; /^\[INFO\] *(-*|T E S T S|Results:|Tests run: 0, .*)$/d'; }
+
+# What a pass starts Maven with. Linux shares the processors among sessions first (autogroups), and each agent of a lab has one of its own,
+# so a share or a priority of its own takes a session, too. Ctrl-C does not reach that session, but ends its parent.
+runner=()
+own_session=(setsid --fork --wait setpriv --pdeathsig TERM)
+idle_session=("${own_session[@]}" sh -c '[ ! -w /proc/self/autogroup ] || echo 19 >/proc/self/autogroup; exec "$@"' sh chrt --idle 0)
 
 # A test that fails does not fail its pass; a JVM that crashes does. Each JVM takes one class after the other.
 pass() { # name, how many JVMs, an expression of JUnit tags, patterns of classes, options of Maven
@@ -60,7 +86,7 @@ pass() { # name, how many JVMs, an expression of JUnit tags, patterns of classes
     local folder=$reports/$name code=0
     mkdir -p "$folder"
     # A job in the background would otherwise ignore Ctrl-C.
-    env --default-signal=INT nice -n "${niceness:-0}" mvn -B -Dstyle.color=never -ntp "${quiet[@]}" -Ptest-pass "$@" \
+    env --default-signal=INT "${runner[@]}" mvn -B -Dstyle.color=never -ntp "${quiet[@]}" -Ptest-pass "$@" \
         "-Dtest.pass=$name" "-DforkCount=$forks" "-Dgroups=$tags" -DexcludedGroups= ${classes:+"-Dtest=$classes"} test </dev/null |
         tee "$folder/maven.log" | without_banners || code=$?
     say "The pass \"$name\" took $((SECONDS - started)) s."
@@ -72,27 +98,59 @@ pass() { # name, how many JVMs, an expression of JUnit tags, patterns of classes
     fi
 }
 
+test_classes() { find "$@" -path '*/src/test/java/*' -name '*Test.java' | sed 's,.*/src/test/java/,,; s,\.java$,,; s,/,.,g' | sort; }
+
+# Surefire starts the classes by the times in this file; these stand for the ranks in $longest.
+write_order() {
+    test_classes agent messaging-app lab | awk -F . -v longest="${longest[*]}" '
+        BEGIN { count = split(longest, names, " "); for (rank in names) time[names[rank]] = count - rank + 1 }
+        { print "1," time[$NF] + 1 "," $0 }' >lab/target/.surefire-order
+}
+
+# The module lab runs the lab tests of agent and messaging-app with its own, so that they share one queue.
 # The optimising compiler would only take the processors from the agents, and the tests themselves mostly wait.
-lab_pass() { pass "$@" -Dtest.javaOptions=-XX:TieredStopAtLevel=1; }
+lab_pass() {
+    write_order
+    pass "$@" -Plab-pool -pl lab -am -Dtest.javaOptions=-XX:TieredStopAtLevel=1
+}
+
+unit_pass() { # options of Maven
+    local runner=("${own_session[@]}") forks=$(($(nproc) / 2))
+    forks=$((forks < 1 ? 1 : forks > jobs ? jobs : forks))
+    pass unit "$forks" '!lab & !soak' "$all_tests,!dev/weft/simulator/**/*" "$@"
+}
 
 simulator_pass() { # options of Maven
-    niceness=19 pass simulator 1 '!lab & !soak' "$all_tests,!dev/weft/controlplane/**/*,!dev/weft/program/**/*,!dev/weft/chat/**/*" \
+    local runner=("${idle_session[@]}")
+    pass simulator 1 '!lab & !soak' "$all_tests,!dev/weft/controlplane/**/*,!dev/weft/program/**/*,!dev/weft/chat/**/*" \
         -pl simulator -am "$@"
 }
 
-# The simulators run in virtual time, so they can live on what the labs leave of the processors. Tests that assert real time run alone.
+# The passes divide the tests by module, package and tag, and what falls between them must not go unnoticed.
+check_that_all_ran() {
+    local missing
+    missing=$(
+        comm -23 <(test_classes ./*/src) <(sed -n 's/.*\] Running \([A-Za-z0-9.]*\).*/\1/p' "$reports"/*/maven.log | sort -u)
+        grep -rlF --include='*.java' '@Tag("lab")' ./*/src/test | grep -vE '^\./(agent|messaging-app|lab)/' || true
+    )
+    [[ -z $missing ]] || printf 'no pass of tools/tests.sh ran the tests of:\n%s\n' "$missing" >>"$reports/broken"
+}
+
+# Labs mostly wait and unit tests mostly compute, so they run side by side. The simulators run in virtual time, and get a processor only
+# while nothing else wants it. That is all that runs beside the tests that assert real time.
 all_passes() { # options of Maven
-    local processors simulator
-    processors=$(nproc)
-    ((processors <= jobs)) || processors=$jobs
-    pass unit "$processors" '!lab & !soak' "$all_tests,!dev/weft/simulator/**/*" "$@"
+    local unit simulator
     simulator_pass "$@" &
     simulator=$!
     ((jobs > 1)) || wait "$simulator"
-    lab_pass lab-chat-page "$processors" 'lab & !timing & !soak' "$all_tests,!dev/weft/agent/**/*,!dev/weft/lab/**/*" "$@"
-    lab_pass lab-agent "$jobs" 'lab & !timing & !soak' "$all_tests,!dev/weft/chat/**/*" -pl lab -am "$@"
-    wait "$simulator"
+    unit_pass "$@" &
+    unit=$!
+    ((jobs > 1)) || wait "$unit"
+    lab_pass lab "$jobs" 'lab & !timing & !soak' "$all_tests" "$@"
+    wait "$unit"
     lab_pass lab-timing 1 'lab & timing & !soak' "$all_tests" "$@"
+    wait "$simulator"
+    check_that_all_ran
 }
 
 selected_passes() { # options of Maven, among them -Dtest, -Dgroups or -DexcludedGroups
@@ -158,7 +216,7 @@ run_tests() { # options of Maven
         [[ -n $left ]] || break
         sleep 1
     done
-    [[ -z $left ]] || printf 'the tests left this behind (./run lab down takes a lab away):\n%s\n' "$left" >"$reports/broken"
+    [[ -z $left ]] || printf 'the tests left this behind (./run lab down takes a lab away):\n%s\n' "$left" >>"$reports/broken"
     conclude $((SECONDS - started))
 }
 
@@ -179,6 +237,7 @@ tests() {
     require_lab_tools
     require_browser
     require_test_programs
+    command -v shellcheck >/dev/null || install_programs shellcheck
     trap give_back EXIT
     locked run_tests "$@"
 }
