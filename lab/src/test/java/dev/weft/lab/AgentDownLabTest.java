@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * The agent of node4 is killed and stays away, while pings go to and from its machine. {@code ./run check} keeps it
  * away for longer than a WireGuard session lasts: {@code -Dlab.absenceSeconds=300}.
  */
-@Tag("lab")
+@WithLab(nodes = 4)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AgentDownLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
@@ -37,18 +37,21 @@ class AgentDownLabTest {
     /** A verdict, an answer that is waited for, a handshake, and the passes between them. */
     private static final long MAX_SILENT_MILLIS = 15_000;
 
-    private static final LabFolder FOLDER = TestLabs.folder("agent-down");
 
+
+    @FromLab
     private static Lab lab;
+
+
+    @FromLab
     private static Mesh mesh;
+
     private static List<List<String>> addresses;
     private static Deadline absence;
     private static final List<RunningPing> PINGS = new ArrayList<>();
 
     @BeforeAll
     static void up() {
-        lab = LabUp.run(FOLDER, ALL.size(), line -> {});
-        mesh = new Mesh(lab);
         addresses = ALL.stream().map(mesh::addresses).toList();
         assertThat(mesh.pingAllPairs(ALL, LIMIT)).allMatch(Mesh.Ping::answered);
         PINGS.add(RunningPing.start(lab, 1, address(4), PING_EVERY_MILLIS));
@@ -58,11 +61,6 @@ class AgentDownLabTest {
         lab.end(List.of(4), true);
         absence = Deadline.of(ABSENCE);
         awaitTrue("dead to all others", () -> mesh.allSee(OTHERS, 4, "dead"));
-    }
-
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
     }
 
     @Test

@@ -29,27 +29,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Each alert of the package fires for a real fault, and ends after it. All faults are there at once, to save time. */
-@Tag("lab")
+@WithLab(nodes = 4)
 @Timeout(300)
 class AlertsLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
-    private static final LabFolder FOLDER = TestLabs.folder("alerts");
     private static final String STATE = "/var/lib/weft/weft";
 
+
+    @FromLab
     private static Lab lab;
+
     private static LabPrometheus prometheus;
 
     @BeforeAll
     static void up() throws IOException {
         LabPrometheus.assumeThere();
         Assumptions.assumeTrue(fakeClock().isPresent(), "no libfaketime here: ./run test fetches it");
-        lab = LabUp.run(FOLDER, ALL.size(), line -> {});
         prometheus = LabPrometheus.start(lab, ALL);
-    }
-
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
     }
 
     private static Optional<Path> fakeClock() throws IOException {
@@ -167,10 +163,10 @@ class AlertsLabTest {
         run(2, "cp", "--archive", STATE, "/run/kept");
         run(2, "mount", "-t", "tmpfs", "-o", "mode=0700,size=40m", "weft-lab", STATE);
         run(2, "cp", "--archive", "/run/kept/.", STATE);
-        Path settings = FOLDER.node("node2").config().resolve("weft.toml");
+        Path settings = lab.folder().node("node2").config().resolve("weft.toml");
         String before = Files.readString(settings);
         Files.writeString(settings, before + "plane = \"static\"\n");
-        Path members = FOLDER.node("node2").config().resolve("members");
+        Path members = lab.folder().node("node2").config().resolve("members");
         String exported = run(1, "weft", "export");
         Files.writeString(members, exported.substring(0, exported.length() / 2));
         lab.start(List.of(2));
@@ -194,7 +190,7 @@ class AlertsLabTest {
 
     /** The same program, which says that it is another one. */
     private static String otherVersion(Path jar) throws IOException {
-        Path other = FOLDER.node("node2").run().resolve("other.jar");
+        Path other = lab.folder().node("node2").run().resolve("other.jar");
         Files.copy(jar, other);
         try (FileSystem content = FileSystems.newFileSystem(other)) {
             Path manifest = content.getPath("META-INF/MANIFEST.MF");
@@ -212,7 +208,7 @@ class AlertsLabTest {
         run(2, "mount", "--bind", home.toString(), "/run/jdk");
         // LD_PRELOAD cannot name a path that has a blank in it.
         run(2, "cp", fakeClock().orElseThrow().toString(), "/run/libfaketime.so");
-        Path wrapper = FOLDER.node("node2").run().resolve("java");
+        Path wrapper = lab.folder().node("node2").run().resolve("java");
         // The library's "monotonic fix" ends every timed wait of a JVM at once, so that all its threads spin.
         Files.writeString(
                 wrapper,

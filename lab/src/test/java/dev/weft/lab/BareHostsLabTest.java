@@ -24,20 +24,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts, cables and faults, without agents. */
-@Tag("lab")
+@WithLab(nodes = 4, start = TestLab.Start.HOSTS)
 class BareHostsLabTest {
-    private static final LabFolder FOLDER = TestLabs.folder("bare");
+
+    @FromLab
     private static Lab lab;
 
-    @BeforeAll
-    static void makeHosts() {
-        lab = LabUp.bareHosts(FOLDER, 4, line -> {});
-    }
-
-    @AfterAll
-    static void takeDown() {
-        LabDown.run(FOLDER);
-    }
 
     @BeforeEach
     void heal() {
@@ -82,16 +74,16 @@ class BareHostsLabTest {
 
     @Test
     void aSecondUpIsRefusedAndHarmsNothing() {
-        assertThatThrownBy(() -> LabUp.bareHosts(FOLDER, 2, line -> {}))
+        assertThatThrownBy(() -> LabUp.bareHosts(lab.folder(), 2, line -> {}))
                 .isInstanceOf(LabException.class)
                 .hasMessageContaining("exists already")
-                .hasMessageContaining("weft lab down --name " + FOLDER.name());
+                .hasMessageContaining("weft lab down --name " + lab.folder().name());
         reaches(1, 2);
     }
 
     @Test
     void aPowerCutEndsWhatRunsInTheHost() {
-        ProcessMark sleeper = sleeper(lab, 2, FOLDER);
+        ProcessMark sleeper = sleeper(lab, 2, lab.folder());
 
         lab.cutPower(2);
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A day in fast motion: two people with browsers, one with a terminal, and a bot, through a partition, a restart and a
  * machine that leaves. The whole of it: {@code -Dlab.dayMessages=5000 -Dlab.dayFileMegabytes=1000}.
  */
-@Tag("lab")
+@WithLab(nodes = 4, start = TestLab.Start.CHATS)
 @Timeout(1_200)
 class ChatDayLabTest {
     private static final int MESSAGES = Integer.getInteger("lab.dayMessages", 200);
@@ -48,13 +48,15 @@ class ChatDayLabTest {
     private static final String TEXTS = "return [...document.querySelectorAll('.written .text')].slice(-" + COMPARED
             + ").map(e => e.textContent).join('|')";
 
-    private static final LabFolder FOLDER = TestLabs.folder("chat-day");
 
     @TempDir
     private static Path folder;
 
     private static final List<AutoCloseable> open = new ArrayList<>();
+
+    @FromLab
     private static Lab lab;
+
     private static ChatPosts posts;
     private static Browser first;
     private static Browser second;
@@ -63,7 +65,6 @@ class ChatDayLabTest {
 
     @BeforeAll
     static void up() throws IOException {
-        lab = LabUp.run(FOLDER, ALL.size(), true, line -> {});
         posts = new ChatPosts(lab);
         first = browser(1);
         second = browser(2);
@@ -90,13 +91,9 @@ class ChatDayLabTest {
 
     @AfterAll
     static void down() throws Exception {
-        try {
             for (AutoCloseable one : open) {
                 one.close();
             }
-        } finally {
-            LabDown.run(FOLDER);
-        }
     }
 
     /** These write at the same time, most to all and some to each other; all of it is taken. */
@@ -153,7 +150,7 @@ class ChatDayLabTest {
         killed.join();
         lab.start(List.of(2));
         settle(judge, "partition and restart");
-        Path came = FOLDER.node("node2").chatState().resolve("files").resolve(hash());
+        Path came = lab.folder().node("node2").chatState().resolve("files").resolve(hash());
         await("the file", () -> Files.exists(came));
         assertThat(Files.mismatch(recording, came)).isEqualTo(-1);
         assertThat(bot.listens()).as("the bot's stream goes on").isTrue();

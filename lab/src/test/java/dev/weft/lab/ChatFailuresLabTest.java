@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * moments, and judged by what is on the disks. How often, and from which seed: {@code -Dlab.chatRepeats=10
  * -Dlab.chatSeed=4711}.
  */
-@Tag("lab")
+@WithLab(nodes = 3, start = TestLab.Start.CHATS)
 @Timeout(540)
 class ChatFailuresLabTest {
     private static final int REPEATS = Integer.getInteger("lab.chatRepeats", 1);
@@ -40,12 +40,14 @@ class ChatFailuresLabTest {
     private static final int BURST = 20;
     private static final long MILLI = 1_000_000;
 
-    private static final LabFolder FOLDER = TestLabs.folder("chat-failures");
 
     @TempDir
     private static Path scratch;
 
+
+    @FromLab
     private static Lab lab;
+
     private static ChatPosts posts;
     private static ChatJudge judge;
 
@@ -56,15 +58,9 @@ class ChatFailuresLabTest {
 
     @BeforeAll
     static void up() {
-        lab = LabUp.run(FOLDER, ALL.size(), true, line -> {});
         posts = new ChatPosts(lab);
         judge = new ChatJudge(ALL, posts, scratch);
         judge.awaitSettled();
-    }
-
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
     }
 
     @AfterEach
@@ -119,7 +115,7 @@ class ChatFailuresLabTest {
     }
 
     private static boolean isReady(int node) {
-        return Files.exists(FOLDER.node(lab.node(node).name()).chatState().resolve("daemon.json"));
+        return Files.exists(lab.folder().node(lab.node(node).name()).chatState().resolve("daemon.json"));
     }
 
     private static void startWhoIsDown() {

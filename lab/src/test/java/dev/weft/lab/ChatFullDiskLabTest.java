@@ -29,10 +29,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A daemon whose state folder is a small file system of its own, which is full: node2's. Node1's has room. */
-@Tag("lab")
+@WithLab(nodes = 2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ChatFullDiskLabTest {
-    private static final LabFolder FOLDER = TestLabs.folder("chat-full");
     private static final Path SMALL = Path.of("/run/small");
     private static final Duration SOON = Duration.ofSeconds(45);
     private static final int MAX_TRIES = 50;
@@ -41,7 +40,10 @@ class ChatFullDiskLabTest {
     @TempDir
     private static Path folder;
 
+
+    @FromLab
     private static Lab lab;
+
     private static Path small;
     private static ChatPosts posts;
     private static ChatJudge judge;
@@ -50,7 +52,6 @@ class ChatFullDiskLabTest {
 
     @BeforeAll
     static void up() throws IOException {
-        lab = LabUp.run(FOLDER, 2, line -> {});
         LabTool.Outcome mounted = lab.attempt(2, List.of("mkdir", SMALL.toString()));
         assertThat(mounted.exitCode()).as(mounted.errors()).isZero();
         mounted = lab.attempt(
@@ -82,12 +83,8 @@ class ChatFullDiskLabTest {
 
     @AfterAll
     static void down() {
-        try {
             roomy.close();
             cramped.close();
-        } finally {
-            LabDown.run(FOLDER);
-        }
     }
 
     /** To the last byte, while everybody writes what the other is to get. */

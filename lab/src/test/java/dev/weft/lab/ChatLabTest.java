@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Real chats over real tunnels: what is said of a message is true, also when a chat is killed while messages flow. */
-@WithLab(nodes = 3, chats = true)
+@WithLab(nodes = 3, start = TestLab.Start.CHATS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ChatLabTest {
     private static final Duration SOON = Duration.ofSeconds(45);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two people with browsers on two machines, and a third machine: the chat's page over a real mesh. */
-@Tag("lab")
+@WithLab(nodes = 3)
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ChatPageLabTest {
@@ -31,12 +31,14 @@ class ChatPageLabTest {
     private static final String TEXTS =
             "return [...document.querySelectorAll('.written .text')].map(e => e.textContent).join('|')";
 
-    private static final LabFolder FOLDER = TestLabs.folder("chat-page");
 
     @TempDir
     static Path folder;
 
+
+    @FromLab
     private static Lab lab;
+
     private static LabChat firstChat;
     private static LabChat secondChat;
     private static LabChat thirdChat;
@@ -45,7 +47,6 @@ class ChatPageLabTest {
 
     @BeforeAll
     static void up() throws IOException {
-        lab = LabUp.run(FOLDER, 3, line -> {});
         firstChat = LabChat.start(lab, 1, folder);
         secondChat = LabChat.start(lab, 2, folder);
         thirdChat = LabChat.start(lab, 3, folder, "--keep-messages", Integer.toString(KEPT_BY_THIRD));
@@ -58,7 +59,6 @@ class ChatPageLabTest {
         for (AutoCloseable one : new AutoCloseable[] {first, second, firstChat, secondChat, thirdChat}) {
             end(one);
         }
-        LabDown.run(FOLDER);
     }
 
     private static void end(AutoCloseable one) {

@@ -20,22 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two machines get into one network and out of it as a person would do it: by commands alone. */
-@Tag("lab")
+@WithLab(nodes = 2, start = TestLab.Start.HOSTS)
 class CommandsLabTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final List<Integer> BOTH = List.of(1, 2);
-    private static final LabFolder FOLDER = TestLabs.folder("commands");
+
+    @FromLab
     private static Lab lab;
 
-    @BeforeAll
-    static void makeHosts() {
-        lab = LabUp.bareHosts(FOLDER, 2, line -> {});
-    }
-
-    @AfterAll
-    static void takeDown() {
-        LabDown.run(FOLDER);
-    }
 
     @Test
     void initInviteJoinDownAndLeave() {
@@ -95,7 +87,7 @@ class CommandsLabTest {
                         "lab",
                         "exec",
                         "--name",
-                        FOLDER.name(),
+                        lab.folder().name(),
                         "node1",
                         "--",
                         "bash",
@@ -121,7 +113,7 @@ class CommandsLabTest {
                         "--quiet",
                         "--return",
                         "--command",
-                        command.formatted(Launcher.find().program(), FOLDER.name()),
+                        command.formatted(Launcher.find().program(), lab.folder().name()),
                         "/dev/null")
                 .redirectErrorStream(true)
                 .start();

@@ -17,18 +17,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Node3 is started from a copy of node2's state, while node2 runs. */
-@Tag("lab")
+@WithLab(nodes = 3, start = TestLab.Start.HOSTS)
 class CopiedDiskLabTest {
-    private static final LabFolder FOLDER = TestLabs.folder("copied");
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
-    private final Lab lab = LabUp.bareHosts(FOLDER, 3, line -> {});
-    private final Mesh mesh = new Mesh(lab);
 
-    @AfterEach
-    void down() {
-        LabDown.run(FOLDER);
-    }
+    @FromLab
+    private static Lab lab;
+
+    @FromLab
+    private static Mesh mesh;
 
     @Test
     void everybodyIsToldAndOneCommandSeparatesThem() {
@@ -61,7 +59,7 @@ class CopiedDiskLabTest {
     }
 
     private Path state(int node) {
-        return FOLDER.node("node" + node).state();
+        return lab.folder().node("node" + node).state();
     }
 
     private void awaitWarning(int node, String text) {

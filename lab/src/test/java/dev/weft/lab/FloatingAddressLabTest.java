@@ -4,6 +4,7 @@ import static dev.weft.lab.NatLab.BEHIND_A;
 import static dev.weft.lab.NatLab.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.AutoClose;
 import dev.weft.agent.plane.PlaneRequestJson;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
@@ -19,12 +20,8 @@ class FloatingAddressLabTest {
     private static final String FLOATING = "198.18.0.101";
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final NatLab nat = NatLab.up("floating", NatLab.Kind.SYMMETRIC);
-
-    @AfterEach
-    void down() {
-        nat.down();
-    }
+    @AutoClose
+    private final NatLab nat = new NatLab("floating", NatLab.Kind.SYMMETRIC);
 
     @Test
     void theAgentAndTheCoordinatorReplyFromIt() {

@@ -29,24 +29,27 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /** An agent whose state folder is a small file system of its own, which gets full: node2's. */
-@Tag("lab")
+@WithLab(nodes = 3)
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FullDiskLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final Path STATE = Path.of("/var/lib/weft/weft");
-    private static final LabFolder FOLDER = TestLabs.folder("full");
     private static final ObjectMapper JSON = new ObjectMapper();
 
+
+    @FromLab
     private static Lab lab;
+
+
+    @FromLab
     private static Mesh mesh;
+
     private static Path state;
 
     @BeforeAll
     static void up() {
-        lab = LabUp.run(FOLDER, ALL.size(), line -> {});
-        mesh = new Mesh(lab);
         lab.end(List.of(2), false);
         inNode("mkdir", "/run/kept");
         inNode("cp", "-a", STATE + "/.", "/run/kept");
@@ -56,11 +59,6 @@ class FullDiskLabTest {
         state = Path.of("/proc/" + Objects.requireNonNull(lab.node(2).host()).pid() + "/root" + STATE);
         lab.start(List.of(2));
         await("the reserve is held", FullDiskLabTest::hasReserve);
-    }
-
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
     }
 
     @Test
@@ -93,7 +91,7 @@ class FullDiskLabTest {
     @Order(3)
     void whenNoRoomIsLeftAtAllItEndsWithTheReasonAndLosesNothing() throws IOException {
         fill();
-        AgentLogs logs = AgentLogs.from(FOLDER, ALL);
+        AgentLogs logs = AgentLogs.from(lab.folder(), ALL);
         for (int round = 0; agentRuns(); round++) {
             assertThat(round).as("a full disk takes everything").isLessThan(20);
             fill();

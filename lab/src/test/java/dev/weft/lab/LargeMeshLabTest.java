@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tunnels on demand between whole agents. The last four nodes join a mesh that is large already. */
-@Tag("lab")
+@WithLab(nodes = MeshSize.SMALL + 5, start = TestLab.Start.HOSTS)
 @Timeout(900)
 @EnabledIfSystemProperty(named = "lab.large", matches = "true")
 class LargeMeshLabTest {
@@ -29,16 +29,11 @@ class LargeMeshLabTest {
     private static final int HOME = LARGE + 3;
     private static final int OTHER_HOME = LARGE + 4;
 
-    private final LabFolder folder = TestLabs.folder("large");
-
-    @AfterEach
-    void down() {
-        LabDown.run(folder);
-    }
+    @FromLab
+    private static Lab lab;
 
     @Test
     void everyPairConnectsWhenItIsNeeded() {
-        Lab lab = LabUp.bareHosts(folder, OTHER_HOME, line -> {});
         lab.connect(HOME, Uplink.EASY);
         lab.connect(OTHER_HOME, Uplink.EASY);
         LabTool.run(lab.inNode(FIREWALLED, List.of("nft", "-f", "-")), """

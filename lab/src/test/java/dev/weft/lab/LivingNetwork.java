@@ -34,10 +34,9 @@ import org.jspecify.annotations.Nullable;
  * A lab network to which things happen, as they do over the years: machines join, are reinstalled, renamed and
  * restored. node1 is the founder. Each machine answers on {@link #PORTS} by TCP and UDP.
  */
-final class LivingNetwork implements AutoCloseable {
+final class LivingNetwork extends TestLab {
     static final List<Integer> PORTS = List.of(7_001, 7_002);
 
-    Lab lab;
     private final Path scratch;
     private int backups;
     private final Map<Integer, Process> servers = new HashMap<>();
@@ -55,8 +54,9 @@ final class LivingNetwork implements AutoCloseable {
     }
 
     LivingNetwork(String name, int hosts, Path scratch, Launcher version, @Nullable RecoveryPhrase recovery) {
+        super(name, hosts, Start.HOSTS);
         this.scratch = scratch;
-        lab = new Lab(LabUp.bareHosts(TestLabs.folder(name), hosts, line -> {}).folder(), version);
+        runFromNowOn(version);
         try {
             Enrolment.found(folder(1).state(), "lab", Ipv4Range.DEFAULT, recovery);
             start(1);
@@ -263,6 +263,6 @@ final class LivingNetwork implements AutoCloseable {
     @Override
     public void close() {
         servers.values().forEach(Process::destroyForcibly);
-        LabDown.run(lab.folder());
+        super.close();
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /**
  * Five real agents with five real WireGuard interfaces. Each test finds the mesh settled; the last one ends a member.
  */
-@Tag("lab")
+@WithLab(nodes = 5)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MeshLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
@@ -40,23 +40,19 @@ class MeshLabTest {
     private static final Duration PARTITION = Duration.ofSeconds(20);
     private static final int KILLS = 10;
 
-    private static final LabFolder FOLDER = TestLabs.folder("mesh");
+
+    @FromLab
     private static Lab lab;
+
+
+    @FromLab
     private static Mesh mesh;
+
     private static List<List<String>> addresses;
 
     @BeforeAll
     static void up() {
-        List<String> story = new ArrayList<>();
-        lab = LabUp.run(FOLDER, ALL.size(), story::add);
-        story.forEach(Figures::tell);
-        mesh = new Mesh(lab);
         addresses = ALL.stream().map(mesh::addresses).toList();
-    }
-
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
     }
 
     @BeforeEach
@@ -109,7 +105,7 @@ class MeshLabTest {
     void secretsAreNowhereToBeSeen() {
         assertThat(lab.attempt(1, List.of("weft", "invite")).output()).contains("weft1-");
 
-        assertThat(new SecretHunt(FOLDER).findings()).isEmpty();
+        assertThat(new SecretHunt(lab.folder()).findings()).isEmpty();
     }
 
     @Test
@@ -277,7 +273,7 @@ class MeshLabTest {
                         other,
                         mesh.peers(node).get(mesh.key(other)),
                         lab.agents().plan(lab.node(node)),
-                        LogTail.of(FOLDER.node("node" + node).agentLog()));
+                        LogTail.of(lab.folder().node("node" + node).agentLog()));
     }
 
     private static String describe(PlanJson.StepJson step) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Revocations and registrations between today's version, on the founder's machine, and version 0.2 on all others. */
-@Tag("lab")
+@WithLab(nodes = 4, start = TestLab.Start.HOSTS)
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MixedTrustLabTest {
@@ -36,32 +36,30 @@ class MixedTrustLabTest {
     private static final int LOST = 4;
     private static final List<Integer> STAYING = List.of(FOUNDER, BYSTANDER);
 
-    private static final LabFolder FOLDER = TestLabs.folder("mixed-trust");
 
+
+    @FromLab
     private static Lab today;
+
     private static Lab before;
+
+    @FromLab
     private static Mesh mesh;
+
 
     @BeforeAll
     static void up() {
         assumeTrue(
                 Files.isExecutable(TestLabs.VERSION_02),
                 "version 0.2 is not built: './run test' does that, except in a clone without its history");
-        today = LabUp.bareHosts(FOLDER, LOST, line -> {});
-        before = new Lab(FOLDER, new Launcher(TestLabs.VERSION_02));
-        mesh = new Mesh(today);
+        before = new Lab(today.folder(), new Launcher(TestLabs.VERSION_02));
         run(today, FOUNDER, "weft", "init", "--network", "lab");
         today.start(List.of(FOUNDER));
         join(BYSTANDER, run(today, FOUNDER, "weft", "invite"));
     }
 
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
-    }
-
     private static Path state(int node) {
-        return FOLDER.node("node" + node).state();
+        return today.folder().node("node" + node).state();
     }
 
     private static void join(int node, String token) {

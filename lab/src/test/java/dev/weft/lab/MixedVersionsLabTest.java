@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Agents and chats of version 0.1 and of today in one network: node2 keeps version 0.1, node1 is upgraded, node3 never
  * had it. {@code ./run test} builds version 0.1 from the history of this repository.
  */
-@Tag("lab")
+@WithLab(nodes = 3, start = TestLab.Start.HOSTS)
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MixedVersionsLabTest {
@@ -39,12 +39,14 @@ class MixedVersionsLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final int MISSED = 30;
 
-    private static final LabFolder FOLDER = TestLabs.folder("mixed");
 
     @TempDir
     private static Path scratch;
 
+
+    @FromLab
     private static Lab today;
+
     private static Lab before;
     private static ChatPosts posts;
 
@@ -53,8 +55,7 @@ class MixedVersionsLabTest {
         assumeTrue(
                 Files.isExecutable(VERSION_01),
                 "version 0.1 is not built: './run test' does that, except in a clone without its history");
-        today = LabUp.bareHosts(FOLDER, ALL.size(), line -> {});
-        before = new Lab(FOLDER, new Launcher(VERSION_01));
+        before = new Lab(today.folder(), new Launcher(VERSION_01));
         posts = new ChatPosts(today);
         run(before, 1, "weft", "init", "--network", "lab");
         before.start(List.of(1));
@@ -63,11 +64,6 @@ class MixedVersionsLabTest {
         before.startChats(List.of(1, 2));
         awaitStore(1);
         awaitStore(2);
-    }
-
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
     }
 
     private static void awaitStore(int node) {
@@ -117,7 +113,7 @@ class MixedVersionsLabTest {
         before.endChats(List.of(1), false);
         before.end(List.of(1), false);
         run(today, 1, "umount", MOUNTED_PROGRAM);
-        Files.delete(FOLDER.node("node1").run().resolve("weft-chat-program"));
+        Files.delete(today.folder().node("node1").run().resolve("weft-chat-program"));
         today.start(List.of(1));
 
         settle(judge);
@@ -142,7 +138,7 @@ class MixedVersionsLabTest {
     @Test
     @Order(2)
     void bothVersionsTalkWithEachOther() throws IOException {
-        Enrolment.join(FOLDER.node("node3").state(), token());
+        Enrolment.join(today.folder().node("node3").state(), token());
         today.start(List.of(3));
         today.startChats(List.of(3));
         awaitStore(3);

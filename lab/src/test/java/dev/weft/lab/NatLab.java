@@ -2,6 +2,9 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.lab.process.Deadline;
+import java.util.function.BooleanSupplier;
+import java.time.Duration;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.lab.network.Namespaces;
@@ -24,7 +27,7 @@ import java.util.Map;
  * A lab with nodes behind NAT. Node1 is directly on the bridge; node3 and node5 are behind the routers node2 and node4,
  * in networks with the same address range. Like home routers, these let only replies in.
  */
-final class NatLab {
+class NatLab extends TestLab {
     static final int OPEN = 1;
     static final int BEHIND_A = 3;
     static final int BEHIND_B = 5;
@@ -35,6 +38,7 @@ final class NatLab {
 
     static final String WAN_A = "198.18.0.2";
     static final String WAN_B = "198.18.0.4";
+    private static final Duration FIRST_PING_LIMIT = Duration.ofSeconds(40);
     private static final int HOSTS = 6;
     private static final String ROUTER_INSIDE = "198.19.7.1";
     private static final String NODE_INSIDE = "198.19.7.2";
@@ -61,28 +65,13 @@ final class NatLab {
         SYMMETRIC
     }
 
-    final LabFolder folder;
-    final Lab lab;
-    final Mesh mesh;
     private final Map<Integer, Lab> otherVersions = new HashMap<>();
 
-    private NatLab(LabFolder folder, Lab lab) {
-        this.folder = folder;
-        this.lab = lab;
-        this.mesh = new Mesh(lab);
-    }
-
     /** Creates the hosts, routers and links, without starting any agent. */
-    static NatLab up(String name, Kind kind) {
-        LabFolder folder = TestLabs.folder(name);
-        NatLab nat = new NatLab(folder, LabUp.bareHosts(folder, HOSTS, line -> {}));
-        nat.putBehind(2, WAN_A, BEHIND_A, kind);
-        nat.putBehind(4, WAN_B, BEHIND_B, kind);
-        return nat;
-    }
-
-    void down() {
-        LabDown.run(folder);
+    NatLab(String name, Kind kind) {
+        super(name, HOSTS, Start.HOSTS);
+        putBehind(2, WAN_A, BEHIND_A, kind);
+        putBehind(4, WAN_B, BEHIND_B, kind);
     }
 
     private void putBehind(int router, String wan, int node, Kind kind) {
@@ -160,6 +149,21 @@ final class NatLab {
         PrivateFiles.write(
                 lab.folder().node("node" + node).config().resolve("weft.toml"),
                 settings.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Waits for at most a minute, and else fails with {@link #story}. */
+    void await(String what, BooleanSupplier condition) {
+        assertThat(Deadline.of(Duration.ofMinutes(1)).eventually(condition)).as(() -> what + story()).isTrue();
+    }
+
+    /** Lets a node join, and pings from it until the other one answers. */
+    void joinAndPing(int node, int other, String what) {
+        Deadline clock = Deadline.of(FIRST_PING_LIMIT);
+        join(node, "");
+        long ready = clock.elapsedMillis();
+        assertThat(clock.until(() -> pings(node, other))).as(() -> what + story()).isTrue();
+        Figures.tell("%s: first ping %d ms after the agent was started, %d ms after it answered; tunnel %s"
+                .formatted(what, clock.elapsedMillis(), clock.elapsedMillis() - ready, tunnel(node, other)));
     }
 
     /** The first mesh address. */
@@ -241,11 +245,11 @@ final class NatLab {
         return outcome.output();
     }
 
-    String run(int node, String... command) {
+    final String run(int node, String... command) {
         return feed(node, "", command);
     }
 
-    String feed(int node, String input, String... command) {
+    final String feed(int node, String input, String... command) {
         return LabTool.run(Namespaces.inNode(host(node), List.of(command)), input);
     }
 

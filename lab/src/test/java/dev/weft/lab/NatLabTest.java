@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 /** Real nodes behind real NATs. */
 @Tag("lab")
 class NatLabTest {
-    private static final Duration FIRST_PING_LIMIT = Duration.ofSeconds(40);
     private static final Duration DIRECT_LIMIT = Duration.ofMinutes(1);
     /** WireGuard itself gives up a session after three minutes. */
     private static final Duration BROKEN_LIMIT = Duration.ofSeconds(40);
@@ -32,7 +31,7 @@ class NatLabTest {
     @AfterEach
     void down() {
         if (nat != null) {
-            nat.down();
+            nat.close();
         }
     }
 
@@ -40,8 +39,8 @@ class NatLabTest {
     @Tag("timing") // an agent that stalls for half a second is suspected
     void twoBehindNatsThatMapAlikeForAllReachEachOtherDirectly() {
         NatLab lab = up("nat", Kind.ENDPOINT_INDEPENDENT, "");
-        joinAndPing(lab, BEHIND_A, OPEN, "public and NAT");
-        joinAndPing(lab, BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
+        lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
+        lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
 
         assertThat(lab.tunnel(BEHIND_A, BEHIND_B)).isEqualTo("up");
         assertThat(lab.tunnel(BEHIND_B, BEHIND_A)).isEqualTo("up");
@@ -61,8 +60,8 @@ class NatLabTest {
     @Test
     void whereNoDirectWayLeadsThroughARelayCarries() {
         NatLab lab = up("relay", Kind.SYMMETRIC, "relay = true\n");
-        joinAndPing(lab, BEHIND_A, OPEN, "public and NAT, symmetric");
-        joinAndPing(lab, BEHIND_B, BEHIND_A, "NAT and NAT, symmetric");
+        lab.joinAndPing(BEHIND_A, OPEN, "public and NAT, symmetric");
+        lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, symmetric");
 
         assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "relayed")))
                 .isTrue();
@@ -85,8 +84,8 @@ class NatLabTest {
     void aRelayIsGivenUpOnceADirectWayWorks() {
         NatLab lab = up("direct", Kind.ENDPOINT_INDEPENDENT, "relay = true\n");
         lab.block();
-        joinAndPing(lab, BEHIND_A, OPEN, "public and NAT");
-        joinAndPing(lab, BEHIND_B, BEHIND_A, "NAT and NAT, the direct way blocked");
+        lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
+        lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, the direct way blocked");
         assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "relayed")))
                 .as(() -> "both show the relay: " + lab.tunnel(BEHIND_A, BEHIND_B) + ", "
                         + lab.tunnel(BEHIND_B, BEHIND_A) + lab.story())
@@ -114,8 +113,8 @@ class NatLabTest {
     @Tag("timing") // an agent that stalls for half a second is suspected
     void aDirectWayThatBreaksIsLeftForTheRelayLongBeforeItsSessionEnds() {
         NatLab lab = up("broken", Kind.ENDPOINT_INDEPENDENT, "relay = true\n");
-        joinAndPing(lab, BEHIND_A, OPEN, "public and NAT");
-        joinAndPing(lab, BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
+        lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
+        lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
         assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "up") && bothProbed(lab)))
                 .isTrue();
 
@@ -138,8 +137,8 @@ class NatLabTest {
     @Test
     void whoMovesBehindAnotherNatIsFollowedLongBeforeItsSessionEnds() {
         NatLab lab = up("moved", Kind.ENDPOINT_INDEPENDENT, "");
-        joinAndPing(lab, BEHIND_A, OPEN, "public and NAT");
-        joinAndPing(lab, BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
+        lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
+        lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
         assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "up") && bothProbed(lab)))
                 .isTrue();
 
@@ -181,22 +180,10 @@ class NatLabTest {
     }
 
     private NatLab up(String name, Kind kind, String settingsOfOpen) {
-        NatLab made = NatLab.up(name, kind);
+        NatLab made = new NatLab(name, kind);
         nat = made;
         made.found(settingsOfOpen);
         return made;
-    }
-
-    /** Lets a node join, and pings from it until the other one answers. */
-    private static void joinAndPing(NatLab lab, int node, int other, String what) {
-        Deadline clock = Deadline.of(FIRST_PING_LIMIT);
-        lab.join(node, "");
-        long ready = clock.elapsedMillis();
-        assertThat(clock.until(() -> lab.pings(node, other)))
-                .as(() -> what + lab.story())
-                .isTrue();
-        Figures.tell("%s: first ping %d ms after the agent was started, %d ms after it answered; tunnel %s"
-                .formatted(what, clock.elapsedMillis(), clock.elapsedMillis() - ready, lab.tunnel(node, other)));
     }
 
     private static void settled(NatLab lab) {

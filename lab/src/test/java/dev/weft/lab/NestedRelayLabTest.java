@@ -6,6 +6,7 @@ import static dev.weft.lab.NatLab.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.AutoClose;
 import dev.weft.lab.process.Deadline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,22 +24,17 @@ import org.junit.jupiter.api.Timeout;
 @Tag("lab")
 @Timeout(240)
 class NestedRelayLabTest {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String RELAY = "relay = true\n";
     private static final long BYTES = 10_000_000;
 
-    private final NatLab nat = NatLab.up("nested", NatLab.Kind.SYMMETRIC);
-
-    @AfterEach
-    void down() {
-        nat.down();
-    }
+    @AutoClose
+    private final NatLab nat = new NatLab("nested", NatLab.Kind.SYMMETRIC);
 
     @Test
     void theRelayNeitherReadsNorForgesAndNeedsNoAgent() throws IOException {
         connect();
-        await("both name the relay", () -> bothShow("relayed (node1)"));
-        await(
+        nat.await("both name the relay", () -> bothShow("relayed (node1)"));
+        nat.await(
                 "full packets fit",
                 () -> nat.run(BEHIND_A, "ip", "route", "get", nat.address(BEHIND_B))
                         .contains("mtu 1280"));
@@ -61,7 +57,7 @@ class NestedRelayLabTest {
         nat.lab.end(NatLab.ALL, true);
         assertThat(nat.pings(BEHIND_A, to)).as("without any agent").isTrue();
         nat.lab.start(NatLab.ALL);
-        await("the agents take the tunnel over", () -> bothShow("relayed (node1)") && nat.pings(BEHIND_A, to));
+        nat.await("the agents take the tunnel over", () -> bothShow("relayed (node1)") && nat.pings(BEHIND_A, to));
 
         nat.lab.end(List.of(OPEN), false);
         nat.weft(OPEN, "down");
@@ -73,7 +69,7 @@ class NestedRelayLabTest {
         nat.found(RELAY + "mtu = 1280\n");
         nat.join(BEHIND_A, "mtu = 1280\n");
         nat.join(BEHIND_B, "mtu = 1280\n");
-        await("the pair is relayed", () -> nat.pings(BEHIND_A, BEHIND_B));
+        nat.await("the pair is relayed", () -> nat.pings(BEHIND_A, BEHIND_B));
 
         nat.transfer(BEHIND_A, BEHIND_B, nat.address(BEHIND_B), BYTES / 10);
         nat.transfer(BEHIND_B, BEHIND_A, nat.address(BEHIND_A), BYTES / 10);
@@ -88,7 +84,7 @@ class NestedRelayLabTest {
         assertThat(nat.weft(BEHIND_A, "status"))
                 .contains("node5 is reached by the relay node1", "net.ipv6.conf.all.forwarding=1");
         nat.forwardIpv6(OPEN);
-        await(
+        nat.await(
                 "IPv6 goes by the relay, too, and nobody warns of it any more",
                 () -> nat.pings(BEHIND_A, ipv6) && !nat.weft(BEHIND_A, "status").contains("forwarding=1"));
     }
@@ -107,7 +103,7 @@ class NestedRelayLabTest {
         nat.found(RELAY);
         nat.join(BEHIND_A, "readableRelays = false\n");
         nat.join(BEHIND_B, "readableRelays = false\n");
-        await("status names the setting", () -> nat.weft(BEHIND_A, "status").contains("readableRelays"));
+        nat.await("status names the setting", () -> nat.weft(BEHIND_A, "status").contains("readableRelays"));
         watchRelay();
 
         assertThat(nat.pings(BEHIND_A, BEHIND_B)).isFalse();
@@ -124,7 +120,7 @@ class NestedRelayLabTest {
     private void connectWithVersion02On(int node) throws IOException {
         useVersion02On(node);
         connect();
-        await("it is shown as readable", () -> nat.line(BEHIND_A, BEHIND_B).contains("relayed (node1, readable)"));
+        nat.await("it is shown as readable", () -> nat.line(BEHIND_A, BEHIND_B).contains("relayed (node1, readable)"));
         watchRelay();
         nat.transfer(BEHIND_A, BEHIND_B, nat.address(BEHIND_B), BYTES);
         assertThat(counted(OPEN, "plaintext")).isGreaterThan(BYTES);
@@ -134,7 +130,7 @@ class NestedRelayLabTest {
         nat.found(RELAY);
         nat.join(BEHIND_A, "");
         nat.join(BEHIND_B, "");
-        await("the pair is relayed", () -> nat.pings(BEHIND_A, BEHIND_B));
+        nat.await("the pair is relayed", () -> nat.pings(BEHIND_A, BEHIND_B));
     }
 
     private boolean bothShow(String tunnel) {
@@ -185,11 +181,5 @@ class NestedRelayLabTest {
                 .matcher(nat.run(node, "nft", "list", "counter", "inet", "watch", counter));
         assertThat(bytes.find()).isTrue();
         return Long.parseLong(bytes.group(1));
-    }
-
-    private void await(String what, BooleanSupplier condition) {
-        assertThat(Deadline.of(LIMIT).eventually(condition))
-                .as(() -> what + nat.story())
-                .isTrue();
     }
 }

@@ -15,32 +15,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A machine that version 0.1 ran on gets this one: what was there is there still. */
-@Tag("lab")
+@WithLab(nodes = 1, start = TestLab.Start.HOSTS)
 @Timeout(120)
 class OldStateLabTest {
-    private static final LabFolder FOLDER = TestLabs.folder("old");
 
+
+    @FromLab
     private static Lab lab;
+
 
     @BeforeAll
     static void up() throws IOException {
-        lab = LabUp.bareHosts(FOLDER, 1, line -> {});
-        StateOfVersion01.copy("weft", FOLDER.node("node1").states());
-        StateOfVersion01.copy("weft-chat", FOLDER.node("node1").chatState());
+        StateOfVersion01.copy("weft", lab.folder().node("node1").states());
+        StateOfVersion01.copy("weft-chat", lab.folder().node("node1").chatState());
         LabTool.run(
                 List.of(
                         "chown",
                         "-R",
                         Integer.toString(Chats.USER),
-                        FOLDER.node("node1").chatState().toString()),
+                        lab.folder().node("node1").chatState().toString()),
                 "");
         lab.start(List.of(1));
         lab.startChats(List.of(1));
-    }
-
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
     }
 
     @Test
@@ -59,8 +55,8 @@ class OldStateLabTest {
         assertThat(output("weft", "--instance", "lab", "whoami")).contains(StateOfVersion01.NETWORK_OF_INSTANCE_LAB);
         assertThat(output("weft", "--state", "/var/lib/weft", "--socket", "/run/weft/weft.sock", "status"))
                 .contains("10.86.30.120");
-        assertThat(FOLDER.node("node1").states().resolve("network.json")).doesNotExist();
-        assertThat(Path.of(FOLDER.node("node1").state().toString(), "network.json"))
+        assertThat(lab.folder().node("node1").states().resolve("network.json")).doesNotExist();
+        assertThat(Path.of(lab.folder().node("node1").state().toString(), "network.json"))
                 .exists();
     }
 

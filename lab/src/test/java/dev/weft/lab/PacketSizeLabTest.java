@@ -5,6 +5,7 @@ import static dev.weft.lab.NatLab.BEHIND_B;
 import static dev.weft.lab.NatLab.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.AutoClose;
 import dev.weft.lab.process.Deadline;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,12 +21,8 @@ class PacketSizeLabTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final long BYTES = 1_000_000;
 
-    private final NatLab nat = NatLab.up("sizes", NatLab.Kind.SYMMETRIC);
-
-    @AfterEach
-    void down() {
-        nat.down();
-    }
+    @AutoClose
+    private final NatLab nat = new NatLab("sizes", NatLab.Kind.SYMMETRIC);
 
     @Test
     void aTunnelUsesTheSizeThatPassesAndLeavesTheOthersAlone() throws IOException {

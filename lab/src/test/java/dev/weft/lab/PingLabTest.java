@@ -5,6 +5,7 @@ import static dev.weft.lab.NatLab.BEHIND_B;
 import static dev.weft.lab.NatLab.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.AutoClose;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import java.time.Duration;
@@ -21,12 +22,8 @@ import org.junit.jupiter.api.Timeout;
 class PingLabTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private final NatLab nat = NatLab.up("ping", NatLab.Kind.SYMMETRIC);
-
-    @AfterEach
-    void down() {
-        nat.down();
-    }
+    @AutoClose
+    private final NatLab nat = new NatLab("ping", NatLab.Kind.SYMMETRIC);
 
     @Test
     void itTellsHowAMemberIsReached() {

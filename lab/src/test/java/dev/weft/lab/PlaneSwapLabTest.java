@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The control plane of a whole mesh is exchanged, again and again, while traffic runs between all its nodes. */
-@Tag("lab")
+@WithLab(nodes = 5, start = TestLab.Start.COORDINATOR)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PlaneSwapLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
@@ -30,13 +30,18 @@ class PlaneSwapLabTest {
     private static final int ABSENT = 5;
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
-    private static final LabFolder FOLDER = TestLabs.folder("planes");
 
     @TempDir
     private static Path scratch;
 
+
+    @FromLab
     private static Lab lab;
+
+
+    @FromLab
     private static Mesh mesh;
+
     private static LabCoordinator coordinator;
     private static ChatPosts posts;
     private static ChatJudge judge;
@@ -44,9 +49,7 @@ class PlaneSwapLabTest {
     @BeforeAll
     static void up() {
         Assumptions.assumeTrue(Requirements.isInstalled("iperf3"), "iperf3 is not installed: ./run test installs it");
-        lab = LabUp.run(FOLDER, ALL.size(), false, true, line -> {});
         lab.startChats(CHATTING);
-        mesh = new Mesh(lab);
         coordinator = new LabCoordinator(lab);
         posts = new ChatPosts(lab);
         assertThat(Deadline.of(LIMIT)
@@ -56,11 +59,6 @@ class PlaneSwapLabTest {
                 .isTrue();
         judge = new ChatJudge(CHATTING, posts, scratch);
         judge.awaitSettled();
-    }
-
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
     }
 
     private static RunningTraffic startTraffic() {
@@ -86,7 +84,7 @@ class PlaneSwapLabTest {
         LabTool.Outcome members = lab.attempt(1, List.of("weft", "export"));
         assertThat(members.exitCode()).as(members.errors()).isZero();
         for (int node : ALL) {
-            Files.writeString(FOLDER.node("node" + node).config().resolve("members"), members.output());
+            Files.writeString(lab.folder().node("node" + node).config().resolve("members"), members.output());
         }
         RunningTraffic traffic = startTraffic();
 

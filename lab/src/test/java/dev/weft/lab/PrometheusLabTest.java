@@ -22,26 +22,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** A real Prometheus finds the members through one agent, reads all of them, and sees one go. */
-@Tag("lab")
+@WithLab(nodes = 3)
 @TestMethodOrder(OrderAnnotation.class)
 class PrometheusLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
 
-    private static final LabFolder FOLDER = TestLabs.folder("prometheus");
+
+    @FromLab
     private static Lab lab;
+
     private static LabPrometheus prometheus;
 
     @BeforeAll
     static void up() throws IOException {
         LabPrometheus.assumeThere();
-        lab = LabUp.run(FOLDER, ALL.size(), line -> {});
         prometheus = LabPrometheus.start(lab, ALL);
         prometheus.awaitTrue("all members are read", () -> healthy().equals(Set.of("node1", "node2", "node3")));
-    }
-
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
     }
 
     @Test
@@ -66,7 +62,7 @@ class PrometheusLabTest {
     @Test
     @Order(2)
     void itsOwnCheckFindsNothingWrongWithTheMetrics() throws IOException {
-        Path metrics = FOLDER.node("node2").path().resolve("metrics");
+        Path metrics = lab.folder().node("node2").path().resolve("metrics");
         Files.writeString(
                 metrics,
                 lab.attempt(2, List.of("curl", "-sf", "http://127.0.0.1:51822/metrics"))

@@ -23,85 +23,85 @@ class PublicEndpointLabTest {
     @AfterEach
     void down() {
         if (made != null) {
-            made.nat.down();
+            made.close();
         }
     }
 
     @Test
     void oneOptionOfInitCoversBothPorts() {
-        ForwardedLab lab = up("endpoint", 4000);
-        assertThat(lab.weft(FOUNDER, "init", "--endpoint", NatLab.WAN_A + ":4000")
+        ForwardedLab nat = up("endpoint", 4000);
+        assertThat(nat.command(FOUNDER, "init", "--endpoint", NatLab.WAN_A + ":4000")
                         .output())
                 .contains("publicEndpoint = \"" + NatLab.WAN_A + ":4000\"");
-        lab.nat.lab.start(List.of(FOUNDER));
-        LabTool.Outcome invite = lab.weft(FOUNDER, "invite");
+        nat.lab.start(List.of(FOUNDER));
+        LabTool.Outcome invite = nat.command(FOUNDER, "invite");
         assertThat(invite.errors()).doesNotContain("local network");
 
-        lab.weft(LAPTOP, "join", invite.output().strip());
-        lab.nat.lab.start(List.of(LAPTOP));
+        nat.command(LAPTOP, "join", invite.output().strip());
+        nat.lab.start(List.of(LAPTOP));
 
-        lab.awaitPing();
+        nat.awaitPing();
     }
 
     @Test
     void aLocalTokenIsCorrectedAndALaterOneFindsTheFounderAgain() {
-        ForwardedLab lab = up("corrected", 51820);
-        lab.weft(FOUNDER, "init");
-        lab.nat.lab.start(List.of(FOUNDER));
-        LabTool.Outcome local = lab.weft(FOUNDER, "invite");
+        ForwardedLab nat = up("corrected", 51820);
+        nat.command(FOUNDER, "init");
+        nat.lab.start(List.of(FOUNDER));
+        LabTool.Outcome local = nat.command(FOUNDER, "invite");
         assertThat(local.errors()).contains("only inside the local network", "192.168.7.2", "--endpoint");
-        lab.weft(LAPTOP, "join", local.output().strip());
-        lab.nat.lab.start(List.of(LAPTOP));
-        lab.awaitStatus(LAPTOP, "These addresses are private");
+        nat.command(LAPTOP, "join", local.output().strip());
+        nat.lab.start(List.of(LAPTOP));
+        nat.awaitStatus(LAPTOP, "These addresses are private");
 
-        assertThat(lab.weft(LAPTOP, "join", token(lab, NatLab.WAN_A)).output()).contains("Ready to join", "put aside");
+        assertThat(nat.command(LAPTOP, "join", token(nat, NatLab.WAN_A)).output()).contains("Ready to join", "put aside");
         assertThat(Deadline.of(Duration.ofSeconds(20))
-                        .eventually(() -> !lab.nat.lab.agents().runs(lab.nat.lab.node(LAPTOP))))
+                        .eventually(() -> !nat.lab.agents().runs(nat.lab.node(LAPTOP))))
                 .isTrue();
-        lab.nat.lab.start(List.of(LAPTOP));
-        lab.awaitPing();
-        String address = lab.nat.address(LAPTOP);
+        nat.lab.start(List.of(LAPTOP));
+        nat.awaitPing();
+        String address = nat.address(LAPTOP);
 
-        lab.renumber(NatLab.WAN_A, NEW_WAN);
-        assertThat(lab.nat.pings(LAPTOP, FOUNDER)).isFalse();
-        assertThat(lab.weft(LAPTOP, "join", token(lab, NEW_WAN)).output())
+        nat.renumber(NatLab.WAN_A, NEW_WAN);
+        assertThat(nat.pings(LAPTOP, FOUNDER)).isFalse();
+        assertThat(nat.command(LAPTOP, "join", token(nat, NEW_WAN)).output())
                 .contains("keeps its identity", address)
                 .doesNotContain("Next");
-        lab.awaitPing();
+        nat.awaitPing();
     }
 
     @Test
     void aNameIsLookedUpAgainWhenTheFounderGetsAnotherAddress() {
-        ForwardedLab lab = up("named", 4000);
-        lab.nat.run(LAPTOP, "sh", "-ec", "echo 'hosts: files' >/etc/nsswitch.conf");
+        ForwardedLab nat = up("named", 4000);
+        nat.run(LAPTOP, "sh", "-ec", "echo 'hosts: files' >/etc/nsswitch.conf");
         // No probe inside the tunnel is ever answered, as when the address changes before the first one is.
-        lab.nat.feed(LAPTOP, """
+        nat.feed(LAPTOP, """
                 table inet probes {
                   chain in { type filter hook input priority 0; iifname "wg0" udp dport 51821 drop; }
                 }
                 """, "nft", "-f", "-");
-        lab.weft(FOUNDER, "init", "--endpoint", "Home.test:4000");
-        lab.nat.lab.start(List.of(FOUNDER));
-        LabTool.Outcome invite = lab.weft(FOUNDER, "invite");
+        nat.command(FOUNDER, "init", "--endpoint", "Home.test:4000");
+        nat.lab.start(List.of(FOUNDER));
+        LabTool.Outcome invite = nat.command(FOUNDER, "invite");
         assertThat(invite.output()).startsWith("weft3-");
         assertThat(invite.errors()).doesNotContain("local network");
-        lab.weft(LAPTOP, "join", invite.output().strip());
-        lab.nat.lab.start(List.of(LAPTOP));
-        lab.awaitStatus(LAPTOP, "home.test, but that name does not resolve");
+        nat.command(LAPTOP, "join", invite.output().strip());
+        nat.lab.start(List.of(LAPTOP));
+        nat.awaitStatus(LAPTOP, "home.test, but that name does not resolve");
 
-        lab.nat.run(LAPTOP, "sh", "-ec", "echo '" + NatLab.WAN_A + " home.test' >>/etc/hosts");
-        lab.awaitPing();
+        nat.run(LAPTOP, "sh", "-ec", "echo '" + NatLab.WAN_A + " home.test' >>/etc/hosts");
+        nat.awaitPing();
 
         // Only the announcement can supply the name from here on.
-        lab.nat.run(LAPTOP, "sed", "-i", "s/home.test:4001/192.168.7.2:4001/", "/var/lib/weft/weft/network.json");
-        lab.renumber(NatLab.WAN_A, NEW_WAN);
-        assertThat(lab.nat.pings(LAPTOP, FOUNDER)).isFalse();
-        lab.nat.run(LAPTOP, "sed", "-i", "s/.* home.test/" + NEW_WAN + " home.test/", "/etc/hosts");
-        lab.awaitPing();
+        nat.run(LAPTOP, "sed", "-i", "s/home.test:4001/192.168.7.2:4001/", "/var/lib/weft/weft/network.json");
+        nat.renumber(NatLab.WAN_A, NEW_WAN);
+        assertThat(nat.pings(LAPTOP, FOUNDER)).isFalse();
+        nat.run(LAPTOP, "sed", "-i", "s/.* home.test/" + NEW_WAN + " home.test/", "/etc/hosts");
+        nat.awaitPing();
     }
 
-    private static String token(ForwardedLab lab, String endpoint) {
-        return lab.weft(FOUNDER, "invite", "--endpoint", endpoint).output().strip();
+    private static String token(ForwardedLab nat, String endpoint) {
+        return nat.command(FOUNDER, "invite", "--endpoint", endpoint).output().strip();
     }
 
     private ForwardedLab up(String name, int port) {

@@ -18,20 +18,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real agent that cannot work says why and what to do, and changes nothing. */
-@Tag("lab")
+@WithLab(nodes = 1, start = TestLab.Start.HOSTS)
 class RefusedStartLabTest {
-    private static final LabFolder FOLDER = TestLabs.folder("refused");
+
+    @FromLab
     private static Lab lab;
+
 
     @BeforeAll
     static void makeHost() {
-        lab = LabUp.bareHosts(FOLDER, 1, line -> {});
         assertThat(inNode("weft", "init").exitCode()).isZero();
-    }
-
-    @AfterAll
-    static void takeDown() {
-        LabDown.run(FOLDER);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static dev.weft.lab.NatLab.OPEN;
 import static dev.weft.lab.NatLab.SECOND_OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.AutoClose;
 import dev.weft.lab.process.Deadline;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -23,12 +24,8 @@ class RelayChangeLabTest {
     private static final long REPLACED_MILLIS = 10_000;
     private static final String RELAY = "relay = true\n";
 
-    private final NatLab nat = NatLab.up("relays", NatLab.Kind.SYMMETRIC);
-
-    @AfterEach
-    void down() {
-        nat.down();
-    }
+    @AutoClose
+    private final NatLab nat = new NatLab("relays", NatLab.Kind.SYMMETRIC);
 
     @Test
     @Tag("timing")
@@ -50,11 +47,11 @@ class RelayChangeLabTest {
         nat.found(RELAY);
         nat.join(BEHIND_A, "");
         nat.join(BEHIND_B, "");
-        await("the relay is blamed", () -> nat.weft(BEHIND_A, "status").contains("through the relay node1"));
+        nat.await("the relay is blamed", () -> nat.weft(BEHIND_A, "status").contains("through the relay node1"));
 
         nat.join(SECOND_OPEN, RELAY);
 
-        await("the second relay carries", () -> nat.pings(BEHIND_A, BEHIND_B) && relay() == SECOND_OPEN);
+        nat.await("the second relay carries", () -> nat.pings(BEHIND_A, BEHIND_B) && relay() == SECOND_OPEN);
     }
 
     private void replace(String what, IntConsumer failure) {
@@ -62,7 +59,7 @@ class RelayChangeLabTest {
         nat.join(SECOND_OPEN, RELAY);
         nat.join(BEHIND_A, "");
         nat.join(BEHIND_B, "");
-        await(
+        nat.await(
                 "the pair is relayed",
                 () -> nat.roundTrip(BEHIND_A, BEHIND_B)
                         && nat.roundTrip(BEHIND_B, BEHIND_A)
@@ -77,7 +74,7 @@ class RelayChangeLabTest {
         long millis = clock.elapsedMillis();
         Figures.tell("a relay %s: pings go on by another after %d ms".formatted(what, millis));
         assertThat(millis).as(nat::story).isLessThan(REPLACED_MILLIS);
-        await("the other relay is shown", () -> relay() == OPEN + SECOND_OPEN - first);
+        nat.await("the other relay is shown", () -> relay() == OPEN + SECOND_OPEN - first);
     }
 
     /** The number of the node that relays for the pair; 0 if none does. */
@@ -88,11 +85,5 @@ class RelayChangeLabTest {
                 .map(tunnel -> tunnel.relay())
                 .map(relay -> Integer.parseInt(relay.name().substring("node".length())))
                 .orElse(0);
-    }
-
-    private void await(String what, BooleanSupplier condition) {
-        assertThat(Deadline.of(LIMIT).eventually(condition))
-                .as(() -> what + nat.story())
-                .isTrue();
     }
 }

@@ -20,7 +20,7 @@ class RelayedRulesLabTest {
 
     @Test
     void theReceiverOfRelayedTrafficEnforcesItsRules(@TempDir Path folder) throws IOException {
-        NatLab nat = NatLab.up("relayedrules", NatLab.Kind.SYMMETRIC);
+        NatLab nat = new NatLab("relayedrules", NatLab.Kind.SYMMETRIC);
         try {
             nat.found("relay = true\n");
             nat.forwardIpv6(NatLab.OPEN);
@@ -53,7 +53,7 @@ class RelayedRulesLabTest {
             assertThat(back).noneMatch(address -> nat.pings(NatLab.BEHIND_B, address));
             server.destroyForcibly();
         } finally {
-            nat.down();
+            nat.close();
         }
     }
 

@@ -30,18 +30,20 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Access rules between real agents, by commands alone. The founder, node1, has invited the others. */
-@Tag("lab")
+@WithLab(nodes = 4)
 @Timeout(120)
 class RulesLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
     private static final List<Integer> PORTS = List.of(7_001, 7_002);
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final LabFolder FOLDER = TestLabs.folder("rules");
 
     @TempDir
     private static Path folder;
 
+
+    @FromLab
     private static Lab lab;
+
     /** Asked for once: agents are killed here. */
     private static final Map<Integer, List<String>> ADDRESSES = new HashMap<>();
 
@@ -49,7 +51,6 @@ class RulesLabTest {
 
     @BeforeAll
     static void up() throws IOException {
-        lab = LabUp.run(FOLDER, ALL.size(), line -> {});
         Mesh mesh = new Mesh(lab);
         for (int node : ALL) {
             ADDRESSES.put(node, mesh.addresses(node));
@@ -60,7 +61,6 @@ class RulesLabTest {
     @AfterAll
     static void down() {
         SERVERS.forEach(Process::destroyForcibly);
-        LabDown.run(FOLDER);
     }
 
     @AfterEach
@@ -169,7 +169,7 @@ class RulesLabTest {
     }
 
     private static AgentClient agent(int node) {
-        return new AgentClient(FOLDER.node("node" + node).socket());
+        return new AgentClient(lab.folder().node("node" + node).socket());
     }
 
     @Test
@@ -204,7 +204,7 @@ class RulesLabTest {
 
     @Test
     void aMemberClosesItselfFurtherByItsSettings() throws IOException {
-        Path settings = FOLDER.node("node4").config().resolve("weft.toml");
+        Path settings = lab.folder().node("node4").config().resolve("weft.toml");
         Files.writeString(settings, "[rules]\nallow = [\"node1\", \"node3 port 7001\"]\n");
         lab.end(List.of(4), false);
         lab.start(List.of(4));

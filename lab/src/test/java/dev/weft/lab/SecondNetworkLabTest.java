@@ -12,40 +12,36 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Further networks on a machine that is in one already. */
-@Tag("lab")
+@WithLab(nodes = 1)
 class SecondNetworkLabTest {
-    private static final LabFolder FOLDER = TestLabs.folder("second");
 
-    @AfterEach
-    void down() {
-        LabDown.run(FOLDER);
-    }
+    @FromLab
+    private static Lab lab;
 
     @Test
     void theyTakeWhatIsFreeWhetherTheOthersRunOrNot() {
-        Lab lab = LabUp.run(FOLDER, 1, line -> {});
 
-        assertThat(shell(lab, "weft --instance shop init").output())
+        assertThat(shell("weft --instance shop init").output())
                 .contains(
                         "in 10.87.0.0/16",
                         "interface = \"wg1\", listenPort = 51830, controlPort = 51831, httpListen = \"127.0.0.1:51832\"");
-        assertThat(shell(lab, "weft --instance club init --range 10.87.4.0/24").errors())
+        assertThat(shell("weft --instance club init --range 10.87.4.0/24").errors())
                 .contains("overlaps 10.87.0.0/16 of the instance shop");
-        assertThat(shell(lab, "weft --instance club init").output()).contains("in 10.88.0.0/16", "\"wg2\"", "51840");
+        assertThat(shell("weft --instance club init").output()).contains("in 10.88.0.0/16", "\"wg2\"", "51840");
 
-        shell(lab, "weft --instance shop agent </dev/null >/run/shop.log 2>&1 &");
+        shell("weft --instance shop agent </dev/null >/run/shop.log 2>&1 &");
         assertThat(Deadline.of(Duration.ofSeconds(60))
-                        .eventually(() -> shell(lab, "ip -4 -o address")
+                        .eventually(() -> shell("ip -4 -o address")
                                         .output()
                                         .matches("(?s).*wg0 +inet 10\\.86\\..*wg1 +inet 10\\.87\\..*")
-                                && shell(lab, "weft --instance shop status && weft status")
+                                && shell("weft --instance shop status && weft status")
                                                 .exitCode()
                                         == 0))
-                .as(() -> shell(lab, "cat /run/shop.log").output())
+                .as(() -> shell("cat /run/shop.log").output())
                 .isTrue();
     }
 
-    private static LabTool.Outcome shell(Lab lab, String script) {
+    private static LabTool.Outcome shell(String script) {
         return lab.attempt(1, List.of("sh", "-c", script));
     }
 }

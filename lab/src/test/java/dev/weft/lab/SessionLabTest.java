@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * A transfer between two nodes goes on, whatever becomes of others and of the agents: the same connection all the time,
  * and no longer silence than WireGuard itself shows while nothing happens.
  */
-@Tag("lab")
+@WithLab(nodes = 4)
 @Tag("timing")
 class SessionLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
@@ -35,20 +35,18 @@ class SessionLabTest {
     /** What a busy machine may add. */
     private static final long SLACK_MILLIS = 600;
 
-    private static final LabFolder FOLDER = TestLabs.folder("session");
+
+    @FromLab
     private static Lab lab;
+
+
+    @FromLab
     private static Mesh mesh;
+
 
     @BeforeAll
     static void up() {
         Assumptions.assumeTrue(Requirements.isInstalled("iperf3"), "iperf3 is not installed: ./run test installs it");
-        lab = LabUp.run(FOLDER, ALL.size(), line -> {});
-        mesh = new Mesh(lab);
-    }
-
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
     }
 
     @Test
@@ -94,8 +92,8 @@ class SessionLabTest {
         String token = lab.attempt(1, List.of("weft", "invite", "--uses", "200"))
                 .output()
                 .strip();
-        Path log = FOLDER.node("node4").path().resolve("passers.log");
-        Path states = FOLDER.node("node4").path().resolve("passers");
+        Path log = lab.folder().node("node4").path().resolve("passers.log");
+        Path states = lab.folder().node("node4").path().resolve("passers");
         ProcessMark passers = LabTool.background(
                 lab.inNode(
                         4,
@@ -120,7 +118,7 @@ class SessionLabTest {
         try {
             assertThat(Files.readString(log)).endsWith("passed " + PASSERS + "\n");
             for (String node : List.of("node1", "node2")) {
-                String told = Files.readString(FOLDER.node(node).agentLog());
+                String told = Files.readString(lab.folder().node(node).agentLog());
                 assertThat(occurrences(told, "event=member-left")).isGreaterThanOrEqualTo(PASSERS);
                 assertThat(occurrences(told, "add peer")).isGreaterThan(PASSERS / 2);
             }

@@ -6,6 +6,7 @@ import static dev.weft.lab.NatLab.OPEN;
 import static dev.weft.lab.NatLab.SECOND_OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.AutoClose;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
@@ -49,17 +50,13 @@ class TcpLabTest {
             }
             """;
 
+    @AutoClose
     private NatLab nat;
 
     /** Not in the constructor, which JUnit also calls for a disabled test, and then never takes the lab down. */
     @BeforeEach
     void up() {
-        nat = NatLab.up("tcp", NatLab.Kind.ENDPOINT_INDEPENDENT);
-    }
-
-    @AfterEach
-    void down() {
-        nat.down();
+        nat = new NatLab("tcp", NatLab.Kind.ENDPOINT_INDEPENDENT);
     }
 
     @Test

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Real agents that are set back to old backups and thrown out. The founder, node1, has invited node2, node3 and, as an
  * admin, node4; node4 invites node5. Each test goes on where the one before it ended; those with the tag {@code timing} need none of the others.
  */
-@Tag("lab")
+@WithLab(nodes = 5, start = TestLab.Start.HOSTS)
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TrustLabTest {
@@ -51,20 +51,23 @@ class TrustLabTest {
     private static final Duration CUT_OFF_LIMIT = Duration.ofSeconds(2);
     private static final Duration WATCH = Duration.ofSeconds(3);
 
-    private static final LabFolder FOLDER = TestLabs.folder("trust");
 
     @TempDir
     private static Path backups;
 
+
+    @FromLab
     private static Lab lab;
+
+
+    @FromLab
     private static Mesh mesh;
+
     private static long oldIncarnation;
     private static Set<PublicKey32> outKeys = Set.of();
 
     @BeforeAll
     static void up() {
-        lab = LabUp.bareHosts(FOLDER, ALL.size(), Figures::tell);
-        mesh = new Mesh(lab);
         Enrolment.found(state(1), "lab", Ipv4Range.DEFAULT);
         lab.start(List.of(1));
         String token = token(1, "--uses", "2");
@@ -75,13 +78,8 @@ class TrustLabTest {
         awaitTrue("all see all alive", LIMIT, () -> mesh.allAlive(FIRST) && mesh.sameView(FIRST));
     }
 
-    @AfterAll
-    static void down() {
-        LabDown.run(FOLDER);
-    }
-
     private static Path state(int node) {
-        return FOLDER.node("node" + node).state();
+        return lab.folder().node("node" + node).state();
     }
 
     private static StateCopy backup(int node) {
@@ -188,7 +186,7 @@ class TrustLabTest {
         outKeys = Set.of(mesh.key(4), mesh.key(5));
 
         Deadline clock = Deadline.unlimited();
-        RevocationJson done = new AgentClient(FOLDER.node("node1").socket())
+        RevocationJson done = new AgentClient(lab.folder().node("node1").socket())
                 .post("/v1/revocations", new RevocationRequestJson("node4", cut, null, null), RevocationJson.class);
         awaitTrue("no wg0 has them for peers", CUT_OFF_LIMIT, TrustLabTest::isOutOfEveryInterface);
         Figures.tell("revoked: gone from every other wg0 after " + clock.elapsedMillis() + " ms");
@@ -205,7 +203,7 @@ class TrustLabTest {
         // Figures are taken a few times a second.
         awaitTrue("datagrams of theirs are dropped and counted", CUT_OFF_LIMIT, () -> dropped() > 0);
         for (int node : List.of(4, 5)) {
-            assertThat(Files.readString(FOLDER.node("node" + node).agentLog())).contains("node.revoked");
+            assertThat(Files.readString(lab.folder().node("node" + node).agentLog())).contains("node.revoked");
             assertThat(text(node, "weft", "status"))
                     .contains("this node was revoked by node1")
                     .contains("weft join");
@@ -322,7 +320,7 @@ class TrustLabTest {
                         + ALL.stream().map(mesh::view).toList() + "\n"
                         + ALL.stream()
                                 .map(node -> "node" + node + ":\n"
-                                        + LogTail.of(FOLDER.node("node" + node).agentLog()))
+                                        + LogTail.of(lab.folder().node("node" + node).agentLog()))
                                 .collect(Collectors.joining("\n")))
                 .isTrue();
     }

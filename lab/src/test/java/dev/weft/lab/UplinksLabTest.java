@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each kind of {@code weft lab nat} treats datagrams as its name says. No agent runs. */
-@Tag("lab")
+@WithLab(nodes = 2, start = TestLab.Start.HOSTS)
 class UplinksLabTest {
     private static final int OUTSIDE = 1;
     private static final int INSIDE = 2;
@@ -36,13 +36,9 @@ class UplinksLabTest {
             for (@ARGV) { my $to = IO::Socket::IP->new(LocalPort => 51820, PeerHost => $host, PeerPort => $_, Proto => "udp"); $to and $to->send("x") }
             """;
 
-    private final LabFolder folder = TestLabs.folder("uplinks");
-    private final Lab lab = LabUp.bareHosts(folder, 2, line -> {});
 
-    @AfterEach
-    void down() {
-        LabDown.run(folder);
-    }
+    @FromLab
+    private static Lab lab;
 
     @Test
     void eachKindTranslatesAndFiltersAsItsNameSays() throws IOException {
@@ -79,7 +75,7 @@ class UplinksLabTest {
     private LabTool.Outcome weft(String... arguments) {
         List<String> command = new ArrayList<>(List.of(Launcher.find().program().toString(), "lab"));
         command.addAll(List.of(arguments));
-        command.addAll(List.of("--name", folder.name()));
+        command.addAll(List.of("--name", lab.folder().name()));
         return LabTool.attempt(command, "");
     }
 

@@ -7,10 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Runs a class's tests in one lab. All members see each other alive before the first test, and the lab is removed after
- * the last.
- */
+/** Runs a class's tests in one {@link TestLab}, which is removed after the last. */
 @Tag("lab")
 @ExtendWith(LabExtension.class)
 @Target(ElementType.TYPE)
@@ -18,6 +15,5 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @interface WithLab {
     int nodes();
 
-    /** Whether a chat daemon runs in each node, too. */
-    boolean chats() default false;
+    TestLab.Start start() default TestLab.Start.AGENTS;
 }
