@@ -184,7 +184,7 @@ public final class SimulatedNode {
         return ledger;
     }
 
-    IdentityKeys keys() {
+    public IdentityKeys keys() {
         return keys;
     }
 

@@ -3,7 +3,9 @@ package dev.weft.simulator.intruder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
@@ -13,11 +15,14 @@ import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.nodeplane.replication.CloneWarning;
 import dev.weft.controlplane.nodeplane.replication.OwnFeed;
 import dev.weft.controlplane.nodeplane.replication.RepeatSchedule;
+import dev.weft.controlplane.nodeplane.step.Step;
 import dev.weft.controlplane.nodeplane.step.ThrottledLog;
 import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
+import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A node that was restored from a backup, wrote while it was alone, and then hears of what it had written before. */
@@ -154,6 +159,35 @@ class CloneTest extends BadInput {
         Entry last = before.get(LATER - 1);
         core.receive(seal(new Gossip(0), after(last)), anna.address, now());
         assertThat(warnings()).isEqualTo(1);
+    }
+
+    /** News goes out with the entry before it, and two entries may be more than one datagram holds. */
+    @Test
+    void newsOfAForkedFeedIsToldInDatagramsThatFit() {
+        writeBefore();
+        before.forEach(this::hear);
+        waitUntil(millis + OwnFeed.SETTLED_MILLIS + 100);
+        String value = "x".repeat(120);
+        Map<String, String> attributes = Map.of("a", value, "b", value, "c", value, "d", value, "e", value);
+        for (int port = 1; port <= 3; port++) {
+            hear();
+            core.announce(
+                    new LocalFacts(
+                            "founder",
+                            crypto.agreementPublicKey(keys.wireguard()),
+                            List.of(),
+                            List.of(),
+                            List.of(new Service("web", port, attributes))),
+                    now());
+
+            List<byte[]> told =
+                    core.takeStep().sends().stream().map(Step.Send::datagram).toList();
+            assertThat(told).allMatch(datagram -> datagram.length <= SealedDatagrams.MAX_DATAGRAM_BYTES);
+            assertThat(told.stream().flatMap(datagram -> anna.openPacket(datagram, controlKey).entries().stream()))
+                    .contains(core.ledger().feeds().head(self).orElseThrow().wire());
+            waitUntil(millis + 1_000);
+        }
+        assertThat(core.ledger().feeds().forkedAt(self)).isPresent();
     }
 
     private int warnings() {

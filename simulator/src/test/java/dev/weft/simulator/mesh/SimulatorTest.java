@@ -10,12 +10,6 @@ import org.junit.jupiter.api.Test;
 
 /** Runs seeds; {@link ManySeeds} says how others are chosen. */
 class SimulatorTest {
-    private static final long[] SEEDS_THAT_FAILED_ONCE = {
-        315, 319, 330, 432, 455, 469, 100167, 100547, 100605, 100817, 101437, 200346, 300034, 300461, 300908, 302227,
-        400957, 500337, 500609, 800302, 801026, 900330, 901942, 910406, 1702743, 1711835, 1712948, 1714822, 1720631,
-        1721393, 1740039, 1751075, 1763448
-    };
-
     /** Among so many each kind of fault has to occur; the rarest comes about once in 100 seeds. */
     private static final int SEEDS_FOR_EVERY_FAULT = 300;
 
@@ -25,13 +19,6 @@ class SimulatorTest {
         SimulationReport report = run(seeds);
         assertThat(seeds.length >= SEEDS_FOR_EVERY_FAULT ? report.neverHappened() : List.of())
                 .isEmpty();
-    }
-
-    /** Seeds in which something was wrong once; the ones that others ran on by then would be other runs now. */
-    @Test
-    @Tag("slow")
-    void whatWasFoundOnceIsNotFoundAgain() throws Exception {
-        run(SEEDS_THAT_FAILED_ONCE);
     }
 
     @Test

@@ -2,10 +2,18 @@ package dev.weft.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.identity.Crypto;
+import dev.weft.controlplane.identity.StandInCrypto;
+import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.nodeplane.step.DropReason;
+import dev.weft.controlplane.nodeplane.wire.Message;
+import dev.weft.controlplane.nodeplane.wire.Packet;
+import dev.weft.controlplane.nodeplane.wire.PacketCodec;
+import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -118,5 +126,38 @@ class ForgottenInviterTest {
 
         assertThat(mesh.allShowAlive(4)).isTrue();
         assertThat(mesh.counted(DropReason.MALFORMED.counter())).isZero();
+    }
+
+    /** A founder that was cloned and then restored has forgotten the guest, and asks in a session that seems over. */
+    @Test
+    void aGuestProvesItsAdmissionAlsoToAMemberInAStaleSession() {
+        SimulatedNode admin = mesh.admit(founder, LONG, true);
+        mesh.boot(admin);
+        mesh.run(6_000);
+        SimulatedNode guest = guestOf(admin, false);
+        receiveFromFounder(guest, 900, new Message.Ping(1, 2));
+        long introductions = guest.core().counters().getOrDefault("sent.introduction", 0L);
+
+        receiveFromFounder(guest, 899, new Message.Refused(Verdict.UNKNOWN_INVITER.word()));
+
+        assertThat(guest.core().counters()).containsEntry(DropReason.STALE_SESSION.counter(), 1L);
+        assertThat(guest.core().counters().get("sent.introduction")).isGreaterThan(introductions);
+    }
+
+    private void receiveFromFounder(SimulatedNode receiver, long session, Message message) {
+        Crypto crypto = new StandInCrypto();
+        SealedDatagrams sealed = new SealedDatagrams(
+                crypto,
+                founder.core().ledger().network(),
+                founder.id,
+                founder.keys().control(),
+                new Random(session));
+        sealed.startSession(session);
+        byte[] datagram = sealed.seal(
+                        receiver.id,
+                        crypto.agreementPublicKey(receiver.keys().control()),
+                        PacketCodec.encode(Packet.of(message, List.of())))
+                .orElseThrow();
+        mesh.command(receiver, (core, at) -> core.receive(datagram, founder.address, at));
     }
 }

@@ -11,6 +11,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.identity.StandInCrypto;
+import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.simulator.mesh.SimulatedNode;
 import java.time.Duration;
@@ -185,5 +186,42 @@ class OwnersScenarioTest {
                 node(1),
                 (core, at) -> assertThatThrownBy(() -> core.revoke(node(0).id, OptionalLong.of(1), at))
                         .hasMessageContaining("would void the appointment"));
+    }
+
+    @Test
+    void aDemotionVoidsTheDecisionsThatItsSignerHasNotSeen() {
+        start(1);
+        SimulatedNode demoted = node(2);
+        InviteToken token = mesh.invite(node(0), Duration.ofDays(1), false);
+        mesh.run(3_000);
+        split(Set.of(demoted, node(5)));
+        revoke(demoted, node(6), OptionalLong.empty());
+        mesh.command(demoted, (core, at) -> core.withdrawInvite(token.invite().name(), at));
+        mesh.command(node(0), (core, at) -> core.asOwner(at).setRole(demoted.id, Role.MEMBER));
+        mesh.boot(mesh.admit(token));
+        mesh.run(5_000);
+        assertThat(node(5).core().ledgerView().member(node(6).id).orElseThrow().status())
+                .isEqualTo(MemberStatus.REVOKED);
+
+        mesh.heal();
+
+        awaitOneView(mesh.nodes, 1);
+    }
+
+    @Test
+    void anOwnerStaysAlthoughItsInviteWasWithdrawnBeforeItJoined() {
+        start(1);
+        InviteToken token = mesh.invite(node(0), Duration.ofDays(1), false);
+        mesh.run(3_000);
+        SimulatedNode guest = mesh.admit(token);
+        mesh.cutOff(node(1));
+        mesh.command(node(1), (core, at) -> core.withdrawInvite(token.invite().name(), at));
+        mesh.boot(guest);
+        mesh.run(5_000);
+        mesh.command(node(0), (core, at) -> core.asOwner(at).setRole(guest.id, Role.OWNER));
+
+        mesh.heal();
+
+        awaitOneView(mesh.nodes, 1);
     }
 }
