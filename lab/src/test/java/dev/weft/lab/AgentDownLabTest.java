@@ -6,7 +6,6 @@ import dev.weft.agent.http.json.MemberJson;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.lab.demo.RunningPing;
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,11 +13,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -37,11 +34,8 @@ class AgentDownLabTest {
     /** A verdict, an answer that is waited for, a handshake, and the passes between them. */
     private static final long MAX_SILENT_MILLIS = 15_000;
 
-
-
     @FromLab
     private static Lab lab;
-
 
     @FromLab
     private static Mesh mesh;
@@ -91,12 +85,10 @@ class AgentDownLabTest {
         PublicKey32 key = mesh.key(3);
         lab.cutPower(3);
         Deadline clock = Deadline.of(LIMIT);
-        boolean isGivenUp = clock.until(
-                () -> List.of(1, 2).stream()
-                        .allMatch(
-                                node -> Objects.requireNonNull(mesh.peers(node).get(key))
-                                        .allowedIps()
-                                        .isEmpty()));
+        boolean isGivenUp = clock.until(() -> List.of(1, 2).stream()
+                .allMatch(node -> Objects.requireNonNull(mesh.peers(node).get(key))
+                        .allowedIps()
+                        .isEmpty()));
         assertThat(isGivenUp).as("nothing is sent to it any more").isTrue();
         Figures.tell("power cut: its peer has no addresses on all others after " + clock.elapsedMillis() + " ms");
         assertThat(clock.elapsedMillis()).isLessThanOrEqualTo(MAX_SILENT_MILLIS);

@@ -3,7 +3,6 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.json.InviteJson;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
 import dev.weft.program.json.Json;
@@ -21,10 +20,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,7 +31,6 @@ import org.junit.jupiter.api.Timeout;
 class AlertsLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
     private static final String STATE = "/var/lib/weft/weft";
-
 
     @FromLab
     private static Lab lab;

@@ -17,10 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hosts, cables and faults, without agents. */
@@ -29,7 +26,6 @@ class BareHostsLabTest {
 
     @FromLab
     private static Lab lab;
-
 
     @BeforeEach
     void heal() {
@@ -114,7 +110,8 @@ class BareHostsLabTest {
         ProcessMark sleeper =
                 LabTool.background(place.inNode(node, List.of("sleep", "1000")), Map.of(), folder.switchLog());
         assertThat(Deadline.of(Duration.ofSeconds(5))
-                        .eventually(() -> ProcessTable.programName(sleeper.pid()).equals("sleep")))
+                        .eventually(
+                                () -> ProcessTable.programName(sleeper.pid()).equals("sleep")))
                 .as("sleep runs in node%d", node)
                 .isTrue();
         return sleeper;

@@ -7,7 +7,6 @@ import dev.weft.chat.browser.Browser;
 import dev.weft.lab.command.NodeNames;
 import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.LabFolder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -22,7 +21,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +45,6 @@ class ChatDayLabTest {
     private static final Duration SOON = Duration.ofSeconds(60 + MESSAGES / 20 + MEGABYTES / 3);
     private static final String TEXTS = "return [...document.querySelectorAll('.written .text')].slice(-" + COMPARED
             + ").map(e => e.textContent).join('|')";
-
 
     @TempDir
     private static Path folder;
@@ -76,7 +73,8 @@ class ChatDayLabTest {
         int[] knocks = {0};
         await("the bot listens", () -> {
             posts.post(BOT, List.of(new ChatPosts.Text(0, KNOCK + knocks[0]++)));
-            return Deadline.of(Duration.ofMillis(500)).eventually(() -> !bot.heard().isEmpty());
+            return Deadline.of(Duration.ofMillis(500))
+                    .eventually(() -> !bot.heard().isEmpty());
         });
     }
 
@@ -91,9 +89,9 @@ class ChatDayLabTest {
 
     @AfterAll
     static void down() throws Exception {
-            for (AutoCloseable one : open) {
-                one.close();
-            }
+        for (AutoCloseable one : open) {
+            one.close();
+        }
     }
 
     /** These write at the same time, most to all and some to each other; all of it is taken. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +37,6 @@ class ChatFullDiskLabTest {
 
     @TempDir
     private static Path folder;
-
 
     @FromLab
     private static Lab lab;
@@ -83,8 +80,8 @@ class ChatFullDiskLabTest {
 
     @AfterAll
     static void down() {
-            roomy.close();
-            cramped.close();
+        roomy.close();
+        cramped.close();
     }
 
     /** To the last byte, while everybody writes what the other is to get. */

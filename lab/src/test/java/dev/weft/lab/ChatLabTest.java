@@ -73,7 +73,10 @@ class ChatLabTest {
 
     /** What {@link #item} returns, over HTTP: waits do not start a command for each poll. */
     private static JsonNode polled(int node, String id) {
-        return new ChatPosts(lab).get(node, "/v1/conversation?limit=200").path("items").valueStream()
+        return new ChatPosts(lab)
+                .get(node, "/v1/conversation?limit=200")
+                .path("items")
+                .valueStream()
                 .filter(item -> item.path("id").asText().equals(id))
                 .findFirst()
                 .orElse(JSON.missingNode());
@@ -235,7 +238,8 @@ class ChatLabTest {
                 .contains("member-replaced: node3")
                 .contains("expired: replaced");
         assertThat(Deadline.of(SOON)
-                        .eventually(() -> chat(1, "members").lines().anyMatch(line -> line.matches("node3 .* online .*"))))
+                        .eventually(
+                                () -> chat(1, "members").lines().anyMatch(line -> line.matches("node3 .* online .*"))))
                 .as(() -> chat(1, "members"))
                 .isTrue();
         String anew = chat(1, "dm", "node3", "for the new one");

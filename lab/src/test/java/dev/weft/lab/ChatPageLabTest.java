@@ -6,7 +6,6 @@ import dev.weft.chat.browser.Browser;
 import dev.weft.chat.web.Await;
 import dev.weft.lab.command.NodeNames;
 import dev.weft.lab.network.Faults;
-import dev.weft.lab.process.LabFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -31,10 +29,8 @@ class ChatPageLabTest {
     private static final String TEXTS =
             "return [...document.querySelectorAll('.written .text')].map(e => e.textContent).join('|')";
 
-
     @TempDir
     static Path folder;
-
 
     @FromLab
     private static Lab lab;

@@ -3,7 +3,6 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
 import java.io.BufferedReader;
@@ -13,9 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,7 +23,6 @@ class CommandsLabTest {
 
     @FromLab
     private static Lab lab;
-
 
     @Test
     void initInviteJoinDownAndLeave() {
@@ -113,7 +108,8 @@ class CommandsLabTest {
                         "--quiet",
                         "--return",
                         "--command",
-                        command.formatted(Launcher.find().program(), lab.folder().name()),
+                        command.formatted(
+                                Launcher.find().program(), lab.folder().name()),
                         "/dev/null")
                 .redirectErrorStream(true)
                 .start();

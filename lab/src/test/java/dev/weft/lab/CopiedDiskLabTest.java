@@ -6,21 +6,17 @@ import dev.weft.agent.http.json.StatusJson.WarningJson;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Node3 is started from a copy of node2's state, while node2 runs. */
 @WithLab(nodes = 3, start = TestLab.Start.HOSTS)
 class CopiedDiskLabTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
-
 
     @FromLab
     private static Lab lab;
@@ -34,7 +30,8 @@ class CopiedDiskLabTest {
         lab.start(List.of(1));
         Enrolment.join(state(2), lab.agents().invite(lab.node(1), 1));
         lab.start(List.of(2));
-        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(List.of(1, 2)))).isTrue();
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(List.of(1, 2))))
+                .isTrue();
         lab.end(List.of(2), false);
         LabTool.run(List.of("cp", "-aT", state(2).toString(), state(3).toString()), "");
         lab.start(List.of(2, 3));

@@ -4,13 +4,12 @@ import static dev.weft.lab.NatLab.BEHIND_A;
 import static dev.weft.lab.NatLab.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AutoClose;
 import dev.weft.agent.plane.PlaneRequestJson;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

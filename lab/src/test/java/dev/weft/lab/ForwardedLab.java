@@ -56,8 +56,7 @@ final class ForwardedLab extends NatLab {
 
     void awaitStatus(int node, String text) {
         assertThat(Deadline.of(LIMIT)
-                        .eventually(() -> lab
-                                .attempt(node, List.of("weft", "status"))
+                        .eventually(() -> lab.attempt(node, List.of("weft", "status"))
                                 .output()
                                 .replaceAll("\\s+", " ")
                                 .contains(text)))

@@ -7,13 +7,10 @@ import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.controlplane.MeshSize;
 import dev.weft.lab.network.Uplink;
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -71,7 +68,8 @@ class LargeMeshLabTest {
                 .isTrue();
         Figures.tell("first ping to a member behind a firewall after " + clock.elapsedMillis() + " ms");
 
-        assertThat(Deadline.of(Duration.ofMinutes(7)).eventually(() -> tunnel(mesh, idle, OPEN).equals("idle")))
+        assertThat(Deadline.of(Duration.ofMinutes(7))
+                        .eventually(() -> tunnel(mesh, idle, OPEN).equals("idle")))
                 .as("an unused session lapses")
                 .isTrue();
         assertThat(tunnel(mesh, caller, FIREWALLED)).isEqualTo("up");

@@ -10,7 +10,6 @@ import dev.weft.lab.command.NodeNames;
 import dev.weft.lab.demo.RunningPing;
 import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.LogTail;
 import java.time.Duration;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -40,10 +38,8 @@ class MeshLabTest {
     private static final Duration PARTITION = Duration.ofSeconds(20);
     private static final int KILLS = 10;
 
-
     @FromLab
     private static Lab lab;
-
 
     @FromLab
     private static Mesh mesh;

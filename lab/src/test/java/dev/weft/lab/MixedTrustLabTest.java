@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.Enrolment;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
 import java.io.IOException;
@@ -15,11 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -36,8 +33,6 @@ class MixedTrustLabTest {
     private static final int LOST = 4;
     private static final List<Integer> STAYING = List.of(FOUNDER, BYSTANDER);
 
-
-
     @FromLab
     private static Lab today;
 
@@ -45,7 +40,6 @@ class MixedTrustLabTest {
 
     @FromLab
     private static Mesh mesh;
-
 
     @BeforeAll
     static void up() {

@@ -2,15 +2,12 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.lab.process.Deadline;
-import java.util.function.BooleanSupplier;
-import java.time.Duration;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.lab.network.Namespaces;
 import dev.weft.lab.network.Router;
 import dev.weft.lab.network.Uplink;
-import dev.weft.lab.process.LabFolder;
+import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
 import dev.weft.lab.process.LogTail;
@@ -19,9 +16,11 @@ import dev.weft.lab.process.ProcessMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * A lab with nodes behind NAT. Node1 is directly on the bridge; node3 and node5 are behind the routers node2 and node4,
@@ -153,7 +152,9 @@ class NatLab extends TestLab {
 
     /** Waits for at most a minute, and else fails with {@link #story}. */
     void await(String what, BooleanSupplier condition) {
-        assertThat(Deadline.of(Duration.ofMinutes(1)).eventually(condition)).as(() -> what + story()).isTrue();
+        assertThat(Deadline.of(Duration.ofMinutes(1)).eventually(condition))
+                .as(() -> what + story())
+                .isTrue();
     }
 
     /** Lets a node join, and pings from it until the other one answers. */
@@ -161,7 +162,9 @@ class NatLab extends TestLab {
         Deadline clock = Deadline.of(FIRST_PING_LIMIT);
         join(node, "");
         long ready = clock.elapsedMillis();
-        assertThat(clock.until(() -> pings(node, other))).as(() -> what + story()).isTrue();
+        assertThat(clock.until(() -> pings(node, other)))
+                .as(() -> what + story())
+                .isTrue();
         Figures.tell("%s: first ping %d ms after the agent was started, %d ms after it answered; tunnel %s"
                 .formatted(what, clock.elapsedMillis(), clock.elapsedMillis() - ready, tunnel(node, other)));
     }
@@ -220,6 +223,14 @@ class NatLab extends TestLab {
         return mesh.member(from, to)
                 .filter(member -> member.tunnel() != null && member.tunnel().roundTripMillis() != null)
                 .isPresent();
+    }
+
+    /** The size of the packets that pass the tunnel; 0 while it is unknown. */
+    int packetBytes(int from, int to) {
+        return mesh.member(from, to)
+                .map(member -> member.tunnel())
+                .map(tunnel -> tunnel.packetBytes())
+                .orElse(0);
     }
 
     /** Collects diagnostics for a failure message. */

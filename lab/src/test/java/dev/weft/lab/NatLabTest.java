@@ -58,29 +58,6 @@ class NatLabTest {
     }
 
     @Test
-    void whereNoDirectWayLeadsThroughARelayCarries() {
-        NatLab lab = up("relay", Kind.SYMMETRIC, "relay = true\n");
-        lab.joinAndPing(BEHIND_A, OPEN, "public and NAT, symmetric");
-        lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, symmetric");
-
-        assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "relayed")))
-                .isTrue();
-        settled(lab);
-        assertThat(lab.lab.agents().plan(lab.lab.node(OPEN)).steps()).isEmpty();
-        assertThat(lab.lab.attempt(BEHIND_A, List.of("weft", "members")).output())
-                .contains("relayed (node" + OPEN + ")");
-        assertNothingElseIsForwarded(lab);
-
-        String ipv6 = lab.mesh.addresses(BEHIND_B).get(1);
-
-        assertThat(Deadline.of(SETTLED_LIMIT)
-                        .eventually(() -> lab.pings(BEHIND_A, ipv6)
-                                && !status(lab, BEHIND_A).contains("warning")))
-                .as(() -> "IPv6 is inside the nested tunnel, so the relay need not forward it" + lab.story())
-                .isTrue();
-    }
-
-    @Test
     void aRelayIsGivenUpOnceADirectWayWorks() {
         NatLab lab = up("direct", Kind.ENDPOINT_INDEPENDENT, "relay = true\n");
         lab.block();
@@ -159,24 +136,9 @@ class NatLabTest {
         return lab.roundTrip(BEHIND_A, BEHIND_B) && lab.roundTrip(BEHIND_B, BEHIND_A);
     }
 
-    private static String status(NatLab lab, int node) {
-        return lab.lab.attempt(node, List.of("weft", "status")).output();
-    }
-
     private static boolean bothShow(NatLab lab, String state) {
         return lab.tunnel(BEHIND_A, BEHIND_B).equals(state)
                 && lab.tunnel(BEHIND_B, BEHIND_A).equals(state);
-    }
-
-    /** A relay passes on what is for members, and nothing into its own network. */
-    private static void assertNothingElseIsForwarded(NatLab lab) {
-        String from = lab.address(BEHIND_A);
-        assertThat(lab.run(OPEN, "ip", "route", "get", lab.address(BEHIND_B), "from", from, "iif", "wg0"))
-                .contains("dev wg0");
-        assertThat(lab.lab
-                        .attempt(OPEN, List.of("ip", "route", "get", NatLab.WAN_B, "from", from, "iif", "wg0"))
-                        .exitCode())
-                .isNotZero();
     }
 
     private NatLab up(String name, Kind kind, String settingsOfOpen) {

@@ -3,14 +3,11 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.testing.StateOfVersion01;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,10 +16,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class OldStateLabTest {
 
-
     @FromLab
     private static Lab lab;
-
 
     @BeforeAll
     static void up() throws IOException {

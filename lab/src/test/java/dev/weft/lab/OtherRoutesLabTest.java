@@ -3,12 +3,9 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Another VPN's routes appear beside a running mesh. */
@@ -34,17 +31,14 @@ class OtherRoutesLabTest {
         shell("ip route add " + other + "/32 dev vpn0");
         await("traffic for node2 does not enter wg0: the route " + other + " dev vpn0 takes it");
 
-        shell(
-                "ip route delete " + other + "/32; ip rule add lookup 52; ip route add 10.0.0.0/8 dev vpn0 table 52");
+        shell("ip route delete " + other + "/32; ip rule add lookup 52; ip route add 10.0.0.0/8 dev vpn0 table 52");
         await("the route 10.0.0.0/8 dev vpn0 of table 52 takes it");
         String remedy = "ip rule add to 10.86.0.0/16 lookup main";
         assertThat(status()).contains(remedy).doesNotContain("firewall");
         assertThat(new Mesh(lab).pings(1, other)).isFalse();
 
         shell(remedy);
-        assertThat(Deadline.of(LIMIT)
-                        .eventually(() ->
-                                new Mesh(lab).pings(1, other) && !status().contains("route")))
+        assertThat(Deadline.of(LIMIT).eventually(() -> new Mesh(lab).pings(1, other) && !status().contains("route")))
                 .as(() -> status())
                 .isTrue();
     }

@@ -5,11 +5,10 @@ import static dev.weft.lab.NatLab.BEHIND_B;
 import static dev.weft.lab.NatLab.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AutoClose;
 import dev.weft.lab.process.Deadline;
 import java.io.IOException;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,20 +54,14 @@ class PacketSizeLabTest {
 
     /** Waits until both ends have found a size, of at least that many bytes, and moves data each way. */
     private void carries(int one, int other, int bytes) throws IOException {
-        assertThat(Deadline.of(LIMIT).eventually(() -> passing(one, other) >= bytes && passing(other, one) >= bytes))
-                .as(() -> passing(one, other) + " and " + passing(other, one) + " bytes pass" + nat.story())
+        assertThat(Deadline.of(LIMIT)
+                        .eventually(() -> nat.packetBytes(one, other) >= bytes && nat.packetBytes(other, one) >= bytes))
+                .as(() -> nat.packetBytes(one, other) + " and " + nat.packetBytes(other, one) + " bytes pass"
+                        + nat.story())
                 .isTrue();
         for (String address : nat.mesh.addresses(other)) {
             nat.transfer(one, other, address, BYTES);
         }
         nat.transfer(other, one, nat.address(one), BYTES);
-    }
-
-    private int passing(int from, int to) {
-        return nat.mesh
-                .member(from, to)
-                .map(member -> member.tunnel())
-                .map(tunnel -> tunnel.packetBytes())
-                .orElse(0);
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,11 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -26,7 +23,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(OrderAnnotation.class)
 class PrometheusLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
-
 
     @FromLab
     private static Lab lab;
@@ -86,8 +82,10 @@ class PrometheusLabTest {
 
         lab.end(List.of(3), true);
         Deadline clock = Deadline.of(LabPrometheus.SOON);
-assertThat(clock.until(
-                () -> prometheus.values("up{node=\"node3\"} == 0").equals(List.of("0")))).as("the killed one is down").isTrue();
+        assertThat(clock.until(
+                        () -> prometheus.values("up{node=\"node3\"} == 0").equals(List.of("0"))))
+                .as("the killed one is down")
+                .isTrue();
         Figures.tell("Prometheus sees a killed member as down after " + clock.elapsedMillis() + " ms");
         prometheus.awaitTrue(
                 "and the others say so",

@@ -54,7 +54,8 @@ class PublicEndpointLabTest {
         nat.lab.start(List.of(LAPTOP));
         nat.awaitStatus(LAPTOP, "These addresses are private");
 
-        assertThat(nat.command(LAPTOP, "join", token(nat, NatLab.WAN_A)).output()).contains("Ready to join", "put aside");
+        assertThat(nat.command(LAPTOP, "join", token(nat, NatLab.WAN_A)).output())
+                .contains("Ready to join", "put aside");
         assertThat(Deadline.of(Duration.ofSeconds(20))
                         .eventually(() -> !nat.lab.agents().runs(nat.lab.node(LAPTOP))))
                 .isTrue();

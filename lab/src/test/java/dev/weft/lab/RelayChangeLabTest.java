@@ -6,12 +6,10 @@ import static dev.weft.lab.NatLab.OPEN;
 import static dev.weft.lab.NatLab.SECOND_OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AutoClose;
 import dev.weft.lab.process.Deadline;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,7 +68,9 @@ class RelayChangeLabTest {
         failure.accept(first);
 
         Deadline clock = Deadline.of(LIMIT);
-        assertThat(clock.until(() -> nat.pings(BEHIND_A, BEHIND_B))).as(() -> "pings go on" + nat.story()).isTrue();
+        assertThat(clock.until(() -> nat.pings(BEHIND_A, BEHIND_B)))
+                .as(() -> "pings go on" + nat.story())
+                .isTrue();
         long millis = clock.elapsedMillis();
         Figures.tell("a relay %s: pings go on by another after %d ms".formatted(what, millis));
         assertThat(millis).as(nat::story).isLessThan(REPLACED_MILLIS);

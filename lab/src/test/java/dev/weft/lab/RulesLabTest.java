@@ -9,7 +9,6 @@ import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +23,6 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +37,6 @@ class RulesLabTest {
 
     @TempDir
     private static Path folder;
-
 
     @FromLab
     private static Lab lab;

@@ -3,12 +3,9 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.lab.process.Deadline;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Further networks on a machine that is in one already. */

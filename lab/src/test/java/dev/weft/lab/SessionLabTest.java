@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabException;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.ProcessMark;
 import dev.weft.lab.process.ProcessTable;
@@ -15,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,14 +33,11 @@ class SessionLabTest {
     /** What a busy machine may add. */
     private static final long SLACK_MILLIS = 600;
 
-
     @FromLab
     private static Lab lab;
 
-
     @FromLab
     private static Mesh mesh;
-
 
     @BeforeAll
     static void up() {

@@ -6,7 +6,6 @@ import static dev.weft.lab.NatLab.OPEN;
 import static dev.weft.lab.NatLab.SECOND_OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AutoClose;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
@@ -17,7 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

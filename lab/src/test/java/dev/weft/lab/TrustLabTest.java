@@ -15,7 +15,6 @@ import dev.weft.lab.command.NodeNames;
 import dev.weft.lab.network.Faults;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabException;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.LogTail;
 import java.io.IOException;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -38,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Real agents that are set back to old backups and thrown out. The founder, node1, has invited node2, node3 and, as an
- * admin, node4; node4 invites node5. Each test goes on where the one before it ended; those with the tag {@code timing} need none of the others.
+ * admin, node4; node4 invites node5. Each test goes on where the one before it ended; those with the tag {@code timing}
+ * need none of the others.
  */
 @WithLab(nodes = 5, start = TestLab.Start.HOSTS)
 @Timeout(120)
@@ -51,14 +50,11 @@ class TrustLabTest {
     private static final Duration CUT_OFF_LIMIT = Duration.ofSeconds(2);
     private static final Duration WATCH = Duration.ofSeconds(3);
 
-
     @TempDir
     private static Path backups;
 
-
     @FromLab
     private static Lab lab;
-
 
     @FromLab
     private static Mesh mesh;
@@ -203,7 +199,8 @@ class TrustLabTest {
         // Figures are taken a few times a second.
         awaitTrue("datagrams of theirs are dropped and counted", CUT_OFF_LIMIT, () -> dropped() > 0);
         for (int node : List.of(4, 5)) {
-            assertThat(Files.readString(lab.folder().node("node" + node).agentLog())).contains("node.revoked");
+            assertThat(Files.readString(lab.folder().node("node" + node).agentLog()))
+                    .contains("node.revoked");
             assertThat(text(node, "weft", "status"))
                     .contains("this node was revoked by node1")
                     .contains("weft join");
@@ -320,7 +317,8 @@ class TrustLabTest {
                         + ALL.stream().map(mesh::view).toList() + "\n"
                         + ALL.stream()
                                 .map(node -> "node" + node + ":\n"
-                                        + LogTail.of(lab.folder().node("node" + node).agentLog()))
+                                        + LogTail.of(
+                                                lab.folder().node("node" + node).agentLog()))
                                 .collect(Collectors.joining("\n")))
                 .isTrue();
     }

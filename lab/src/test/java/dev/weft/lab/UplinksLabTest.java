@@ -3,15 +3,12 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.lab.network.Uplink;
-import dev.weft.lab.process.LabFolder;
 import dev.weft.lab.process.LabTool;
 import dev.weft.lab.process.Launcher;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each kind of {@code weft lab nat} treats datagrams as its name says. No agent runs. */
@@ -35,7 +32,6 @@ class UplinksLabTest {
             use IO::Socket::IP; my $host = shift;
             for (@ARGV) { my $to = IO::Socket::IP->new(LocalPort => 51820, PeerHost => $host, PeerPort => $_, Proto => "udp"); $to and $to->send("x") }
             """;
-
 
     @FromLab
     private static Lab lab;
