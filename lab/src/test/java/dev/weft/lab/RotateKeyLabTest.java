@@ -90,6 +90,7 @@ class RotateKeyLabTest {
     }
 
     @Test
+    @Tag("timing") // on a busy machine, every kill would come before the request
     void killedAtAnyMomentOfItTheAgentComesBackWithOneKeyEverywhere() {
         int changed = 0;
         for (int afterMillis : KILLED_AFTER_MILLIS) {
