@@ -72,7 +72,7 @@ build_for_tests() { # options of Maven
 }
 
 # Surefire announces every module, also those in which a pass has nothing to run.
-without_banners() { sed -uE 's/\x1b\[0m//g; /^\[INFO\] *(-*|T E S T S|Results:|Tests run: 0, .*)$/d'; }
+without_banners() { sed -uE 's/\x1b\[0m//g; /^\[INFO\] *(-*|T E S T S|Results:|Tests are skipped.|Tests run: 0, .*)$/d'; }
 
 # What a pass starts Maven with. Linux shares the processors among sessions first (autogroups), and each agent of a lab has one of its own,
 # so a share or a priority of its own takes a session, too. Ctrl-C does not reach that session, but ends its parent.
