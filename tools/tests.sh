@@ -239,6 +239,7 @@ tests() {
     require_lab_tools
     require_browser
     require_test_programs
+    tool hosts
     command -v shellcheck >/dev/null || install_programs shellcheck
     trap give_back EXIT
     locked run_tests "$@"

@@ -208,7 +208,7 @@ final class HostLab implements AutoCloseable {
     }
 
     void awaitPassing(String when, List<Probe> probes) {
-        assertThat(Deadline.of(LabWait.SOON).until(() -> failing(probes).isEmpty()))
+        assertThat(Deadline.of(LabWait.SOON).eventually(() -> failing(probes).isEmpty()))
                 .as(() -> "%s, these fail: %s\n%s\n%s"
                         .formatted(
                                 when,

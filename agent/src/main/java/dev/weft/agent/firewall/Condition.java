@@ -51,7 +51,7 @@ record Condition(Field field, boolean isNegated, List<String> values) {
     }
 
     private static boolean names(String pattern, String name) {
-        return pattern.endsWith("+") || pattern.endsWith("*")
+        return (pattern.endsWith("+") || pattern.endsWith("*"))
                 ? name.startsWith(pattern.substring(0, pattern.length() - 1))
                 : name.equals(pattern);
     }

@@ -3,6 +3,7 @@ package dev.weft.agent.os.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.CommandRunner;
+import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.Link;
 import dev.weft.agent.os.network.LinkState;
 import dev.weft.agent.os.network.NetworkChange;
@@ -10,6 +11,7 @@ import dev.weft.agent.os.network.NetworkState;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.TableRoute;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -100,6 +102,14 @@ class FilterTableTest {
 
         @Override
         public void setForwarding(String name, boolean on) {}
+
+        @Override
+        public void setSourceMark(String name, boolean on) {}
+
+        @Override
+        public Map<String, Ipv4Settings> ipv4Settings() {
+            return Map.of();
+        }
 
         @Override
         public void switchOff(int index) {}

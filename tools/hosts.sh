@@ -4,8 +4,8 @@
 
 host_packages=(ufw iptables firewalld docker.io network-manager systemd systemd-resolved dbus-daemon radvd openvpn)
 
-require_host_programs() {
-    local folder=$PWD/target/host-programs part package
+hosts() {
+    local folder=$root/target/host-programs part package
     local work=$folder.new
     [[ ! -d $folder || $(cat "$folder/packages" 2>/dev/null) != "${host_packages[*]}" ]] || return 0
     rm -rf "$folder" "$work"
