@@ -6,6 +6,8 @@
 
 # shellcheck source=/dev/null
 source "$(dirname "${BASH_SOURCE[0]}")/boot.sh"
+# shellcheck source=/dev/null
+source "$(dirname "${BASH_SOURCE[0]}")/sysctl.sh"
 
 boot_seconds=60
 machines_mark=weft-$RANDOM$RANDOM
@@ -69,19 +71,21 @@ has_booted() { # the first child may be a helper that ends
 }
 
 switch_on() { # name, number; returns at once
+    network_settings "$(usual_rp_filter "$2")" >"$machines/$1/root$sysctl_file"
     boot_container "$1" "$machines/$1" cable "$machines_mark"
     spawned[$1]=$booted
     numbers[$1]=$2
 }
 declare -A numbers=()
 
-await_machine() { # name: until it has booted and is plugged in
+await_machine() { # name: until it has booted and is plugged in; fails if its network settings were not applied
     if ! within "$boot_seconds" has_booted "$1"; then
         tail "$machines/$1/console"
         return 1
     fi
     inside "$1" ip addr add "198.18.0.$((10 + numbers[$1]))/24" dev host0
     inside "$1" ip link set host0 up
+    has_network_settings "$(usual_rp_filter "${numbers[$1]}")" inside "$1" sh -c
 }
 
 switch_off() { # name, a signal instead of a clean end

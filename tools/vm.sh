@@ -24,11 +24,11 @@ require_vm_image() {
     local missing=() pair recipe
     require_base
     for pair in qemu-system-x86_64:qemu-system-x86 qemu-img:qemu-utils mke2fs:e2fsprogs ssh:openssh-client jq:jq column:bsdextrautils \
-        socat:socat; do
+        socat:socat dig:bind9-dnsutils dnsmasq:dnsmasq-base; do
         command -v "${pair%%:*}" >/dev/null || missing+=("${pair#*:}")
     done
     ((${#missing[@]} == 0)) || install_programs "${missing[@]}"
-    recipe=$(cat tools/vm/image "$base.done" | sha256sum)
+    recipe=$(cat tools/vm/image tools/sysctl.sh "$base.done" | sha256sum)
     [[ ! -f $image/done || $(<"$image/done") != "$recipe" ]] || return 0
     mkdir -p "$image"
     step "Making the disk of the virtual machines (a minute or two, once)" vm-image "is this machine online?" \

@@ -50,3 +50,19 @@ await_boot() { # nodes…
         }
     done
 }
+
+apply_network_settings() { # node, rp_filter: at once, and for every later boot
+    network_settings "$2" | feed "$1" "cat >$sysctl_file && sync $sysctl_file && /usr/lib/systemd/systemd-sysctl"
+}
+
+has_usual_network_settings() { has_network_settings "$(usual_rp_filter "${1#node}")" on "$1"; } # node
+
+first_boot() { # nodes…: all boot from one disk, whose rp_filter is loose
+    local node
+    power_on "$@"
+    await_boot "$@"
+    for node; do
+        has_network_settings 2 on "$node"
+        apply_network_settings "$node" "$(usual_rp_filter "${node#node}")"
+    done
+}

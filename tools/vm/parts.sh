@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The parts of ./run vm, in the order in which they run. Each finds the mesh whole, and all but the last leave it whole.
 
-parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput beyond relay tcp revoke)
+parts=(mesh rule upgrade restart kill reboot power-cut drift rotate-key taken-port loss pause clock throughput beyond rp-filter networkd relay tcp revoke)
 declare -A about=(
     [mesh]="three machines with the package join: every pair pings"
     [rule]="an access rule closes a port to one member, and is withdrawn"
@@ -20,6 +20,8 @@ declare -A about=(
     [relay]="two that cannot reach each other nest their tunnel in a relay's, which can neither read nor forge"
     [tcp]="one loses UDP, goes on over a WebSocket to port 443, and returns"
     [beyond]="a route, a guest and an exit; throughput through a router beside one that is set up by hand"
+    [rp-filter]="a router, an exit, a gateway and an exit's user carry TCP, UDP and DNS with rp_filter 0, 1 and 2"
+    [networkd]="the same roles, also over IPv6, while systemd-networkd reloads, reconfigures and restarts"
     [revoke]="one is revoked, and the others drop its tunnel"
 )
 
@@ -35,6 +37,9 @@ part_mesh() {
     done
     await_whole
     figure "two joins, until every pair pings" "$(elapsed)" s ""
+    for node in "${nodes[@]}"; do
+        check "$node has a distribution's network settings, with rp_filter $(usual_rp_filter "${node#node}")" has_usual_network_settings "$node"
+    done
     for node in $virtual; do
         check "$node uses the kernel's WireGuard" on "$node" "ip -d link show wg0 | grep -w wireguard && ! pgrep wireguard-go"
     done
@@ -107,6 +112,7 @@ who='"\(.id) \(.meshIp4) \(.wireguardKey)"'
 comes_back() { # after a reboot or a power cut: with what it had
     local was=$1
     check "it boots" await_boot node3
+    check "with its network settings" has_usual_network_settings node3
     check "its agent is ready" within "$settle_seconds" is_ready node3
     await_whole
     figure "until every pair pings" "$(elapsed)" s ""
