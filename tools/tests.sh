@@ -76,10 +76,10 @@ build_for_tests() { # options of Maven
 without_banners() { sed -uE 's/\x1b\[0m//g; /^\[INFO\] *(-*|T E S T S|Results:|Tests are skipped.|Tests run: 0, .*)$/d'; }
 
 # What a pass starts Maven with. Linux shares the processors among sessions first (autogroups), and each agent of a lab has one of its own,
-# so a share or a priority of its own takes a session, too. Ctrl-C does not reach that session, but ends its parent.
+# so a low priority takes a session, too. Ctrl-C does not reach that session, but ends its parent.
 runner=()
-own_session=(setsid --fork --wait setpriv --pdeathsig TERM)
-idle_session=("${own_session[@]}" sh -c '[ ! -w /proc/self/autogroup ] || echo 19 >/proc/self/autogroup; exec "$@"' sh chrt --idle 0)
+idle_session=(setsid --fork --wait setpriv --pdeathsig TERM
+    sh -c '[ ! -w /proc/self/autogroup ] || echo 19 >/proc/self/autogroup; exec "$@"' sh chrt --idle 0)
 
 # A test that fails does not fail its pass; a JVM that crashes does. Each JVM takes one class after the other.
 pass() { # name, how many JVMs, an expression of JUnit tags, patterns of classes, options of Maven
@@ -117,8 +117,9 @@ lab_pass() {
 }
 
 unit_pass() { # options of Maven
-    local runner=("${own_session[@]}") forks=$(($(nproc) / 2))
-    forks=$((forks < 1 ? 1 : forks > jobs ? jobs : forks))
+    local forks
+    forks=$(nproc)
+    ((forks <= jobs)) || forks=$jobs
     pass unit "$forks" '!lab & !soak' "$all_tests,!dev/weft/simulator/**/*" "$@"
 }
 
@@ -138,18 +139,15 @@ check_that_all_ran() {
     [[ -z $missing ]] || printf 'no pass of tools/tests.sh ran the tests of:\n%s\n' "$missing" >>"$reports/broken"
 }
 
-# Labs mostly wait and unit tests mostly compute, so they run side by side. The simulators run in virtual time, and get a processor only
-# while nothing else wants it. That is all that runs beside the tests that assert real time.
+# The labs leave the unit tests too little of the processors to meet their deadlines, so those go first. The simulators run in virtual
+# time, and get a processor only while nothing else wants it. That is all that runs beside the tests that assert real time.
 all_passes() { # options of Maven
-    local unit simulator
+    local simulator
     simulator_pass "$@" &
     simulator=$!
     ((jobs > 1)) || wait "$simulator"
-    unit_pass "$@" &
-    unit=$!
-    ((jobs > 1)) || wait "$unit"
+    unit_pass "$@"
     lab_pass lab "$jobs" 'lab & !timing & !soak' "$all_tests" "$@"
-    wait "$unit"
     lab_pass lab-timing 1 'lab & timing & !soak' "$all_tests" "$@"
     wait "$simulator"
     check_that_all_ran

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("lab")
 @Timeout(900)
 class HostMatrixLabTest {
-    private static final String SHORT_FORM =
-            "rp_filter_1:site,rp_filter_1:exit,rp_filter_1:gateway,ufw:exit,firewalld:site,firewalld:exit_user,docker:router,radvd:exit";
+    /** {@link OrdinaryHostsLabTest} has ufw, Docker and radvd, and every lab test has {@code rp_filter}. */
+    private static final String SHORT_FORM = "firewalld:site,firewalld:exit_user,openvpn:exit";
 
     private static final String WORKS = "works";
     private static final String FIREWALL = "firewall";
