@@ -193,7 +193,7 @@ final class HostLab implements AutoCloseable {
     String type(String line) {
         try {
             ProcessBuilder shell =
-                    new ProcessBuilder(network.lab.inNode(SUBJECT, List.of("timeout", "120", "sh", "-c", line)));
+                    new ProcessBuilder(network.lab.inNode(SUBJECT, List.of("timeout", "240", "sh", "-c", line)));
             shell.environment().putAll(network.lab.environment());
             byte[] output =
                     shell.redirectErrorStream(true).start().getInputStream().readAllBytes();

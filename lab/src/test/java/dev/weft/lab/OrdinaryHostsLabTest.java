@@ -46,7 +46,6 @@ class OrdinaryHostsLabTest {
 
             // No to the agent's ports and to the members, and yes to forwarding and to IPv6.
             String dialog = lab.type("printf 'n\\nn\\ny\\ny\\n' | script -qec 'weft doctor --fix' /dev/null");
-            System.out.println(dialog);
             assertThat(dialog)
                     .contains("Make this change? [y/N]", "[members-filtered]")
                     .doesNotContain("[forwarding-blocked]");

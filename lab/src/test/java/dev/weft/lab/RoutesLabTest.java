@@ -164,7 +164,7 @@ class RoutesLabTest {
         network.settle(List.of(1, 2));
         network.weft(1, "route", "approve", "node2", "fd00:1::/64");
         network.await(
-                2, "status names the setting", () -> network.weft(2, "status").contains("all.forwarding=1"));
+                2, "status names the cause", () -> network.weft(2, "status").contains("[ipv6-not-forwarded]"));
         sites.sh(2, "echo 1 >/proc/sys/net/ipv6/conf/all/forwarding");
         sites.awaitPage(1, "[fd00:1::20]", "nas sees fd00:1::2");
     }

@@ -1,9 +1,12 @@
 package dev.weft.agent.firewall;
 
 import dev.weft.agent.os.Change;
+import dev.weft.controlplane.identity.IpPrefix;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -25,38 +28,61 @@ record Firewalld(Function<List<String>, String> ask) implements Manager {
     @Override
     public List<Change> open(List<Opening> openings) {
         Set<Change> changes = new LinkedHashSet<>();
+        // firewall-cmd is slow to start, so no question is asked twice.
+        Map<String, List<String>> answers = new HashMap<>();
+        Function<String, List<String>> words = question -> answers.computeIfAbsent(
+                question,
+                same -> List.of(
+                        ask.apply(List.of(question.split(" ", -1))).strip().split("\\s+", -1)));
         for (Opening opening : openings) {
             if (opening instanceof Opening.Port port) {
-                String zone = ask.apply(List.of("--get-zone-of-interface=" + port.uplink()))
-                        .strip();
+                String zone =
+                        words.apply("--get-zone-of-interface=" + port.uplink()).get(0);
                 String add = "--add-port=" + port.number() + "/" + port.protocol();
                 changes.add(zone.isEmpty() ? permanent(add) : permanent("--zone=" + zone, add));
             } else if (opening instanceof Opening.OfInterface own) {
-                if (!exists("--get-zones", ZONE)) {
-                    changes.add(permanent("--new-zone=" + ZONE));
-                }
-                changes.add(permanent("--zone=" + ZONE, "--set-target=ACCEPT"));
-                changes.add(permanent("--zone=" + ZONE, "--change-interface=" + own.name()));
+                changes.addAll(zoneFor(own.name(), words.apply("--permanent --info-zone=" + ZONE)));
             }
             if (opening instanceof Opening.Site site) {
-                if (!exists("--get-policies", POLICY)) {
-                    changes.add(permanent("--new-policy=" + POLICY));
-                }
-                changes.add(permanent("--policy=" + POLICY, "--add-ingress-zone=ANY"));
-                changes.add(permanent("--policy=" + POLICY, "--add-egress-zone=" + ZONE));
-                changes.add(permanent(
-                        "--policy=" + POLICY,
-                        "--add-rich-rule=rule family=" + (site.lan().isIpv4() ? "ipv4" : "ipv6") + " source address="
-                                + site.lan() + " accept"));
+                changes.addAll(policyFor(site.lan(), words.apply("--permanent --info-policy=" + POLICY)));
             }
         }
         changes.add(Change.Run.of("firewall-cmd --reload"));
         return List.copyOf(changes);
     }
 
-    private boolean exists(String listing, String name) {
-        return List.of(ask.apply(List.of("--permanent", listing)).strip().split(" ", -1))
-                .contains(name);
+    /** @param present the words of the zone's description */
+    private static List<Change> zoneFor(String interfaceName, List<String> present) {
+        List<Change> changes = new ArrayList<>();
+        if (!present.contains(ZONE)) {
+            changes.add(permanent("--new-zone=" + ZONE));
+        }
+        if (!present.contains("ACCEPT")) {
+            changes.add(permanent("--zone=" + ZONE, "--set-target=ACCEPT"));
+        }
+        if (!present.contains(interfaceName)) {
+            changes.add(permanent("--zone=" + ZONE, "--change-interface=" + interfaceName));
+        }
+        return changes;
+    }
+
+    /** @param present the words of the policy's description */
+    private static List<Change> policyFor(IpPrefix lan, List<String> present) {
+        List<Change> changes = new ArrayList<>();
+        if (!present.contains(POLICY)) {
+            changes.add(permanent("--new-policy=" + POLICY));
+        }
+        if (!present.contains("ANY")) {
+            changes.add(permanent("--policy=" + POLICY, "--add-ingress-zone=ANY"));
+        }
+        if (!present.contains(ZONE)) {
+            changes.add(permanent("--policy=" + POLICY, "--add-egress-zone=" + ZONE));
+        }
+        changes.add(permanent(
+                "--policy=" + POLICY,
+                "--add-rich-rule=rule family=" + (lan.isIpv4() ? "ipv4" : "ipv6") + " source address=" + lan
+                        + " accept"));
+        return changes;
     }
 
     private static Change permanent(String... options) {

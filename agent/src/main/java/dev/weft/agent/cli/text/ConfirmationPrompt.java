@@ -1,18 +1,16 @@
 package dev.weft.agent.cli.text;
 
 import dev.weft.program.command.CliException;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
 
 /** Asks the user to confirm an irreversible action. */
 public final class ConfirmationPrompt {
     private static final Set<String> YES = Set.of("y", "yes");
+    private static final int MAX_ANSWER_BYTES = 4_096;
 
     private ConfirmationPrompt() {}
 
@@ -28,8 +26,14 @@ public final class ConfirmationPrompt {
         terminal.print(question + " [y/N] ");
         terminal.flush();
         try {
-            String answer = new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8)).readLine();
-            return answer != null && YES.contains(answer.strip().toLowerCase(Locale.ROOT));
+            // Without a buffer of its own, which would swallow the answers that were typed ahead.
+            StringBuilder answer = new StringBuilder();
+            for (int next = input.read();
+                    next >= 0 && next != '\n' && answer.length() < MAX_ANSWER_BYTES;
+                    next = input.read()) {
+                answer.append((char) next);
+            }
+            return YES.contains(answer.toString().strip().toLowerCase(Locale.ROOT));
         } catch (IOException e) {
             throw new CliException("there was no answer, so nothing was done: " + e.getMessage(), e);
         }
