@@ -1,8 +1,10 @@
 package dev.weft.controlplane;
 
+import dev.weft.controlplane.identity.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The facts in force: those of the owners, and those of members that have neither left nor been revoked.
@@ -30,5 +32,13 @@ public record Facts(Map<Shelf, List<Fact<Map<String, String>>>> shelves) {
             }
         }
         return facts;
+    }
+
+    /** What one member has stated under a key. */
+    public <T> Optional<T> statedBy(NodeId member, Topic<T> topic, String key) {
+        return of(topic).stream()
+                .filter(fact -> fact.author().equals(member) && fact.key().equals(key))
+                .map(Fact::value)
+                .findFirst();
     }
 }

@@ -4,7 +4,6 @@ import dev.weft.agent.reconcile.RoutingReconciler;
 import dev.weft.agent.reconcile.plan.Flow;
 import dev.weft.agent.reconcile.plan.RoutingBuilder;
 import dev.weft.agent.reconcile.plan.Topology;
-import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
@@ -77,11 +76,7 @@ public record ForwardingFaults(Map<String, String> causes) {
 
     /** What a member has stated. */
     public static ForwardingFaults statedBy(NodeId member, View view) {
-        return view.facts().of(TOPIC).stream()
-                .filter(fact -> fact.author().equals(member) && fact.key().equals(KEY))
-                .map(Fact::value)
-                .findFirst()
-                .orElse(NONE);
+        return view.facts().statedBy(member, TOPIC, KEY).orElse(NONE);
     }
 
     private static String field(Flow.Duty duty, boolean ipv4) {

@@ -3,7 +3,6 @@ package dev.weft.agent.routing;
 import dev.weft.agent.portmap.PortMapping;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
@@ -31,10 +30,7 @@ public record GuestMapping(Optional<Endpoint> outer) {
 
     /** Empty if the member is no gateway, or no router answers it. */
     static Optional<GuestMapping> of(NodeId member, View view) {
-        return view.facts().of(TOPIC).stream()
-                .filter(fact -> fact.author().equals(member) && fact.key().equals(KEY))
-                .map(Fact::value)
-                .findFirst();
+        return view.facts().statedBy(member, TOPIC, KEY);
     }
 
     /**

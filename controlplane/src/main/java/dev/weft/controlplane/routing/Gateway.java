@@ -1,6 +1,5 @@
 package dev.weft.controlplane.routing;
 
-import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -21,9 +20,6 @@ public record Gateway(PublicKey32 key, int port) {
                     Integer.parseInt(Topic.required(fields, "port"))));
 
     public static Optional<Gateway> of(NodeId member, View view) {
-        return view.facts().of(TOPIC).stream()
-                .filter(fact -> fact.author().equals(member) && fact.key().equals(KEY))
-                .map(Fact::value)
-                .findFirst();
+        return view.facts().statedBy(member, TOPIC, KEY);
     }
 }
