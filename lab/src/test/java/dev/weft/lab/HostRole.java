@@ -108,16 +108,15 @@ enum HostRole {
 
     private static Stream<Probe> relay(HostLab lab) {
         lab.network.configure(SUBJECT, "relay = true");
-        lab.settle();
-        lab.network.enrol(THIRD, OWNER, false);
+        // It joins before the cut, since the relay's firewall may be closed.
+        lab.network.install(THIRD, OWNER, false);
+        lab.network.settle(List.of(OWNER, SUBJECT, THIRD));
         lab.sites.sh(THIRD, """
                 nft 'add table inet cut; add chain inet cut in { type filter hook prerouting priority raw; }'
                 nft 'add chain inet cut out { type filter hook output priority raw; }'
                 nft 'add rule inet cut in ip saddr 198.18.0.1 drop; add rule inet cut in ip6 saddr 2001:db8:1::1 drop'
                 nft 'add rule inet cut out ip daddr 198.18.0.1 drop; add rule inet cut out ip6 daddr 2001:db8:1::1 drop'
                 """);
-        lab.network.start(THIRD);
-        lab.network.settle(List.of(OWNER, SUBJECT, THIRD));
         lab.serve(THIRD, false, lab.meshAddresses(THIRD));
         return all(toMember(lab, OWNER, THIRD), toMember(lab, THIRD, OWNER));
     }

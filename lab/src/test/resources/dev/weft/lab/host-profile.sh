@@ -105,6 +105,8 @@ method=manual
 address1=2001:db8:1::2/64,2001:db8:1::4
 END
     printf '[main]\nplugins=keyfile\n[keyfile]\nunmanaged-devices=none\n' >/etc/NetworkManager/NetworkManager.conf
+    # It sets the host name, which is also the member's name, from this file.
+    rm -f /etc/hostname && uname -n >/etc/hostname
     daemon NetworkManager --no-daemon
     await nmcli connection up uplink
 }
