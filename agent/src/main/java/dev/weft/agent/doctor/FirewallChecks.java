@@ -22,8 +22,8 @@ final class FirewallChecks {
 
     static List<Check> of(Optional<Firewalls> readable, Needs needs, Duties duties) {
         if (readable.isEmpty()) {
-            return List.of(
-                    Check.found(PORTS, Code.FIREWALL_UNKNOWN, "unknown: checking needs root, and nft or iptables"));
+            return List.of(Check.found(
+                    PORTS, Code.FIREWALL_UNKNOWN, "unknown: checking needs root, and nft (apt-get install nftables)"));
         }
         Firewalls firewalls = readable.get();
         List<Check> checks = new ArrayList<>(judge(

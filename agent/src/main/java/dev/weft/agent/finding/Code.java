@@ -232,7 +232,7 @@ public enum Code {
             Symptom.TUNNELS,
             Severity.NOTE,
             "The firewall's rules could not be read.",
-            "Run 'weft doctor' as root, with nft or iptables installed."),
+            "Run 'weft doctor' as root, with nft installed."),
 
     ROUTING_FAILED(
             Symptom.ROUTES,

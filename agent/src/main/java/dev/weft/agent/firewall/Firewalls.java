@@ -50,7 +50,11 @@ public final class Firewalls {
                 // nft cannot show all that iptables keeps in nftables.
                 .filter(table -> !hasIptables || !isOfIptables(table))
                 .forEach(firewalls.rulesets::add);
-        return hasIptables || nft.isPresent() ? Optional.of(firewalls) : Optional.empty();
+        // Without nft, the rules of firewalld would go unseen, and the machine would look open.
+        boolean isComplete = nft.isPresent()
+                || (hasIptables
+                        && firewalls.output(List.of("firewall-cmd", "--state")).isEmpty());
+        return isComplete ? Optional.of(firewalls) : Optional.empty();
     }
 
     private static boolean isOfIptables(Ruleset table) {

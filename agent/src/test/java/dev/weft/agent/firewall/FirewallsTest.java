@@ -157,6 +157,13 @@ class FirewallsTest {
     }
 
     @Test
+    void firewalldIsUnknownWithoutNft() {
+        Map<String, String> outputs = Map.of(IPTABLES, "-P INPUT ACCEPT\n", "firewall-cmd --state", "running\n");
+
+        assertThat(Firewalls.read(new PrintingRunner(outputs), root)).isEmpty();
+    }
+
+    @Test
     void dockersUnitKeepsEarlierRulesAndGainsNoneTwice() throws IOException {
         Files.createFile(
                 Files.createDirectories(root.resolve("lib/systemd/system")).resolve("docker.service"));
