@@ -1,5 +1,6 @@
 package dev.weft.agent;
 
+import dev.weft.agent.endpoint.EndpointHints;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;

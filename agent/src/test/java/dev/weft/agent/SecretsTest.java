@@ -1,5 +1,6 @@
 package dev.weft.agent;
 
+import dev.weft.agent.endpoint.EndpointHints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.cli.CommandText;

@@ -62,6 +62,7 @@ public final class PackageOrder {
             "agent.plane",
             "agent.reconcile.plan",
             "agent.tcp",
+            "agent.endpoint",
             "agent.reconcile.tunnel",
             "agent.reconcile",
             "agent.rules",

@@ -1,4 +1,4 @@
-package dev.weft.agent;
+package dev.weft.agent.endpoint;
 
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.tcp.TcpEndpoints;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * over TCP, and what the members' DNS names stand for. A name is looked up when it first appears, and again while its
  * member is silent.
  */
-final class EndpointHints implements AutoCloseable {
+public final class EndpointHints implements AutoCloseable {
     /** How soon a running agent notices a silent member, or a token that {@code weft join} has stored. */
     static final int REFRESH_SECONDS = 5;
 
@@ -57,7 +57,7 @@ final class EndpointHints implements AutoCloseable {
     private volatile List<String> warnings = List.of();
 
     /** Is told where else to look for the members' agents. */
-    interface Receiver {
+    public interface Receiver {
         CompletableFuture<?> setContacts(List<Contact> stored, Map<NodeId, List<Endpoint>> resolved);
     }
 
@@ -79,20 +79,20 @@ final class EndpointHints implements AutoCloseable {
     }
 
     /** @param stored reads the contacts from the state folder */
-    EndpointHints(Supplier<List<Contact>> stored, Receiver controlPlane, NameLookups.Resolver resolver) {
+    public EndpointHints(Supplier<List<Contact>> stored, Receiver controlPlane, NameLookups.Resolver resolver) {
         this.stored = stored;
         this.controlPlane = controlPlane;
         this.lookups = new NameLookups(resolver);
     }
 
     /** Also drives the transport, and closes it. */
-    EndpointHints with(TcpTransport transport) {
+    public EndpointHints with(TcpTransport transport) {
         tcp = transport;
         return this;
     }
 
     /** Takes the data plane's current paths. */
-    void see(DataPath path) {
+    public void see(DataPath path) {
         if (tcp != null) {
             tcp.see(path);
         }
@@ -104,7 +104,7 @@ final class EndpointHints implements AutoCloseable {
      * @param unreached the members without a working tunnel
      * @param listener is called when {@link #addTo} may have a new result
      */
-    void start(Supplier<Snapshot> snapshot, Supplier<Set<NodeId>> unreached, Runnable listener) {
+    public void start(Supplier<Snapshot> snapshot, Supplier<Set<NodeId>> unreached, Runnable listener) {
         Runnable answered = () -> {
             if (!worker.isShutdown()) {
                 worker.execute(() -> refresh(snapshot.get(), unreached.get(), listener, null));
@@ -118,11 +118,11 @@ final class EndpointHints implements AutoCloseable {
     }
 
     /** The names of silent members that do not resolve. */
-    List<String> warnings() {
+    public List<String> warnings() {
         return warnings;
     }
 
-    List<Finding> tcpFindings() {
+    public List<Finding> tcpFindings() {
         return tcp == null ? List.of() : tcp.findings();
     }
 
@@ -207,7 +207,7 @@ final class EndpointHints implements AutoCloseable {
     }
 
     /** The snapshot for the data plane, in which members also have the WireGuard endpoints that the hints imply. */
-    Snapshot addTo(Snapshot snapshot) {
+    public Snapshot addTo(Snapshot snapshot) {
         View view = snapshot.view();
         List<Member> members = view.members().stream().map(this::addTo).toList();
         return members.equals(view.members())

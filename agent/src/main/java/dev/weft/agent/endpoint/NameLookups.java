@@ -1,4 +1,4 @@
-package dev.weft.agent;
+package dev.weft.agent.endpoint;
 
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import java.net.Inet4Address;
@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Resolves DNS names on threads of their own, and keeps each name's last addresses while its lookups fail. */
-final class NameLookups implements AutoCloseable {
+public final class NameLookups implements AutoCloseable {
     /** One of each family; further ones would crowd out the endpoints that a member announces. */
     private static final int MAX_PER_FAMILY = 1;
 
@@ -39,7 +39,7 @@ final class NameLookups implements AutoCloseable {
             });
 
     /** Looks a name up; may block. The JVM caches answers for 30 s, which spares the DNS server. */
-    interface Resolver {
+    public interface Resolver {
         InetAddress[] resolve(String host) throws UnknownHostException;
     }
 
