@@ -12,7 +12,7 @@ public final class CommandException extends MachineException {
     private final String errorOutput;
     private final boolean isNotStarted;
 
-    CommandException(List<String> command, String outcome, String errorOutput) {
+    public CommandException(List<String> command, String outcome, String errorOutput) {
         super("'" + shorten(String.join(" ", command)) + "' " + outcome
                 + (errorOutput.isEmpty() ? "" : ": " + errorOutput));
         this.errorOutput = errorOutput;

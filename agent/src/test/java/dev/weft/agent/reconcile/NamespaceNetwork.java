@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile;
 
+import java.util.Set;
 import com.sun.jna.Native;
 import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.os.network.Ipv4Settings;
@@ -143,6 +144,16 @@ final class NamespaceNetwork implements NetworkState, AutoCloseable {
     @Override
     public List<TableRoute> routesThrough(String name) {
         return call(() -> netlink.routesThrough(name));
+    }
+
+    @Override
+    public List<TableRoute> unreachableRoutes() {
+        return call(netlink::unreachableRoutes);
+    }
+
+    @Override
+    public Set<String> filterTables() {
+        return call(netlink::filterTables);
     }
 
     @Override

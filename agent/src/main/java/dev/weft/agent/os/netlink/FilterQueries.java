@@ -1,5 +1,7 @@
 package dev.weft.agent.os.netlink;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import dev.weft.agent.os.MachineException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -18,8 +20,10 @@ final class FilterQueries {
     private static final int REQUEST_AND_ACKNOWLEDGE = 0x5;
     private static final int REQUEST_AND_DUMP = 0x301;
     private static final int TABLES = 10 << 8;
+    private static final int GET_TABLE = TABLES | 1;
     private static final int GET_GENERATION = TABLES | 16;
     private static final int GET_OBJECT = TABLES | 19;
+    private static final int TABLE_NAME = 1;
     private static final int GENERATION_NUMBER = 1;
     private static final int OBJECT_TABLE = 1;
     private static final int OBJECT_NAME = 2;
@@ -28,6 +32,7 @@ final class FilterQueries {
     /** struct nfgenmsg: family, version, and a number that means nothing here. */
     private static final int FILTER_HEADER_BYTES = 4;
 
+    private static final byte FAMILY_INET = 1;
     private static final int ATTRIBUTE_HEADER_BYTES = 4;
 
     private FilterQueries() {}
@@ -38,6 +43,13 @@ final class FilterQueries {
                 .flatMap(answer -> number(answer.get(GENERATION_NUMBER), Integer.BYTES).stream())
                 .mapToInt(number -> number.getInt(0))
                 .findFirst();
+    }
+
+    /** The names of the tables of the family {@code inet}. */
+    static Set<String> tables() {
+        return ask(GET_TABLE, REQUEST_AND_DUMP, new byte[0]).stream()
+                .flatMap(table -> NetlinkMessage.text(table, TABLE_NAME).stream())
+                .collect(Collectors.toSet());
     }
 
     /** The packets that each named counter of a table has seen; none if there is no such table. */
@@ -73,6 +85,7 @@ final class FilterQueries {
                 .putInt(headers + attributes.length)
                 .putShort((short) type)
                 .putShort((short) flags)
+                .put(NetlinkMessage.HEADER_BYTES, FAMILY_INET)
                 .put(headers, attributes)
                 .array();
         try (NetlinkSocket socket = NetlinkSocket.openFilter()) {

@@ -51,7 +51,8 @@ public final class Netlink implements NetworkState {
                 .map(RouteMessage.OfLink.class::cast)
                 .collect(Collectors.toMap(RouteMessage.OfLink::index, RouteMessage.OfLink::name, (one, other) -> one));
         return routes(0)
-                .map(route -> new Route(route.destination(), names.getOrDefault(route.index(), "")))
+                .map(route -> new Route(
+                        route.destination(), names.getOrDefault(route.index(), ""), route.table(), route.hasCarrier()))
                 .toList();
     }
 
@@ -130,7 +131,7 @@ public final class Netlink implements NetworkState {
                     .map(one -> new LinkState(
                             one,
                             routes(one.index())
-                                    .map(route -> new Route(route.destination(), name))
+                                    .map(route -> new Route(route.destination(), name, route.table(), route.hasCarrier()))
                                     .toList(),
                             forwards,
                             rules(name)));
@@ -157,8 +158,20 @@ public final class Netlink implements NetworkState {
     public synchronized List<TableRoute> routesThrough(String name) {
         return link(name).stream()
                 .flatMap(state -> routes(state.link().index()))
-                .map(route -> new TableRoute(route.destination(), name, route.table(), route.mtu()))
+                .map(route -> new TableRoute(route.destination(), name, route.table(), route.mtu(), route.metric()))
                 .toList();
+    }
+
+    @Override
+    public synchronized List<TableRoute> unreachableRoutes() {
+        return routes(RouteMessage.UNREACHABLE, 0)
+                .map(route -> TableRoute.unreachable(route.destination(), route.table(), route.metric()))
+                .toList();
+    }
+
+    @Override
+    public Set<String> filterTables() {
+        return FilterQueries.tables();
     }
 
     @Override
@@ -230,14 +243,18 @@ public final class Netlink implements NetworkState {
     }
 
     private Stream<RouteMessage.OfRoute> routes(int index) {
+        return routes(RouteMessage.UNICAST, index);
+    }
+
+    private Stream<RouteMessage.OfRoute> routes(int type, int index) {
         // Query each family separately: a kernel without IPv6 responds with the other family, which is filtered out.
         return Stream.concat(
-                        listOfFamily(() -> NetlinkRequest.routes(LibC.AF_INET, index)).stream()
+                        listOfFamily(() -> NetlinkRequest.routes(LibC.AF_INET, type, index)).stream()
                                 .filter(message -> isOfFamily(message, true)),
-                        listOfFamily(() -> NetlinkRequest.routes(LibC.AF_INET6, index)).stream()
+                        listOfFamily(() -> NetlinkRequest.routes(LibC.AF_INET6, type, index)).stream()
                                 .filter(message -> isOfFamily(message, false)))
                 .map(RouteMessage.OfRoute.class::cast)
-                .filter(route -> index == 0 || route.index() == index);
+                .filter(route -> route.type() == type && (index == 0 || route.index() == index));
     }
 
     private static boolean isOfFamily(RouteMessage message, boolean ipv4) {

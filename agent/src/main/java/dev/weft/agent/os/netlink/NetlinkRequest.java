@@ -34,6 +34,7 @@ final class NetlinkRequest {
 
     private static final int ADDRESS_BYTES = 8;
     private static final int ROUTE_BYTES = 12;
+    private static final int ROUTE_TYPE_OFFSET = 7;
     private static final int ROUTE_MARK = 16;
     private static final int RULE_BYTES = 12;
     private static final int NESTED = 0x8000;
@@ -67,10 +68,12 @@ final class NetlinkRequest {
     }
 
     /** @param index of the outgoing interface, 0 for all */
-    static NetlinkRequest routes(int family, int index) {
+    static NetlinkRequest routes(int family, int type, int index) {
         NetlinkRequest request = new NetlinkRequest(GET_ROUTE, DUMP);
         request.buffer.put((byte) family);
-        request.skip(ROUTE_BYTES - 1);
+        request.skip(ROUTE_TYPE_OFFSET - 1);
+        request.buffer.put((byte) type);
+        request.skip(Integer.BYTES);
         if (index != 0) {
             request.buffer
                     .putShort((short) (2 * Integer.BYTES))

@@ -1,5 +1,6 @@
 package dev.weft.agent.os.netlink;
 
+import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.LinkProperties;
@@ -23,7 +24,17 @@ sealed interface RouteMessage {
     int LINK_NAME = 3;
     int ROUTE_TO = 1;
     int ROUTE_OUT = 4;
+    int ROUTE_METRIC = 6;
     int ROUTE_SOURCE = 7;
+
+    /** RTN_UNICAST and RTN_UNREACHABLE. */
+    int UNICAST = 1;
+
+    int UNREACHABLE = 7;
+
+    /** The metric that the kernel gives an IPv6 route that names none. */
+    int DEFAULT_IPV6_METRIC = 1_024;
+
     int FAMILY_DETAILS = 26;
     int RULE_PROTOCOL = 21;
     int IPV4_SETTINGS = 1;
@@ -66,8 +77,17 @@ sealed interface RouteMessage {
         }
     }
 
-    /** A unicast route of any table. */
-    record OfRoute(boolean removed, int index, IpPrefix destination, int table, int mtu) implements RouteMessage {}
+    /** A unicast or an unreachable route of any table; see {@link TableRoute} and {@link Route}. */
+    record OfRoute(
+            boolean removed,
+            int index,
+            int type,
+            IpPrefix destination,
+            int table,
+            int mtu,
+            int metric,
+            boolean hasCarrier)
+            implements RouteMessage {}
 
     /** Reads one message. */
     static Optional<RouteMessage> read(NetlinkMessage message) {
@@ -170,6 +190,10 @@ sealed interface RouteMessage {
             return Optional.empty();
         }
         StringJoiner effect = new StringJoiner(" ");
+        // FIB_RULE_INVERT
+        if ((message.payload().getInt(8) & 0x2) != 0) {
+            effect.add("not");
+        }
         prefix(message, attributes.get(2), sourceLength).ifPresent(source -> effect.add("from " + source));
         NetlinkMessage.number(attributes, 10)
                 .ifPresent(mark -> effect.add("fwmark 0x%x/0x%x"
@@ -184,6 +208,7 @@ sealed interface RouteMessage {
         switch (message.payload().get(7)) {
             case 1 -> effect.add(table == TableRoute.MAIN ? Rule.LOOKUP_MAIN : "lookup " + table);
             case 2 -> effect.add("goto " + NetlinkMessage.number(attributes, 4).orElse(0));
+            case 3 -> effect.add(Rule.NOP);
             case 8 -> effect.add(Rule.PROHIBIT);
             default -> {
                 return Optional.empty();
@@ -291,17 +316,27 @@ sealed interface RouteMessage {
     /** struct rtmsg: family, destination length, source length, tos, table, protocol, scope, type, flags. */
     private static Optional<RouteMessage> route(NetlinkMessage message) {
         int type = message.payload().get(7);
-        boolean cached = (message.payload().getInt(8) & 0x200) != 0;
-        if (type != 1 || cached) {
+        int flags = message.payload().getInt(8);
+        boolean cached = (flags & 0x200) != 0;
+        boolean isLinkDown = (flags & 0x10) != 0;
+        if ((type != UNICAST && type != UNREACHABLE) || cached) {
             return Optional.empty();
         }
         Map<Integer, ByteBuffer> attributes = message.attributes(12);
         int length = Byte.toUnsignedInt(message.payload().get(1));
         ByteBuffer destination = length == 0 ? ByteBuffer.allocate(addressBytes(message)) : attributes.get(1);
         int index = NetlinkMessage.number(attributes, ROUTE_OUT).orElse(0);
+        int metric = NetlinkMessage.number(attributes, ROUTE_METRIC).orElse(0);
         return prefix(message, destination, length)
-                .map(range ->
-                        new OfRoute(isRemoval(message), index, range, table(message, attributes), mtu(attributes)));
+                .map(range -> new OfRoute(
+                        isRemoval(message),
+                        index,
+                        type,
+                        range,
+                        table(message, attributes),
+                        mtu(attributes),
+                        !range.isIpv4() && metric == DEFAULT_IPV6_METRIC ? 0 : metric,
+                        !isLinkDown));
     }
 
     private static Optional<IpPrefix> prefix(

@@ -1,5 +1,6 @@
 package dev.weft.agent.os.network;
 
+import java.util.Set;
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.net.InetAddress;
 import java.util.List;
@@ -77,6 +78,12 @@ public interface NetworkState {
 
     /** The routes through an interface, in all tables; none if it does not exist. */
     List<TableRoute> routesThrough(String name);
+
+    /** The routes of type {@code unreachable}, in all tables. */
+    List<TableRoute> unreachableRoutes();
+
+    /** The names of the nftables tables of the family {@code inet}. */
+    Set<String> filterTables();
 
     /** Reports every later change on a dedicated thread, until the result is closed. */
     AutoCloseable watch(Consumer<NetworkChange> listener);

@@ -22,6 +22,7 @@ public record Rule(
 
     public static final String LOOKUP_MAIN = "lookup main";
     public static final String PROHIBIT = "prohibit";
+    public static final String NOP = "nop";
 
     /** The mark on the agent's questions about routes outside the mesh, which an exit must not answer. */
     public static final int UNDERLAY_MARK = 0x0400_0000;

@@ -1,26 +1,49 @@
 package dev.weft.agent.os.network;
 
+import java.util.List;
 import dev.weft.controlplane.identity.IpPrefix;
 
 /**
  * A route in a certain table.
  *
  * @param mtu 0 for that of the interface
+ * @param metric 0 for the default of the address family
  */
-public record TableRoute(IpPrefix destination, String device, int table, int mtu) {
+public record TableRoute(IpPrefix destination, String device, int table, int mtu, int metric) {
     public static final int MAIN = 254;
 
     private static final String NO_DEVICE = "";
 
+    public TableRoute(IpPrefix destination, String device, int table, int mtu) {
+        this(destination, device, table, mtu, 0);
+    }
+
     /** A route that makes every connection to the destination fail at once. */
     public static TableRoute unreachable(IpPrefix destination) {
-        return new TableRoute(destination, NO_DEVICE, MAIN, 0);
+        return unreachable(destination, MAIN, 0);
+    }
+
+    public static TableRoute unreachable(IpPrefix destination, int table, int metric) {
+        return new TableRoute(destination, NO_DEVICE, table, 0, metric);
+    }
+
+    public boolean isUnreachable() {
+        return device.equals(NO_DEVICE);
+    }
+
+    /** What the kernel tells routes apart by: {@code ip route replace} overwrites the route that has the same. */
+    public List<Object> key() {
+        return List.of(destination, table, metric);
     }
 
     /** The arguments of {@code ip route}. */
+    public String words() {
+        return this + (metric == 0 ? "" : " metric " + metric);
+    }
+
     @Override
     public String toString() {
-        return (device.equals(NO_DEVICE) ? "unreachable " + destination : destination + " dev " + device)
+        return (isUnreachable() ? "unreachable " + destination : destination + " dev " + device)
                 + (table == MAIN ? "" : " table " + table)
                 + (mtu == 0 ? "" : " mtu " + mtu);
     }

@@ -31,6 +31,16 @@ class FilterTableTest {
         }
 
         @Override
+        public List<TableRoute> unreachableRoutes() {
+            return List.of();
+        }
+
+        @Override
+        public java.util.Set<String> filterTables() {
+            return java.util.Set.of();
+        }
+
+        @Override
         public List<TableRoute> routesThrough(String name) {
             return List.of();
         }

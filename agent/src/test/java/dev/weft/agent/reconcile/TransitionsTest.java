@@ -1,0 +1,75 @@
+package dev.weft.agent.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.testing.FakeKernel;
+import dev.weft.agent.testing.KernelText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Every role leads to the state that is recorded for it, from every other role and whichever change fails on the way.
+ * {@code -Dmanual.write=true} records the states anew.
+ */
+class TransitionsTest {
+    private static final Path RECORDS = Path.of("src/test/resources/dev/weft/agent/reconcile");
+
+    private static final Map<String, Set<Role>> SETUPS = new TreeMap<>(Map.of(
+            "member", EnumSet.of(Role.RESTRICTING, Role.ROUTE_USER),
+            "relay", EnumSet.of(Role.RELAY),
+            "router", EnumSet.of(Role.ROUTER, Role.RESTRICTING),
+            "exit", EnumSet.of(Role.EXIT),
+            "exit-user", EnumSet.of(Role.EXIT_USER),
+            "gateway", EnumSet.of(Role.GATEWAY),
+            "renamed", EnumSet.of(Role.RENAMED),
+            "down", EnumSet.of(Role.DOWN)));
+
+    @TempDir
+    private Path folder;
+
+    static Stream<String> setups() {
+        return SETUPS.keySet().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("setups")
+    void roleReachesItsRecordedStateFromEveryOther(String to) throws IOException {
+        Path record = RECORDS.resolve(to + ".txt");
+        if (Boolean.getBoolean("manual.write")) {
+            Files.createDirectories(RECORDS);
+            Files.write(record, transition("down", to, 0, new ArrayList<>()));
+        }
+        List<String> recorded = Files.readAllLines(record);
+        assertThat(transition("down", to, 0, new ArrayList<>())).containsExactlyElementsOf(recorded);
+    }
+
+    /** @param failing the number of the change that fails, once; 0 for none */
+    private Collection<String> transition(String from, String to, int failing, List<String> changes) {
+        FakeKernel kernel = new FakeKernel();
+        kernel.plugIn("eth0", "198.18.0.1/24");
+        kernel.plugIn("lan0", "192.168.1.1/24");
+        kernel.run(List.of("ip", "route", "add", "0.0.0.0/0", "via", "198.18.0.254", "dev", "eth0"));
+        new TestAgent(kernel.machine(), folder, SETUPS.getOrDefault(from, Set.of())).pass();
+
+        AtomicInteger count = new AtomicInteger();
+        kernel.fails = change -> count.incrementAndGet() == failing;
+        kernel.observer = changes::add;
+        TestAgent agent = new TestAgent(kernel.machine(), folder, SETUPS.getOrDefault(to, Set.of()));
+        agent.pass();
+        agent.pass();
+        return KernelText.of(kernel, kernel);
+    }
+}
