@@ -6,7 +6,7 @@ import com.google.zxing.ChecksumException;
 import com.google.zxing.FormatException;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.decoder.Decoder;
-import dev.weft.agent.routing.GuestsJson;
+import dev.weft.agent.http.json.GuestsJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

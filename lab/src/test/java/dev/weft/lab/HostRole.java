@@ -13,7 +13,7 @@ import static dev.weft.lab.HostLab.THIRD;
 import static dev.weft.lab.HostLab.WEBSITE;
 
 import dev.weft.agent.hosts.NameDuties;
-import dev.weft.agent.routing.GuestsJson;
+import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.controlplane.routing.Offer;
 import java.util.List;
 import java.util.stream.Stream;

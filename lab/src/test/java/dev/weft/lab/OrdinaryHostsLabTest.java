@@ -9,7 +9,7 @@ import static dev.weft.lab.HostLab.SUBJECTS_LAN;
 import static dev.weft.lab.HostLab.WEBSITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.routing.GuestsJson;
+import dev.weft.agent.http.json.GuestsJson;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

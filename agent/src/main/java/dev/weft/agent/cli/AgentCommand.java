@@ -1,7 +1,7 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.AgentLauncher;
-import dev.weft.agent.AgentPaths;
+import dev.weft.agent.daemon.AgentLauncher;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.command.Version;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.AgentConfig;

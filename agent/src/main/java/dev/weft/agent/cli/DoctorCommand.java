@@ -1,7 +1,7 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.AgentPaths;
-import dev.weft.agent.Departure;
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.command.Version;

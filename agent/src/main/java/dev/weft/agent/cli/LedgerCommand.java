@@ -1,5 +1,7 @@
 package dev.weft.agent.cli;
 
+import dev.weft.controlplane.time.Moment;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.NaturalOrder;

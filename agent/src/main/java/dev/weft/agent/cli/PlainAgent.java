@@ -1,6 +1,6 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.AgentPaths;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.command.Locations;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.os.HostName;

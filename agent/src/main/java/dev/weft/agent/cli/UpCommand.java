@@ -1,6 +1,6 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.AgentPaths;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.instance.FolderOwner;

@@ -138,7 +138,7 @@ public final class Doctor {
         checks.addAll(FirewallChecks.of(
                 Firewalls.read(runner, Path.of("/")), new Needs(config, mesh, routes, forwardsIpv6), duties));
         if (hasIpv6) {
-            Set<String> uplinks = UnderlayRoutes.devicesTo(Ranges.EVERYTHING.get(1), routes, config.interfaceName());
+            Set<String> uplinks = UnderlayRoutes.devicesTo(Ranges.EVERYTHING.get(1), UnderlayRoutes.without(config.interfaceName(), routes));
             Ipv6Check.of(duties, forwardsIpv6, RouterAdvertisements.local(), uplinks)
                     .ifPresent(checks::add);
         }

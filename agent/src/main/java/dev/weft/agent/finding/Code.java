@@ -156,6 +156,11 @@ public enum Code {
             "The agent cannot make the WireGuard interface match the membership. It keeps trying.",
             "'weft plan' shows what is left to do, and the message quotes the command that failed. Remove what"
                     + " keeps that command from working."),
+    RELAY_FAILED(
+            Symptom.TUNNELS,
+            Severity.WARNING,
+            "This machine is a relay, but cannot set up the table or the rules for that. Its own tunnels are unaffected.",
+            "Mend what the message names, usually a missing nft, or set 'relay = false'. The agent keeps trying."),
     BEHIND_NAT(
             Symptom.TUNNELS,
             Severity.NOTE,
@@ -238,7 +243,12 @@ public enum Code {
             Symptom.ROUTES,
             Severity.WARNING,
             "The agent cannot set up a route, an exit or the interface for guests. The members' own tunnels are unaffected.",
-            "Mend what the message names, such as a missing nft or a taken 'guestPort'. The agent tries again every 5 s."),
+            "Mend what the message names, such as a missing nft or a taken 'guestPort'. The agent keeps trying."),
+    NETWORK_UNREACHABLE(
+            Symptom.ROUTES,
+            Severity.WARNING,
+            "This machine routes a network that it was attached to, but its cable is out or its address there is gone. It refuses that network's packets rather than send them to its provider, and the members change to another router.",
+            "Reconnect it. If that network is now reached through the default gateway, add a route for it with 'ip route add', or withdraw the offer and make it again."),
     ROUTE_UNAPPROVED(
             Symptom.ROUTES,
             Severity.NOTE,
@@ -411,7 +421,7 @@ public enum Code {
         return new Finding(this, member.id(), member.name(), evidence);
     }
 
-    Symptom symptom() {
+    public Symptom symptom() {
         return symptom;
     }
 

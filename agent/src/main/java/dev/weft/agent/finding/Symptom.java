@@ -1,7 +1,7 @@
 package dev.weft.agent.finding;
 
 /** What a user notices first; the manual groups the findings by it. */
-enum Symptom {
+public enum Symptom {
     START("The agent does not start or does not answer"),
     MEMBERSHIP("A member is missing, dead or there twice"),
     TUNNELS("A member is alive, but traffic does not get through"),

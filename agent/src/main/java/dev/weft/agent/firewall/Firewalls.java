@@ -2,7 +2,7 @@ package dev.weft.agent.firewall;
 
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
-import dev.weft.agent.os.machine.FilterTable;
+import dev.weft.agent.os.machine.FilterTables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ public final class Firewalls {
         boolean hasIptables = !firewalls.rulesets.isEmpty();
         Optional<String> nft = firewalls.output(List.of("nft", "--stateless", "list", "ruleset"));
         NftListing.parse(nft.orElse("")).stream()
-                .filter(table -> !table.name().startsWith("inet " + FilterTable.OWN_PREFIX))
+                .filter(table -> !table.name().startsWith("inet " + FilterTables.OWN_PREFIX))
                 // nft cannot show all that iptables keeps in nftables.
                 .filter(table -> !hasIptables || !isOfIptables(table))
                 .forEach(firewalls.rulesets::add);

@@ -76,7 +76,7 @@ public record Needs(AgentConfig config, List<IpPrefix> mesh, List<Route> routes,
                 .filter(target -> target.isIpv4() == range.isIpv4())
                 .toList();
         for (IpPrefix target : targets) {
-            for (String device : UnderlayRoutes.devicesTo(target, routes, members())) {
+            for (String device : UnderlayRoutes.devicesTo(target, UnderlayRoutes.without(members(), routes))) {
                 needs.addAll(connection(range.isIpv4(), members(), device, range, target));
                 if (duties.isGateway()) {
                     needs.addAll(connection(range.isIpv4(), guests(), device, null, target));

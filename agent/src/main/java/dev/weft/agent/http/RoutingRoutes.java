@@ -3,10 +3,10 @@ package dev.weft.agent.http;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.os.MachineException;
-import dev.weft.agent.routing.GuestControl;
-import dev.weft.agent.routing.GuestsJson;
-import dev.weft.agent.routing.RouteControl;
-import dev.weft.agent.routing.RoutesJson;
+import dev.weft.agent.http.routing.GuestControl;
+import dev.weft.agent.http.json.GuestsJson;
+import dev.weft.agent.http.routing.RouteControl;
+import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
@@ -41,7 +41,7 @@ final class RoutingRoutes {
     }
 
     private RouteControl routes() {
-        return new RouteControl(agent.controlPlane(), agent.routing(), agent::tunnels);
+        return new RouteControl(agent.controlPlane(), agent.routing());
     }
 
     private GuestControl guests() {

@@ -1,5 +1,7 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.announcement.OwnServices;
+
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.ServiceJson;
 import dev.weft.agent.http.json.ServiceRequestJson;
@@ -66,7 +68,7 @@ final class ServiceRoutes {
         if (name.equals(Service.MESH)) {
             throw new Problem(409, "'" + name + "' is announced by the agent itself: choose another name");
         }
-        if (AgentNode.FOLLOWING_SETTINGS.contains(name)) {
+        if (OwnServices.FOLLOWING_SETTINGS.contains(name)) {
             String setting = switch (name) {
                 case Service.RELAY -> "relay";
                 case NamedEndpoint.SERVICE -> "publicEndpoint";

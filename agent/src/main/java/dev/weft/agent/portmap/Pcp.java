@@ -1,5 +1,7 @@
 package dev.weft.agent.portmap;
 
+import org.eclipse.jetty.server.Request;
+
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

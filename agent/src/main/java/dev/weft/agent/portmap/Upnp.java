@@ -1,5 +1,7 @@
 package dev.weft.agent.portmap;
 
+import org.eclipse.jetty.server.Request;
+
 import dev.weft.agent.portmap.UpnpText.Connection;
 import dev.weft.agent.portmap.UpnpText.Place;
 import dev.weft.agent.portmap.UpnpText.Response;

@@ -1,12 +1,15 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.kernel.Feature;
+import dev.weft.agent.kernel.Step;
+
 import static dev.weft.agent.reconcile.StepCauses.LOCAL;
 
 import dev.weft.agent.os.MachineException;
-import dev.weft.agent.reconcile.plan.Actual;
-import dev.weft.agent.reconcile.plan.DesiredBuilder;
-import dev.weft.agent.reconcile.plan.DesiredPeer;
-import dev.weft.agent.reconcile.plan.Plan;
+import dev.weft.agent.kernel.ActualInterface;
+import dev.weft.agent.reconcile.desired.MeshInterface;
+import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.kernel.Plan;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -36,23 +39,45 @@ final class ChangeLog {
     private List<String> skipped = List.of();
     private SortedSet<NodeId> silent = new TreeSet<>();
     private String lastFailure = "";
+    /** The previous pass's view; null in the first pass. */
+    private @Nullable View lastView;
+
     /** The drift found at the start of this pass. */
-    private Plan drift = Plan.empty();
+    private Plan drift = Plan.EMPTY;
 
     ChangeLog(String interfaceName) {
         this.interfaceName = interfaceName;
     }
 
-    /**
-     * Logs an applied plan.
-     *
-     * @param before the previous pass's view; null in the first pass
-     */
-    void applied(Plan plan, View view, @Nullable View before, long durationMillis, long epochSeconds) {
-        StepCauses causes = new StepCauses(drift, view, before);
+    /** Begins a pass, and logs the members that it leaves out and what others have changed since the last one. */
+    void begin(View view, List<String> nowSkipped, Plan repair, ActualInterface found) {
+        skipped(nowSkipped, view);
+        drift(repair, found, view);
+    }
+
+    void end(View view) {
+        lastView = view;
+        drift = Plan.EMPTY;
+    }
+
+    StepCauses causes(View view) {
+        return new StepCauses(drift, view, lastView);
+    }
+
+    /** Logs the steps that were taken. */
+    void applied(Plan done, View view, long durationMillis, long epochSeconds) {
+        done.of(Feature.ROUTING, Feature.GUESTS)
+                .where(action -> !(action.step() instanceof Step.OfRule))
+                .describe()
+                .forEach(step -> LOG.atInfo().addKeyValue("step", step).log("routing.applied"));
+        Plan plan = done.of(Feature.MESH, Feature.ACCESS, Feature.RELAY);
+        if (plan.isEmpty()) {
+            return;
+        }
+        StepCauses causes = causes(view);
         LOG.atInfo()
                 .addKeyValue("interface", interfaceName)
-                .addKeyValue("steps", plan.steps().size())
+                .addKeyValue("steps", plan.actions().size())
                 .addKeyValue("durationMillis", durationMillis)
                 .addKeyValue("cause", causes.of(plan.steps()))
                 .addKeyValue("changes", changes(plan))
@@ -64,13 +89,20 @@ final class ChangeLog {
                 Instant.ofEpochSecond(epochSeconds));
     }
 
+    void renamed(String former) {
+        LOG.atInfo()
+                .addKeyValue("interface", interfaceName)
+                .addKeyValue("former", former)
+                .addKeyValue("cause", "another name in the settings")
+                .log("interface.renamed");
+    }
+
     /** The same changes by member, for user queries. */
     PeerHistory history() {
         return history;
     }
 
-    /** Called at the start of each pass to log how the interface differs from the state the last pass left. */
-    void drift(Plan plan, Actual found, View view) {
+    private void drift(Plan plan, ActualInterface found, View view) {
         drift = plan;
         if (plan.isEmpty()) {
             return;
@@ -81,12 +113,12 @@ final class ChangeLog {
                 .addKeyValue("found", shortened(DriftText.of(plan, found)))
                 .addKeyValue("repair", changes(plan))
                 // No entry caused this drift; these entries define the state being restored.
-                .addKeyValue("restores", new StepCauses(Plan.empty(), view, null).of(plan.steps()))
+                .addKeyValue("restores", new StepCauses(Plan.EMPTY, view, null).of(plan.steps()))
                 .log("drift");
     }
 
     void dead(Set<PublicKey32> peers, View view) {
-        StepCauses causes = new StepCauses(Plan.empty(), view, null);
+        StepCauses causes = new StepCauses(Plan.EMPTY, view, null);
         for (PublicKey32 key : peers) {
             LOG.atWarn()
                     .addKeyValue("interface", interfaceName)
@@ -129,7 +161,7 @@ final class ChangeLog {
                 .log("handshake.again");
     }
 
-    void skipped(List<String> now, View view) {
+    private void skipped(List<String> now, View view) {
         if (!now.equals(skipped)) {
             now.forEach(reason -> LOG.atWarn()
                     .addKeyValue("reason", reason)
@@ -159,7 +191,7 @@ final class ChangeLog {
 
     private static String causeOf(String skipped, View view) {
         return view.members().stream()
-                .filter(member -> skipped.startsWith(DesiredBuilder.labelOf(member)))
+                .filter(member -> skipped.startsWith(MeshInterface.labelOf(member)))
                 .map(member -> member.cause().shortText())
                 .findFirst()
                 .orElse(LOCAL);

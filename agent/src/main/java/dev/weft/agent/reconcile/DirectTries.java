@@ -1,9 +1,14 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
+
+import dev.weft.agent.kernel.InterfaceReader;
+import dev.weft.agent.kernel.Applier;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.reconcile.plan.Desired;
-import dev.weft.agent.reconcile.plan.DesiredPeer;
+import dev.weft.agent.kernel.DesiredInterface;
+import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.tcp.TcpEndpoints;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
@@ -41,20 +46,22 @@ final class DirectTries {
     private record Rounds(int count, long nextMillis) {}
 
     private final Machine machine;
-    private final ActualReader reader;
+    private final InterfaceReader reader;
+    private final String interfaceName;
     private final Applier applier;
     private final Clock clock;
     private final Map<PublicKey32, Rounds> rounds = new HashMap<>();
 
-    DirectTries(Machine machine, ActualReader reader, Applier applier, Clock clock) {
+    DirectTries(Machine machine, String interfaceName, InterfaceReader reader, Applier applier, Clock clock) {
         this.machine = machine;
+        this.interfaceName = interfaceName;
         this.reader = reader;
         this.applier = applier;
         this.clock = clock;
     }
 
     /** Makes the tries that are due. */
-    void run(View view, Desired desired, SortedMap<PublicKey32, PeerState> peers) {
+    void run(View view, DesiredInterface desired, SortedMap<PublicKey32, PeerState> peers) {
         long now = clock.monotonicMillis();
         // A lost packet would make the tunnel to a dead member look silent.
         List<PublicKey32> nested = view.members().stream()
@@ -103,7 +110,7 @@ final class DirectTries {
     private synchronized void tryOne(DesiredPeer peer, Endpoint direct, Endpoint relay) {
         boolean hasMoved = false;
         try {
-            applier.point(peer.key(), direct);
+            point(peer, direct);
             Optional<PeerState> before = read(peer);
             machine.nudge(peer.meshAddresses().stream().limit(1).toList());
             Optional<PeerState> after = before.flatMap(state -> awaitSent(peer, state.sentBytes()));
@@ -111,9 +118,13 @@ final class DirectTries {
             hasMoved = !after.map(PeerState::receivedBytes).equals(before.map(PeerState::receivedBytes));
         } finally {
             if (!hasMoved) {
-                applier.point(peer.key(), relay);
+                point(peer, relay);
             }
         }
+    }
+
+    private void point(DesiredPeer peer, Endpoint endpoint) {
+        applier.apply(Plan.ofPeers(interfaceName, List.of(Step.ChangePeer.pointing(peer.key(), endpoint))));
     }
 
     private Optional<PeerState> awaitSent(DesiredPeer peer, long sentBytes) {

@@ -1,8 +1,10 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.reconcile.plan.Actual;
-import dev.weft.agent.reconcile.plan.Plan;
-import dev.weft.agent.reconcile.plan.Step;
+import dev.weft.agent.kernel.Feature;
+
+import dev.weft.agent.kernel.ActualInterface;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
 import dev.weft.agent.wireguard.PeerState;
 import java.util.List;
 import java.util.StringJoiner;
@@ -13,17 +15,17 @@ final class DriftText {
     private DriftText() {}
 
     /** One description per repair step, in order. */
-    static List<String> of(Plan repair, Actual found) {
+    static List<String> of(Plan repair, ActualInterface found) {
         if (!found.exists()) {
             return List.of("the interface is gone");
         }
-        return repair.steps().stream().map(step -> of(step, found)).toList();
+        return repair.actions().stream().map(action -> action.feature() == Feature.GUESTS ? action.step().describe() : of(action.step(), found)).toList();
     }
 
-    private static String of(Step step, Actual found) {
+    private static String of(Step step, ActualInterface found) {
         return switch (step.kind()) {
             case CREATE_INTERFACE -> "the interface is gone";
-            case SET_ACCESS -> found.access().isEmpty() ? "the access rules are gone" : "the access rules were changed";
+            case SET_ACCESS -> "the access rules were changed or removed";
             case SET_KEY_AND_PORT -> "the key or the port was changed (port " + found.listenPort() + ")";
             case SET_MTU -> "the mtu is " + found.mtu();
             case ADD_ADDRESS -> "address " + ((Step.AddAddress) step).address() + " is gone";
@@ -32,15 +34,15 @@ final class DriftText {
             case ADD_ROUTE -> "route " + ((Step.AddRoute) step).address().network() + " is gone";
             case ADD_RULE -> "rule " + ((Step.AddRule) step).rule() + " is gone";
             case REMOVE_RULE -> "rule " + ((Step.RemoveRule) step).rule() + " was added";
-            case SET_FORWARDING -> "forwarding of IPv4 is " + (((Step.SetForwarding) step).on() ? "off" : "on");
-            case REMOVE_INTERFACE, SET_SOURCE_MARK, SET_TABLE, ADD_TABLE_ROUTE, REMOVE_TABLE_ROUTE -> step.describe();
+            case SET_FORWARDING -> "forwarding of IPv4 is " + (((Step.SetSysctl) step).on() ? "off" : "on");
+            case REMOVE_INTERFACE, LINK_DOWN, SET_SOURCE_MARK, SET_TABLE, ADD_TABLE_ROUTE, REMOVE_TABLE_ROUTE -> step.describe();
             case ADD_PEER -> ((Step.AddPeer) step).who() + " is gone";
             case REMOVE_PEER -> ((Step.RemovePeer) step).who() + " was added";
             case CHANGE_PEER -> ((Step.ChangePeer) step).who() + " has " + changed((Step.ChangePeer) step, found);
         };
     }
 
-    private static String changed(Step.ChangePeer change, Actual found) {
+    private static String changed(Step.ChangePeer change, ActualInterface found) {
         StringJoiner changes = new StringJoiner(" and ");
         PeerState peer = found.peers().get(change.key());
         if (peer != null && change.allowedIps().isPresent()) {

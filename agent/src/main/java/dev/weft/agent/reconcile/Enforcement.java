@@ -1,46 +1,36 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.os.MachineException;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.controlplane.View;
+import dev.weft.agent.kernel.Action;
 import dev.weft.controlplane.rules.Applied;
+import java.util.EnumSet;
+import dev.weft.agent.kernel.Feature;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import dev.weft.agent.kernel.Plan;
+import java.util.Set;
+import dev.weft.controlplane.View;
 
 /**
- * Tracks which revocations and rules are in force on the interface. If a removed peer or an outdated table stays in
- * spite of several passes, switches the interface off, which takes no other program. The next pass that succeeds
- * switches it on again.
+ * Tracks which revocations and rules are in force. If a removed peer or an outdated table stays in spite of several
+ * passes, it has the interface switched off, which takes no other program, until they are gone.
  */
 final class Enforcement {
     /** One failure may be bad luck; this many take about a second. */
     static final int MAX_FAILED_PASSES = 3;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
-
-    private final Machine machine;
-    private final String interfaceName;
-    private volatile String decisions = Applied.NOTHING;
-    private volatile String failure = "";
+    private String decisions = Applied.NOTHING;
+    private final Set<Feature> switchedOff = EnumSet.noneOf(Feature.class);
     private int failedPasses;
-
     private @Nullable View digested;
     private String digest = "";
-
-    Enforcement(Machine machine, String interfaceName) {
-        this.machine = machine;
-        this.interfaceName = interfaceName;
-    }
 
     /** See {@link Applied#decisions}. */
     String decisions() {
         return decisions;
     }
 
-    /** Why a removal or a rule is not in force, and what was done about it; empty if all are. */
-    String failure() {
-        return failure;
+    /** The features whose interfaces are to be down. */
+    Set<Feature> switchedOff() {
+        return Set.copyOf(switchedOff);
     }
 
     boolean isUpToDate(View view) {
@@ -56,33 +46,28 @@ final class Enforcement {
         return digest;
     }
 
-    /** The interface admits nothing that this view forbids. */
-    void reached(View view) {
-        decisions = digest(view);
-        failure = "";
-        failedPasses = 0;
-    }
-
-    /** After a failed pass, the interface may admit something that is forbidden. */
-    void missed(String reason) {
-        if (++failedPasses < MAX_FAILED_PASSES) {
-            return;
+    /**
+     * Judges what a pass has left undone, and returns whether that changes {@link #switchedOff}.
+     *
+     * @param knowsPeers false if the mesh interface could not be read
+     */
+    boolean update(View view, Plan remaining, boolean knowsPeers) {
+        Set<Feature> open = EnumSet.noneOf(Feature.class);
+        remaining.where(Action::enforces).actions().forEach(action -> open.add(action.feature()));
+        if (!knowsPeers && !isUpToDate(view)) {
+            open.add(Feature.MESH);
         }
-        String consequence;
-        try {
-            machine.switchOff(interfaceName);
-            consequence = "so it has switched " + interfaceName + " off until it can";
-        } catch (MachineException e) {
-            consequence = "nor switch " + interfaceName + " off (" + e.getMessage() + "), so it may be OPEN to them";
+        if (!open.contains(Feature.MESH) && !open.contains(Feature.ACCESS)) {
+            decisions = digest(view);
         }
-        String text =
-                "this machine cannot apply the removal of a member or the access rules, " + consequence + ": " + reason;
-        if (!text.equals(failure)) {
-            LOG.atError()
-                    .addKeyValue("interface", interfaceName)
-                    .addKeyValue("reason", text)
-                    .log("enforcement.failed");
+        if (open.contains(Feature.GUESTS) && !switchedOff.contains(Feature.GUESTS)) {
+            // The table only waits for that interface, which must not cost the members their tunnels.
+            open.remove(Feature.ACCESS);
         }
-        failure = text;
+        Set<Feature> toClose = EnumSet.noneOf(Feature.class);
+        open.forEach(feature -> toClose.addAll(feature.closes()));
+        boolean changes = switchedOff.retainAll(toClose);
+        failedPasses = switchedOff.containsAll(toClose) ? 0 : failedPasses + 1;
+        return (failedPasses >= MAX_FAILED_PASSES && switchedOff.addAll(toClose)) || changes;
     }
 }

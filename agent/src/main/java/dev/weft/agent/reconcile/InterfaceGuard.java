@@ -1,75 +1,120 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.os.MachineException;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.network.Route;
-import dev.weft.agent.os.network.RouteOverlap;
-import dev.weft.agent.reconcile.plan.Actual;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
-import dev.weft.agent.wireguard.PeerState;
-import dev.weft.agent.wireguard.WireGuardState;
-import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.View;
+import dev.weft.agent.kernel.ActualInterface;
+import dev.weft.agent.os.CommandException;
+import dev.weft.agent.kernel.Footprint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.Ipv6Range;
+import java.util.List;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.MachineException;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import dev.weft.agent.kernel.Ownership;
+import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Ranges;
-import java.util.List;
+import dev.weft.agent.os.network.Route;
+import dev.weft.agent.os.network.RouteOverlap;
+import dev.weft.controlplane.Snapshot;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import dev.weft.controlplane.View;
+import dev.weft.agent.wireguard.WireGuardState;
 
-/** Checks, before the agent's first change, that it is not taking over a foreign interface or address range. */
+/** Finds out, before the agent's first change, which interfaces are its own, and that its ranges are free. */
 final class InterfaceGuard {
     private final Machine machine;
-    private final InterfaceConfig config;
-    private volatile PublicKey32 ownKey;
+    private final LocalSettings settings;
+    private final NetworkNotes notes;
+    private final String name;
     private volatile boolean owned;
     private boolean rangesChecked;
 
-    InterfaceGuard(Machine machine, InterfaceConfig config) {
+    /** The names that the interface had before the settings gave it another; null until looked for. */
+    private @Nullable List<String> former;
+
+    InterfaceGuard(Machine machine, LocalSettings settings, NetworkNotes notes) {
         this.machine = machine;
-        this.config = config;
-        this.ownKey = config.ownKey();
+        this.settings = settings;
+        this.notes = notes;
+        this.name = settings.mesh().name();
+    }
+
+    Ownership ownership(View view) {
+        List<IpPrefix> mesh = Ranges.mesh(view);
+        if (former == null) {
+            // A version without notes is found by its routes. Another network may have taken a noted name since.
+            former = Stream.concat(
+                            notes.interfaces().stream(),
+                            machine.routes().stream()
+                                    .filter(route -> mesh.contains(route.destination()))
+                                    .map(Route::device))
+                    .filter(device -> !device.isEmpty() && !device.equals(name))
+                    .distinct()
+                    .filter(device -> machine.link(device).isEmpty() || hasOwnKey(device))
+                    .toList();
+        }
+        return new Ownership(
+                Stream.concat(Stream.of(name), former.stream()).map(Footprint::new).toList(), mesh, Ranges.guests(view));
+    }
+
+    private boolean hasOwnKey(String device) {
+        try {
+            return machine.wireguard(device).read().publicKey().equals(Optional.of(settings.mesh().ownKey()));
+        } catch (CommandException e) {
+            // Not a WireGuard interface, or not responding: leave it alone.
+            return false;
+        }
     }
 
     /** @throws MachineException when the interface is not ours, or a mesh range is in use on this machine */
-    void check(Snapshot snapshot, Actual actual) {
-        View view = snapshot.view();
+    void check(Snapshot snapshot, ActualInterface actual) {
         if (!isOurs(snapshot, actual)) {
-            throw new MachineException("interface " + config.name() + " belongs to another WireGuard configuration (its"
-                    + " public key is "
-                    + actual.publicKey().map(Object::toString).orElse("") + "): delete it"
-                    + " (ip link delete " + config.name() + ") if nobody needs it, or give the mesh another interface"
-                    + " name in weft.toml");
+            throw new MachineException(
+                    actual.failure().isEmpty()
+                            ? "interface " + name + " belongs to another WireGuard configuration (its public key is "
+                                    + actual.publicKey().map(Object::toString).orElse("") + "): delete it (ip link delete "
+                                    + name + ") if nobody needs it, or give the mesh another interface name in weft.toml"
+                            : actual.failure());
         }
         if (!rangesChecked) {
-            List<IpPrefix> ranges = Ranges.mesh(view);
-            List<Route> routes = machine.routes();
-            boolean isRenamed = new FormerInterface(machine, config.name()).remove(routes, ranges, ownKey);
-            RouteOverlap.check(ranges, isRenamed ? machine.routes() : routes, config.name());
+            Ownership own = ownership(snapshot.view());
+            RouteOverlap.check(
+                    own.mesh(),
+                    machine.routes().stream()
+                            .filter(route -> !own.interfaces().containsKey(route.device()))
+                            .toList(),
+                    name);
             rangesChecked = true;
         }
     }
 
-    /** Marks the interface as ours: any later change to it is drift, even to its key. */
-    void applied() {
+    /** Called before a change. From then on the interface is ours: any later change to it is drift, even to its key. */
+    void claim(Ownership own) {
         owned = true;
+        notes.noteInterfaces(own.footprints().stream().map(Footprint::meshInterface).toList());
     }
 
-    void ownKeyIs(PublicKey32 now) {
-        ownKey = now;
+    /** Called when nothing of the former names is left; returns those. */
+    List<String> forgetFormer() {
+        List<String> names = Objects.requireNonNullElse(former, List.of());
+        former = List.of();
+        notes.noteInterfaces(List.of(name));
+        return names;
     }
 
     /**
      * An interface is ours if it has our key, is unconfigured (the agent was killed right after creating it), or has
      * the unique mesh address derived from this node's id (the agent was killed during a key change).
      */
-    boolean isOurs(@Nullable Snapshot lastKnown, Actual actual) {
+    boolean isOurs(Snapshot lastKnown, ActualInterface actual) {
+        boolean isUnconfigured = actual.failure().isEmpty() && actual.peers().isEmpty();
         return owned
-                || !actual.exists()
-                || actual.publicKey().map(ownKey::equals).orElse(actual.peers().isEmpty())
-                || (lastKnown != null && hasOwnAddress(lastKnown, actual));
+                || actual.publicKey().map(settings.mesh().ownKey()::equals).orElse(isUnconfigured)
+                || hasOwnAddress(lastKnown, actual);
     }
 
     /**
@@ -77,11 +122,11 @@ final class InterfaceGuard {
      * owner's sessions say nothing about this node's members.
      */
     SortedMap<PublicKey32, PeerState> ownPeers(WireGuardState now) {
-        boolean isOwn = owned || now.publicKey().map(ownKey::equals).orElse(true);
+        boolean isOwn = owned || now.publicKey().map(settings.mesh().ownKey()::equals).orElse(true);
         return isOwn ? now.peers() : new TreeMap<>();
     }
 
-    private static boolean hasOwnAddress(Snapshot lastKnown, Actual actual) {
+    private static boolean hasOwnAddress(Snapshot lastKnown, ActualInterface actual) {
         return lastKnown
                 .view()
                 .member(lastKnown.self())

@@ -1,7 +1,7 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.reconcile.plan.Plan;
-import dev.weft.agent.reconcile.plan.Step;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;

@@ -1,97 +1,99 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.os.MachineException;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.reconcile.plan.Actual;
-import dev.weft.agent.reconcile.plan.Desired;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
-import dev.weft.agent.reconcile.plan.Plan;
-import dev.weft.agent.reconcile.plan.Planner;
-import dev.weft.agent.reconcile.plan.RoutingBuilder;
-import dev.weft.agent.reconcile.plan.Step;
-import dev.weft.agent.reconcile.plan.Topology;
-import dev.weft.agent.reconcile.tunnel.EndpointTries;
-import dev.weft.agent.reconcile.tunnel.RouterChoice;
-import dev.weft.agent.reconcile.tunnel.StandingWish;
-import dev.weft.agent.reconcile.tunnel.SteadyTime;
-import dev.weft.agent.reconcile.tunnel.TunnelState;
-import dev.weft.agent.wireguard.PeerState;
-import dev.weft.controlplane.DataPath;
-import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.View;
-import dev.weft.controlplane.identity.PublicKey32;
-import java.util.ArrayList;
+import dev.weft.agent.kernel.Action;
+import dev.weft.agent.kernel.ActualInterface;
+import dev.weft.agent.kernel.ActualKernel;
+import dev.weft.agent.kernel.Applier;
+import java.util.stream.Collectors;
+import dev.weft.agent.os.CommandException;
+import dev.weft.agent.reconcile.desired.Derivation;
+import dev.weft.agent.kernel.DesiredInterface;
+import dev.weft.agent.reconcile.desired.DesiredState;
+import java.util.EnumMap;
+import dev.weft.agent.kernel.Feature;
+import dev.weft.agent.finding.Health;
+import dev.weft.agent.reconcile.desired.Inputs;
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.os.network.InterfaceNames;
+import dev.weft.agent.kernel.KernelReader;
+import dev.weft.agent.kernel.KernelState;
+import java.util.LinkedHashSet;
 import java.util.List;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.MachineException;
 import java.util.Map;
-import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Consumer;
+import dev.weft.agent.os.network.NetworkChange;
 import org.jspecify.annotations.Nullable;
+import java.util.OptionalLong;
+import dev.weft.agent.kernel.Ownership;
+import dev.weft.agent.kernel.PeerPolicy;
+import dev.weft.agent.wireguard.PeerState;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Planner;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.util.Set;
+import dev.weft.controlplane.Snapshot;
+import java.util.SortedMap;
+import dev.weft.agent.os.SteadyTime;
+import java.util.TreeMap;
+import dev.weft.agent.reconcile.tunnel.TunnelState;
+import dev.weft.controlplane.View;
 
-/** The reconciler's logic, separate from its thread: one pass at a time. */
+/**
+ * The reconciler's logic, separate from its thread. A pass reads the kernel, derives the desired state, applies the
+ * difference, and reads back, until nothing is left or nothing more succeeds.
+ */
 public final class ReconcilePass {
-    /** One round suffices unless the kernel removed more than requested, such as a second address. */
-    private static final int MAX_ROUNDS = 3;
+    /**
+     * One round suffices unless the kernel did more than it was asked, or a table is refused and the state must do
+     * without it.
+     */
+    private static final int MAX_ROUNDS = 6;
 
     private final Machine machine;
+    private final LocalSettings settings;
     private final String interfaceName;
     private final SteadyTime clock;
-    private final ActualReader reader;
-    private final InterfaceGuard guard;
+    private final KernelReader reader;
     private final Applier applier;
+    private final InterfaceGuard guard;
     private final AccessControl access;
-    private final Enforcement enforcement;
-    private final ChangeLog log;
-    private final TunnelKeeper tunnels;
     private final Underlay underlay;
-    private final RefusedAddresses refused;
-    private final NarrowRoutes narrow;
-    private final RelayTable relayTable;
-    private final RoutingReconciler routing;
-    private final DesiredSource source;
-    private @Nullable View lastView;
-    /** The last desired state attempted. */
-    private @Nullable Desired tried;
-    /** The last desired state reached; any difference from it is drift. */
-    private @Nullable Desired applied;
-    /** The snapshot of the last pass, if that succeeded. */
-    private @Nullable Snapshot passed;
+    private final TunnelKeeper tunnels;
+    private final InputSource inputs;
+    private final ChangeLog log;
+    private final StatusKeeper status;
+    private final NetworkNotes notes;
+    private final BootFile bootFile;
+    private final Derivation derivation = new Derivation();
+    private final RefusedTables refusedTables = new RefusedTables();
+    private final Enforcement enforcement = new Enforcement();
 
-    /** The state read by the initial check, reused by the first pass. */
-    private @Nullable Actual checked;
-    /** The state after the last pass; null if unknown. */
-    private @Nullable Actual settled;
+    /** What the last pass left; null before the first. */
+    private volatile @Nullable PassResult last;
 
-    public ReconcilePass(Machine machine, InterfaceConfig config, SteadyTime clock) {
+    /** The mesh interface as it was last reached. */
+    private @Nullable DesiredInterface applied;
+
+    /** The link after the last pass, whether or not that succeeded; null if unknown. */
+    private @Nullable ActualInterface settledLink;
+
+    public ReconcilePass(Machine machine, LocalSettings settings, Health health, SteadyTime clock) {
         this.machine = machine;
-        this.interfaceName = config.name();
+        this.settings = settings;
+        this.interfaceName = settings.mesh().name();
         this.clock = clock;
-        access = new AccessControl(machine, config, clock);
-        reader = new ActualReader(machine, config.name(), clock);
-        guard = new InterfaceGuard(machine, config);
-        applier = new Applier(machine, config, access, "listenPort");
-        enforcement = new Enforcement(machine, config.name());
-        log = new ChangeLog(config.name());
-        refused = new RefusedAddresses(machine, config.name());
-        narrow = new NarrowRoutes(machine, config.name());
-        relayTable = new RelayTable(machine, config.name(), clock);
-        underlay = new Underlay(machine, config.name(), clock);
-        routing = new RoutingReconciler(machine, config, access, underlay, clock);
-        tunnels = new TunnelKeeper(machine, config, reader, applier, underlay, log, clock);
-        source = new DesiredSource(config, clock, reader, guard, access, tunnels, underlay, routing);
-    }
-
-    /** See {@link Reconciler#useKey}. */
-    void useKey(PublicKey32 key) {
-        source.useKey(key);
-    }
-
-    void relays(boolean now) {
-        source.relays(now);
+        reader = new KernelReader(machine, interfaceName, clock);
+        applier = new Applier(machine);
+        notes = new NetworkNotes(settings.stateFolder());
+        bootFile = new BootFile(settings.stateFolder());
+        guard = new InterfaceGuard(machine, settings, notes);
+        access = new AccessControl(machine, settings.rules(), clock);
+        log = new ChangeLog(interfaceName);
+        underlay = new Underlay(machine, interfaceName, clock);
+        tunnels = new TunnelKeeper(machine, settings.mesh(), reader.mesh(), applier, underlay, log, clock);
+        inputs = new InputSource(machine, settings, access, underlay, tunnels, notes, clock);
+        status = new StatusKeeper(machine, health, !settings.rules().isEmpty(), clock);
     }
 
     ChangeLog log() {
@@ -102,39 +104,24 @@ public final class ReconcilePass {
         return access;
     }
 
-    Enforcement enforcement() {
-        return enforcement;
+    StatusKeeper status() {
+        return status;
     }
 
-    RelayTable relayTable() {
-        return relayTable;
+    TunnelKeeper tunnels() {
+        return tunnels;
     }
 
-    RoutingReconciler routing() {
-        return routing;
-    }
-
-    ActualReader reader() {
-        return reader;
-    }
-
-    /** Sets the listener for changes in the paths to peers. */
-    void onPaths(Consumer<DataPath> listener) {
-        tunnels.onPaths(listener);
-    }
-
-    /** Called when the network outside the interface changes. */
-    void underlayChanged() {
-        underlay.changed();
-    }
-
-    /** Human-readable reasons why members were left out of the last pass. */
-    synchronized List<String> skipped() {
-        return tried == null ? List.of() : tried.skipped();
-    }
-
-    private Actual read() {
-        return reader.read().withAccess(access.read());
+    /** Takes a change that the kernel reports, and returns whether it may be one of the mesh interface. */
+    boolean see(NetworkChange change) {
+        boolean isOfMesh = reader.mesh().isConcernedBy(change);
+        if (isOfMesh) {
+            reader.invalidate();
+        }
+        if (!isOfMesh || change.isLost()) {
+            underlay.changed();
+        }
+        return isOfMesh;
     }
 
     boolean interfaceExists() {
@@ -143,37 +130,71 @@ public final class ReconcilePass {
 
     /** @throws MachineException if this machine's state keeps the agent from starting */
     public synchronized void check(Snapshot snapshot) {
-        Actual actual = read();
-        guard.check(snapshot, actual);
-        checked = actual;
+        guard.check(snapshot, read(snapshot).of(interfaceName));
     }
 
-    /** The plan that a pass would apply now. */
+    private ActualKernel read(Snapshot snapshot) {
+        return reader.read(guard.ownership(snapshot.view()));
+    }
+
+    private ActualKernel readWhole(Snapshot snapshot) {
+        reader.invalidate();
+        return read(snapshot);
+    }
+
+    private Map<Feature, String> withoutTable() {
+        return refusedTables.at(clock.monotonicMillis(), machine.filterTables().hasNft());
+    }
+
+    private DesiredState derive(Snapshot snapshot, ActualKernel actual, Map<Feature, String> withoutTable) {
+        Inputs.Failures failures = new Inputs.Failures(withoutTable.keySet(), enforcement.switchedOff());
+        return derivation.derive(inputs.read(snapshot, actual, failures, machine.filterTables().hasNft()));
+    }
+
+    private Plan plan(KernelState desired, ActualKernel actual, View view, Set<PublicKey32> toRenew) {
+        PeerPolicy policy = new PeerPolicy(
+                log.causes(view)::nameOf,
+                (wanted, present) -> tunnels.nextEndpoint(wanted, present, view, applied),
+                toRenew);
+        return Planner.plan(desired, actual, guard.ownership(view), policy);
+    }
+
+    /** A state to reach, and the plan that reaches it from what was read. */
+    private record Round(ActualKernel actual, Map<Feature, String> withoutTable, DesiredState desired, Plan plan) {}
+
+    /** @param renews whether to begin dead sessions anew, which a pass does only once */
+    private Round round(Snapshot snapshot, ActualKernel actual, boolean renews) {
+        Map<Feature, String> withoutTable = withoutTable();
+        DesiredState desired = derive(snapshot, actual, withoutTable);
+        Set<PublicKey32> toRenew =
+                renews ? tunnels.toRenew(snapshot, desired.mesh(), actual.of(interfaceName), applied) : Set.of();
+        return new Round(actual, withoutTable, desired, plan(desired.kernel(), actual, snapshot.view(), toRenew));
+    }
+
+    /** The plan with which a pass would begin now. */
     synchronized Plan plan(Snapshot snapshot) {
-        if (Desired.isUnknown(snapshot)) {
-            return Plan.empty();
+        if (Derivation.isUnknown(snapshot)) {
+            return Plan.EMPTY;
         }
-        Desired desired = source.desired(snapshot);
-        Actual actual = read();
-        List<Step> steps = new ArrayList<>(plan(desired, actual, snapshot.view(), tunnels.dead(snapshot, actual))
-                .steps());
-        steps.addAll(routing.plan(Objects.requireNonNull(source.routing())));
-        if (source.isRelay()) {
-            relayTable.plan(source.ports(snapshot.view()), snapshot.self()).ifPresent(steps::add);
-        }
-        steps.addAll(refused.plan(snapshot.view(), desired));
-        steps.addAll(narrow.plan(snapshot.view(), snapshot.reach().packetLimits(), actual));
-        return new Plan(steps);
+        inputs.follow(snapshot);
+        return round(snapshot, readWhole(snapshot), true).plan();
     }
 
     /** Whether a new snapshot asks for anything that was not applied yet. */
     synchronized boolean isNews(Snapshot snapshot) {
-        return !Desired.isUnknown(snapshot)
-                && (tunnels.follow(snapshot, source.topology(snapshot))
-                        || !source.desired(snapshot).equals(applied)
-                        || !routing.isCurrent(Objects.requireNonNull(source.routing()))
+        PassResult before = last;
+        return !Derivation.isUnknown(snapshot)
+                && (before == null
+                        || inputs.follow(snapshot)
+                        || !isStillWanted(before, snapshot, before.actual())
                         || !enforcement.isUpToDate(snapshot.view())
                         || !snapshot.reach().silent().isEmpty());
+    }
+
+    private boolean isStillWanted(PassResult before, Snapshot snapshot, ActualKernel actual) {
+        DesiredState now = derive(snapshot, actual, withoutTable());
+        return now.kernel().equals(before.desired().kernel())
+                && now.routing().topology().equals(before.desired().routing().topology());
     }
 
     /** Whether the snapshot's revocations and rules are in force. */
@@ -183,238 +204,204 @@ public final class ReconcilePass {
 
     /** Whether the link, addresses or routes changed since the last pass; starts no process. */
     synchronized boolean linkChanged() {
-        return settled == null || !settled.hasSameLink(reader.readLink());
+        return settledLink == null || !settledLink.hasSameLink(reader.mesh().readLink());
     }
 
-    /** Brings the interface to the desired state and verifies the result. */
-    public synchronized void pass(Snapshot snapshot) {
-        if (Desired.isUnknown(snapshot)) {
-            return;
-        }
-        try {
-            attempt(snapshot);
-        } catch (AccessControl.TableRefusedException e) {
-            attempt(snapshot);
-        }
-        enforcement.reached(snapshot.view());
-    }
-
-    private void attempt(Snapshot snapshot) {
-        View view = snapshot.view();
-        Actual before = Objects.requireNonNullElseGet(checked, reader::readOften);
-        checked = null;
-        if (isUneventful(snapshot, before)) {
-            keepBeyond(snapshot, Objects.requireNonNull(source.routing()));
-            return;
-        }
-        passed = null;
-        settled = before;
-        guard.check(snapshot, before);
-        Topology topology = source.topology(snapshot);
-        tunnels.follow(snapshot, topology);
-        tunnels.begin(view, before.peers());
-        routing.look(view, topology, before.peers(), tunnels.quiet());
-        Desired desired = source.desired(snapshot);
-        RoutingBuilder beyond = Objects.requireNonNull(source.routing());
-        if (routing.closes(beyond)) {
-            routing.update(beyond);
-        }
-        // While no table can be written, what it reads as follows from what is desired.
-        Actual actual = before.withAccess(access.read());
-        log.skipped(desired.skipped(), view);
-        Plan back = backToApplied(actual, view);
-        Set<PublicKey32> dead = tunnels.dead(snapshot, actual);
-        log.dead(dead, view);
-        Set<PublicKey32> anew = new TreeSet<>(dead);
-        anew.addAll(tunnels.toRenew(view, actual));
-        anew.addAll(Planner.wakened(
-                desired, actual, applied == null ? Set.of() : applied.relays().keySet()));
-        boolean first = tried == null;
-        tried = desired;
-        Set<PublicKey32> added = new TreeSet<>();
-        if (!source.isRelay() && !actual.forwarding().rules().isEmpty()) {
-            // Before the routing rules go, which are what tells that this machine was a relay.
-            relayTable.remove();
-        }
-        try {
-            // The desired state rarely changes, and planning twice is slow with hundreds of peers.
-            Plan plan = back != null && anew.isEmpty() && desired.equals(applied)
-                    ? back
-                    : plan(desired, actual, view, anew);
-            settled = converge(plan, desired, actual, view, added);
-            keepBeyond(snapshot, beyond);
-            refused.update(view, desired);
-            narrow.update(view, snapshot.reach().packetLimits(), settled);
-            tunnels.converged(settled, dead);
-        } finally {
-            lastView = view;
-            tunnels.startSessions(view, desired, actual, settled, added, first);
-        }
-        applied = desired;
-        log.worked();
-        tunnels.probe(view, desired, settled.peers());
-        passed = snapshot;
-    }
-
-    /** Whether the peers need no planning, which is most of a pass's work in a large mesh. */
-    @SuppressWarnings("ReferenceEquality") // a snapshot that is merely equal may as well get a whole pass
-    private boolean isUneventful(Snapshot snapshot, Actual actual) {
-        return snapshot == passed
-                && settled != null
-                && !routing.hasStandby()
-                && source.desired(snapshot).equals(applied)
-                && routing.isCurrent(Objects.requireNonNull(source.routing()))
-                && actual.withAccess(access.read()).isSameAs(settled)
-                && tunnels.staysCalm();
-    }
-
-    /** Keeps what this machine needs to forward for others. */
-    private void keepBeyond(Snapshot snapshot, RoutingBuilder beyond) {
-        routing.update(beyond);
-        if (source.isRelay()) {
-            relayTable.update(source.ports(snapshot.view()), snapshot.self());
-        }
-        routing.countDrops(source.isRelay() ? List.of(relayTable.name()) : List.of());
-    }
-
-    /** Called after a failed pass. Records the link, so that partial changes do not count as new. */
-    synchronized void failed(Snapshot snapshot, String reason) {
-        if (mayBeOpen(snapshot)) {
-            enforcement.missed(reason);
-        }
-        RoutingBuilder beyond = source.routing();
-        if (beyond != null && beyond.exit() != null) {
-            keepConfined(beyond);
-        }
-        try {
-            settled = reader.readLink();
-        } catch (MachineException e) {
-            settled = null;
-        }
+    /** Makes the next pass try again whatever has failed, and look at the machine's own routes. */
+    synchronized void retryNow() {
+        refusedTables.clear();
+        underlay.refresh();
     }
 
     /**
-     * A machine that uses an exit must not leak because its interface cannot be set up. It forwards nothing meanwhile.
+     * Brings the kernel to the desired state. What fails becomes a finding.
+     *
+     * @throws MachineException if the mesh interface is not as desired, or a removal is not in force yet
      */
-    private void keepConfined(RoutingBuilder beyond) {
-        try {
-            routing.update(new RoutingBuilder(
-                    beyond.topology().empty(), beyond.site(), beyond.own(), Map.of(), beyond.exit(), beyond.narrow()));
-        } catch (MachineException e) {
-            log.failed(e, 0);
+    public synchronized void pass(Snapshot snapshot) {
+        if (Derivation.isUnknown(snapshot)) {
+            return;
         }
-    }
-
-    /** Whether this node's interface has, or for all it knows has, a peer or a table that should be gone. */
-    private boolean mayBeOpen(Snapshot snapshot) {
+        PassResult result;
         try {
-            Desired desired = source.desired(snapshot);
-            Actual actual = read();
-            if (!guard.isOurs(snapshot, actual)) {
-                return false;
-            }
-            boolean isClosed = actual.peers().isEmpty()
-                    || (desired.peers().keySet().containsAll(actual.peers().keySet())
-                            && desired.access().text().equals(actual.access()));
-            if (isClosed) {
-                enforcement.reached(snapshot.view());
-            }
-            return !isClosed;
+            settledLink = null;
+            ActualKernel before = read(snapshot);
+            settledLink = before.of(interfaceName);
+            guard.check(snapshot, settledLink);
+            inputs.follow(snapshot);
+            PassResult previous = last;
+            result = previous != null && isUneventful(previous, snapshot, before) ? previous : reconcile(snapshot, before);
         } catch (RuntimeException e) {
-            return applied != null && !enforcement.isUpToDate(snapshot.view());
+            status.interrupted(String.valueOf(e.getMessage()));
+            throw e;
         }
+        last = result;
+        settledLink = result.mesh();
+        bootFile.save(result.desired().bootTable());
+        status.update(result, enforcement, tunnels.wish(), List.of(notes.failure(), bootFile.failure()));
+        boolean mayBeOpen = enforcement.switchedOff().isEmpty()
+                && !result.remaining().where(Action::enforces).isEmpty();
+        if (!result.isInPlace(Feature.MESH) || mayBeOpen) {
+            throw new MachineException(result.failures().values().iterator().next());
+        }
+        log.worked();
     }
 
-    private Actual converge(Plan first, Desired desired, Actual before, View view, Set<PublicKey32> added) {
-        Actual actual = before;
-        Plan plan = first;
-        for (int round = 0; round < MAX_ROUNDS && !plan.isEmpty(); round++) {
-            long start = clock.monotonicMillis();
-            added.addAll(Applier.added(plan));
-            added.addAll(EndpointTries.triedElsewhere(plan));
-            tunnels.applying(plan, desired, actual);
-            applier.apply(plan);
-            guard.applied();
-            log.applied(plan, view, lastView, clock.monotonicMillis() - start, clock.epochSeconds());
-            actual = plan.isOnlyOfPeers() ? reader.readOften().withAccess(access.read()) : read();
-            plan = plan(desired, actual, view, Set.of());
+    /** Whether there is nothing to plan, which is most of a pass's work in a large mesh. */
+    @SuppressWarnings("ReferenceEquality") // a snapshot that is merely equal may as well get a whole pass
+    private boolean isUneventful(PassResult before, Snapshot snapshot, ActualKernel actual) {
+        return snapshot == before.desired().routing().inputs().snapshot()
+                && before.failures().isEmpty()
+                && actual.isSameAs(before.actual())
+                && isStillWanted(before, snapshot, actual)
+                && tunnels.staysCalm();
+    }
+
+    private PassResult reconcile(Snapshot snapshot, ActualKernel found) {
+        View view = snapshot.view();
+        ActualInterface before = found.of(interfaceName);
+        boolean isReadable = before.failure().isEmpty();
+        if (isReadable) {
+            tunnels.begin(snapshot, inputs.topology(snapshot), before);
         }
-        if (!plan.isEmpty()) {
-            throw new MachineException("interface " + interfaceName + " is not as it should be after " + MAX_ROUNDS
-                    + " rounds; missing: " + String.join("; ", plan.describe()));
+        Round first = round(snapshot, found, true);
+        if (!first.plan().isOnlyOfPeers()) {
+            // Rules and settings are read only now and then while the machine needs none.
+            first = round(snapshot, readWhole(snapshot), true);
         }
-        guard.applied();
-        return actual;
+        log.begin(view, first.desired().mesh().skipped(), drift(first, view), first.actual().of(interfaceName));
+        PassResult result = converge(snapshot, first);
+        if (enforcement.update(view, result.remaining(), result.mesh().failure().isEmpty())) {
+            result = converge(snapshot, round(snapshot, result.actual(), false));
+        }
+        if (result.mesh().failure().isEmpty()) {
+            tunnels.end(view, result.desired().mesh(), before, result.mesh(), result.isInPlace(Feature.MESH));
+        }
+        if (result.isInPlace(Feature.MESH)) {
+            applied = result.desired().mesh();
+        }
+        if (result.failures().isEmpty()) {
+            guard.forgetFormer().forEach(log::renamed);
+        }
+        log.end(view);
+        return result;
+    }
+
+    /** The steps that undo what others have changed since the last pass. */
+    private Plan drift(Round round, View view) {
+        PassResult before = last;
+        return before == null || round.plan().isEmpty()
+                ? Plan.EMPTY
+                : plan(before.desired().kernel(), round.actual(), view, Set.of())
+                        .withoutEndpointHints()
+                        .where(action -> before.isInPlace(action.feature()) && action.feature() != Feature.HOST_ROUTES);
+    }
+
+    private PassResult converge(Snapshot snapshot, Round first) {
+        Map<Feature, MachineException> errors = new EnumMap<>(Feature.class);
+        Round round = first;
+        Plan tried = Plan.EMPTY;
+        for (int count = 0; count < MAX_ROUNDS && !round.plan().isEmpty() && !round.plan().equals(tried); count++) {
+            tried = round.plan();
+            errors.putAll(apply(snapshot.view(), round));
+            round = round(snapshot, tried.isOnlyOfPeers() ? read(snapshot) : readWhole(snapshot), false);
+        }
+        Map<Feature, String> failures = Failures.of(
+                round.desired(),
+                round.actual(),
+                round.plan(),
+                round.withoutTable(),
+                explained(errors, round.desired().routing().inputs().settings()));
+        if (!settings.guestKeyFailure().isEmpty()) {
+            failures.put(Feature.GUESTS, settings.guestKeyFailure());
+        }
+        return new PassResult(round.desired(), round.actual(), round.plan(), failures);
+    }
+
+    private Map<Feature, MachineException> apply(View view, Round round) {
+        long start = clock.monotonicMillis();
+        ActualInterface mesh = round.actual().of(interfaceName);
+        guard.claim(guard.ownership(view));
+        Applier.Outcome outcome = applier.apply(
+                round.plan(),
+                mesh.failure().isEmpty() || !mesh.up(),
+                table -> table.isOfAccess() && !table.table().text().isEmpty()
+                        ? access.elements(round.desired(), round.actual())
+                        : "");
+        refusedTables.note(outcome, clock.monotonicMillis());
+        tunnels.applied(outcome.done().of(Feature.MESH), round.desired().mesh(), mesh);
+        log.applied(outcome.done(), view, clock.monotonicMillis() - start, clock.epochSeconds());
+        return outcome.failures();
+    }
+
+    /** Where a port is taken, names its holder and the setting. */
+    private Map<Feature, String> explained(Map<Feature, MachineException> errors, Inputs.Settings chosen) {
+        Map<Feature, String> texts = new EnumMap<>(Feature.class);
+        errors.forEach((feature, error) -> {
+            InterfaceConfig config = feature == Feature.GUESTS ? chosen.guests() : chosen.mesh();
+            String setting = feature == Feature.GUESTS ? "guestPort" : "listenPort";
+            texts.put(feature, String.valueOf((config != null && error instanceof CommandException failure
+                            ? machine.explain(failure, config.name(), config.listenPort(), setting)
+                            : error)
+                    .getMessage()));
+        });
+        return texts;
     }
 
     /** See {@link TunnelKeeper#watchHandshakes}. */
     synchronized void watchHandshakes() {
-        if (tried != null && lastView != null) {
-            tunnels.watchHandshakes(lastView, tried);
+        PassResult before = last;
+        if (before != null) {
+            tunnels.watchHandshakes(
+                    before.desired().routing().inputs().snapshot().view(), before.desired().mesh());
         }
     }
 
-    /** When the next pass is due without further events: at {@code pollMillis}, or immediately. */
+    /** When the next pass is due without further events: at {@code pollMillis}, or sooner. */
     synchronized long nextPassMillis(long pollMillis) {
-        long now = clock.monotonicMillis();
-        return tunnels.isBack()
-                ? now
-                : routing.hasStandby() ? Math.min(pollMillis, now + RouterChoice.LOOK_MILLIS) : pollMillis;
+        return tunnels.nextPassMillis(pollMillis);
     }
 
     synchronized OptionalLong nextLookMillis() {
         return tunnels.nextLookMillis();
     }
 
-    /**
-     * Restores the addresses of silent peers, since no agent will be running to do so when they respond again. Does
-     * nothing if there are none.
-     */
-    synchronized void giveAddressesBack(Snapshot snapshot) {
-        refused.clear();
-        if (tunnels.silent().isEmpty() || applied == null || !interfaceExists()) {
-            return;
+    /** Restores the addresses of silent peers, since no agent will be running to do so when they respond again. */
+    synchronized void handOver(Snapshot snapshot) {
+        if (tunnels.forgetSilent() && applied != null && interfaceExists()) {
+            converge(snapshot, round(snapshot, readWhole(snapshot), false));
         }
-        Desired all = source.withoutSilence(snapshot, applied.config());
-        Plan plan = plan(all, read(), snapshot.view(), Set.of());
-        applier.apply(new Plan(plan.only(Step.ChangePeer.class)
-                .filter(step -> step.allowedIps().isPresent())
-                .map(Step.class::cast)
-                .toList()));
     }
 
-    /** Deletes the interface when it is ours. */
-    public synchronized void tearDown(@Nullable Snapshot lastKnown) {
-        if (!interfaceExists()) {
-            access.remove();
-            relayTable.remove();
-            routing.tearDown();
-            machine.rules(
-                    "del",
-                    machine.rules().stream()
-                            .filter(rule -> rule.lasts() && rule.input().equals(interfaceName))
-                            .toList());
-            return;
-        }
-        Actual actual = read();
-        if (!guard.isOurs(lastKnown, actual)) {
+    /**
+     * Removes everything that the agent owns.
+     *
+     * @return whether there was a mesh interface
+     * @throws MachineException if the interface is somebody else's, or something stays
+     */
+    public synchronized boolean tearDown(Snapshot lastKnown) {
+        Ownership own = guard.ownership(lastKnown.view());
+        ActualKernel found = readWhole(lastKnown);
+        if (!guard.isOurs(lastKnown, found.of(interfaceName))) {
             throw new MachineException(
                     "interface " + interfaceName + " is left alone: it does not belong to this agent");
         }
-        machine.deleteInterface(interfaceName);
-        access.remove();
-        relayTable.remove();
-        routing.tearDown();
-        refused.clear();
-        // Routing rules are not deleted with the interface.
-        machine.rules("del", List.copyOf(actual.forwarding().rules()));
-    }
-
-    /** The plan that undoes external changes made since the last pass. */
-    private @Nullable Plan backToApplied(Actual actual, View view) {
-        Plan plan = applied == null ? null : plan(applied, actual, view, Set.of());
-        log.drift(plan == null ? Plan.empty() : Planner.withoutEndpointHints(plan), actual, view);
-        return plan;
+        if (settings.exit().get() == null || lastKnown.standing() == Snapshot.Standing.LEFT) {
+            bootFile.save("");
+        }
+        Set<String> errors = new LinkedHashSet<>();
+        Plan plan = Planner.plan(KernelState.NONE, found, own, PeerPolicy.NONE);
+        for (int count = 0; count < MAX_ROUNDS && !plan.isEmpty(); count++) {
+            applier.apply(plan, true, table -> "").failures().values().forEach(error -> errors.add(error.getMessage()));
+            plan = Planner.plan(KernelState.NONE, readWhole(lastKnown), own, PeerPolicy.NONE);
+        }
+        errors.add(bootFile.failure());
+        if (!plan.isEmpty() || !bootFile.failure().isEmpty()) {
+            errors.remove("");
+            throw new MachineException("not everything could be removed: " + String.join("; ", errors));
+        }
+        guard.forgetFormer();
+        return own.footprints().stream().anyMatch(names -> found.of(names.meshInterface()).exists());
     }
 
     /** See {@link TunnelKeeper#addressChanged}. */
@@ -424,36 +411,25 @@ public final class ReconcilePass {
         }
     }
 
-    /** The peers last applied to the interface. */
-    synchronized Set<PublicKey32> peers() {
-        return applied == null ? Set.of() : applied.peers().keySet();
+    /** The current tunnel states according to WireGuard; unknown while it does not respond. */
+    Map<PublicKey32, TunnelState> tunnelStates(View view) {
+        try {
+            SortedMap<PublicKey32, PeerState> peers = guard.ownPeers(tunnels.shownState());
+            synchronized (this) {
+                return tunnels.states(peers, applied == null ? Map.of() : applied.relays(), view);
+            }
+        } catch (MachineException e) {
+            PassResult before = last;
+            Set<PublicKey32> keys = before == null ? Set.of() : before.desired().mesh().peers().keySet();
+            return keys.stream().collect(Collectors.toMap(key -> key, key -> TunnelState.unknown()));
+        }
     }
 
-    /** See {@link TunnelKeeper#correct}. */
-    synchronized void correct(Map<PublicKey32, TunnelState> states, View view) {
-        tunnels.correct(states, view);
-    }
-
-    StandingWish wish() {
-        return tunnels.wish();
-    }
-
-    /** Maps each peer that is relayed readably to its relay. */
-    synchronized SortedMap<PublicKey32, PublicKey32> relays() {
-        return applied == null ? new TreeMap<>() : applied.relays();
-    }
-
-    private Plan plan(Desired desired, Actual actual, View view, Set<PublicKey32> dead) {
-        return Planner.plan(
-                reader.carriesIpv6() ? desired : desired.withoutIpv6(),
-                actual,
-                new StepCauses(Plan.empty(), view, lastView)::nameOf,
-                (wanted, present) -> tunnels.nextEndpoint(wanted, present, view, applied),
-                dead);
-    }
-
-    /** See {@link InterfaceGuard#ownPeers}. */
-    SortedMap<PublicKey32, PeerState> ownPeers() {
-        return guard.ownPeers(tunnels.shownState());
+    /** The guests' peers as they were last read, by key. */
+    SortedMap<PublicKey32, PeerState> guestPeers() {
+        PassResult before = last;
+        return before == null
+                ? new TreeMap<>()
+                : before.actual().of(InterfaceNames.forGuests(interfaceName)).peers();
     }
 }

@@ -1,28 +1,23 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.controlplane.time.Backoff;
+import dev.weft.agent.reconcile.desired.Derivation;
+import dev.weft.agent.finding.Health;
+import java.util.Objects;
+
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.NetworkChange;
-import dev.weft.agent.reconcile.plan.Desired;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
-import dev.weft.agent.reconcile.plan.Plan;
-import dev.weft.agent.reconcile.tunnel.NestedTunnels;
-import dev.weft.agent.reconcile.tunnel.StandingWish;
-import dev.weft.agent.reconcile.tunnel.SteadyTime;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
-import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.MeshSize;
-import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.rules.Applied;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -31,7 +26,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the WireGuard interface in line with the membership, on every new snapshot and after manual changes. The kernel
+ * Keeps the kernel in line with the membership, on every new snapshot and after manual changes. The kernel
  * reports changes to links, addresses and routes immediately; WireGuard reports nothing, so it is polled. Only the
  * newest snapshot matters, so nothing is queued.
  */
@@ -57,22 +52,24 @@ public final class Reconciler implements AutoCloseable {
     private final SteadyTime clock;
     private final long pollMillis;
     private final ReconcilePass reconcilePass;
-    private final String interfaceName;
+    private final LocalSettings settings;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Thread thread = new Thread(this::loop, "reconciler");
+
     private @Nullable Snapshot latest;
     private boolean news;
     private boolean linkNews;
     private boolean closed;
-    private volatile @Nullable String problem;
-    private int failures;
 
-    /** Stays true until the first pass after the join, so that the end of the join takes one announcement. */
-    private volatile boolean isJoining;
+    private final Backoff backoff = new Backoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
+
+    /** The pause after the last pass if that failed; otherwise 0. */
+    private long retryMillis;
 
     /** In a large mesh, the time before which only a revocation, a rule or drift causes a pass. */
     private long restedMillis = Long.MIN_VALUE / 2;
+
     /** Whether a handshake check has failed since the last pass; further checks wait for the next pass. */
     private boolean blind;
 
@@ -80,37 +77,32 @@ public final class Reconciler implements AutoCloseable {
     private @Nullable AutoCloseable watch;
     private volatile Runnable underlayListener = () -> {};
     private volatile LongConsumer passListener = millis -> {};
-    private volatile Runnable appliedListener = () -> {};
-    private volatile @Nullable List<Object> reported;
+    private volatile Runnable statusListener = () -> {};
+    private volatile @Nullable InterfaceStatus reported;
 
-    public Reconciler(InterfaceConfig config, Machine machine) {
-        this(config, machine, Clock.system(), DEFAULT_POLL_MILLIS);
-    }
-
-    public Reconciler(InterfaceConfig config, Machine machine, Clock clock, long pollMillis) {
+    /** @param health takes the findings about the interface, the access rules, routes, exits, guests and relaying */
+    public Reconciler(Machine machine, LocalSettings settings, Health health, Clock clock, long pollMillis) {
         this.machine = machine;
+        this.settings = settings;
         this.clock = new SteadyTime(clock);
         this.pollMillis = pollMillis;
-        this.interfaceName = config.name();
-        this.reconcilePass = new ReconcilePass(machine, config, this.clock);
+        this.reconcilePass = new ReconcilePass(machine, settings, health, this.clock);
         thread.setDaemon(true);
     }
 
     /**
      * Starts reconciling. If a snapshot was already supplied, the interface and its peers exist on return.
      *
-     * @throws MachineException if the agent cannot work on this machine: a privilege or program is missing, the
-     *     interface has another owner, or the mesh range is in use
+     * @throws MachineException if the interface cannot be made or has another owner, or the mesh range is in use
      */
     public void start() {
-        machine.requireReady();
         watch = machine.watch(this::changed);
         Snapshot snapshot = latest();
-        if (snapshot != null && snapshot.standing() != Snapshot.Standing.JOINING) {
+        if (snapshot != null && !Derivation.isUnknown(snapshot)) {
             reconcilePass.check(snapshot);
-            attempt(snapshot);
-            if (failures > 0 && !reconcilePass.interfaceExists()) {
-                throw new MachineException(String.valueOf(problem));
+            RuntimeException failure = attempt(snapshot);
+            if (failure != null && !reconcilePass.interfaceExists()) {
+                throw failure;
             }
         }
         thread.start();
@@ -125,16 +117,7 @@ public final class Reconciler implements AutoCloseable {
      * Sets the listener for the peer endpoints that WireGuard sees and the peers it cannot reach; it must not block.
      */
     public void onPaths(Consumer<DataPath> listener) {
-        reconcilePass.onPaths(listener);
-    }
-
-    /** Sends a packet to every peer, so that each learns this machine's new address. */
-    public void addressChanged() {
-        try {
-            reconcilePass.addressChanged();
-        } catch (MachineException e) {
-            reconcilePass.log().failed(e, pollMillis);
-        }
+        reconcilePass.tunnels().onPaths(listener);
     }
 
     /** Sets the listener for the duration of each successful pass, in milliseconds. */
@@ -142,42 +125,16 @@ public final class Reconciler implements AutoCloseable {
         passListener = listener;
     }
 
-    /**
-     * Sets the listener for changes of {@link #applied}, of {@link #wish} and of the state of {@link #routing}; it must
-     * not block.
-     */
-    public void onApplied(Runnable listener) {
-        appliedListener = listener;
-    }
-
-    /** Which revocations and rules are in force on the interface. */
-    public Applied applied() {
-        return new Applied(
-                isJoining
-                        ? Service.APPLIED_JOINING
-                        : reconcilePass.enforcement().decisions(),
-                !access().settings().isEmpty(),
-                !enforcementFailure().isEmpty());
-    }
-
-    /** The tunnels that this machine needs to be standing; null before the first pass. */
-    public @Nullable StandingWish wish() {
-        return reported == null ? null : reconcilePass.wish();
-    }
-
-    /** Why a removal or a rule cannot be applied, and the consequence; empty if all can. */
-    public String enforcementFailure() {
-        String failure = reconcilePass.enforcement().failure();
-        return failure.isEmpty() ? access().trouble() : failure;
+    /** Sets the listener for changes of the {@link #status}; it must not block. */
+    public void onStatusChange(Runnable listener) {
+        statusListener = listener;
     }
 
     private void changed(NetworkChange change) {
-        if (!change.concerns(interfaceName, reconcilePass.reader().index())) {
-            reconcilePass.underlayChanged();
+        if (!reconcilePass.see(change)) {
             underlayListener.run();
             return;
         }
-        reconcilePass.reader().linkChanges();
         lock.lock();
         try {
             linkNews = true;
@@ -189,12 +146,12 @@ public final class Reconciler implements AutoCloseable {
 
     /** Submits a snapshot; returns immediately. */
     public void view(Snapshot snapshot) {
+        if (Derivation.isUnknown(snapshot)) {
+            reconcilePass.status().joining();
+        }
         lock.lock();
         try {
             latest = snapshot;
-            if (Desired.isUnknown(snapshot)) {
-                isJoining = true;
-            }
             news = true;
             changed.signalAll();
         } finally {
@@ -202,42 +159,47 @@ public final class Reconciler implements AutoCloseable {
         }
     }
 
-    /**
-     * Signals that the key file holds a new key. The interface switches to it as soon as the membership lists it for
-     * this node.
-     */
-    public void useKey(PublicKey32 key) {
-        reconcilePass.useKey(key);
-    }
-
-    /** Whether to relay from the next pass on, which the changed announcement brings about. */
-    public void relays(boolean now) {
-        reconcilePass.relays(now);
-    }
-
-    /** Reads the interface and returns the plan that would be applied now. */
-    public Plan plan() {
-        Snapshot snapshot = latest();
-        return snapshot == null ? Plan.empty() : reconcilePass.plan(snapshot);
-    }
-
-    /** The access rules that bind this machine, and their enforcement. */
-    public AccessControl access() {
-        return reconcilePass.access();
-    }
-
-    /** Routes, guests and the exit. */
-    public RoutingReconciler routing() {
-        return reconcilePass.routing();
-    }
-
-    /** Runs a pass on this thread, after a change that no snapshot shows. */
+    /** Runs a pass on this thread, after a change that a user waits for. What fails shows in the findings. */
     public void passNow() {
         Snapshot snapshot = latest();
-        if (snapshot != null) {
-            reconcilePass.pass(snapshot);
-            appliedListener.run();
+        if (snapshot == null) {
+            return;
         }
+        try {
+            reconcilePass.retryNow();
+            reconcilePass.pass(snapshot);
+        } catch (MachineException e) {
+            reconcilePass.log().failed(e, pollMillis);
+        }
+        reportStatus();
+    }
+
+    /** Sends a packet to every peer, so that each learns this machine's new address. */
+    public void addressChanged() {
+        try {
+            reconcilePass.addressChanged();
+        } catch (MachineException e) {
+            reconcilePass.log().failed(e, pollMillis);
+        }
+    }
+
+    public LocalSettings settings() {
+        return settings;
+    }
+
+    public InterfaceStatus status() {
+        return reconcilePass.status().status();
+    }
+
+    /** Reads the kernel and returns the plan that would be applied now. */
+    public Plan plan() {
+        Snapshot snapshot = latest();
+        return snapshot == null ? Plan.EMPTY : reconcilePass.plan(snapshot);
+    }
+
+    /** The access rules that bind this machine. */
+    public AccessControl access() {
+        return reconcilePass.access();
     }
 
     /** The history of peer changes. */
@@ -245,47 +207,25 @@ public final class Reconciler implements AutoCloseable {
         return reconcilePass.log().history();
     }
 
-    /** Human-readable reasons why members with invalid records have no peer. */
-    public List<String> skipped() {
-        return reconcilePass.skipped();
-    }
-
     /** The current tunnel states according to WireGuard; unknown while it does not respond. */
     public Map<PublicKey32, TunnelState> tunnels() {
-        Map<PublicKey32, TunnelState> tunnels = new TreeMap<>();
-        try {
-            Map<PublicKey32, PeerState> peers = reconcilePass.ownPeers();
-            Map<PublicKey32, PublicKey32> relays = reconcilePass.relays();
-            Snapshot snapshot = latest();
-            peers.forEach((key, peer) -> {
-                Optional<PeerState> readable =
-                        Optional.ofNullable(relays.get(key)).map(peers::get);
-                TunnelState state = TunnelState.of(peer, readable, clock.epochSeconds(), clock.setAheadSeconds());
-                if (snapshot != null && readable.isEmpty() && RelayPorts.isNested(peer, snapshot.view())) {
-                    state = state.inside(NestedTunnels.carrier(peer, peers, snapshot.view()), clock.epochSeconds());
-                }
-                tunnels.put(key, state);
-            });
-            if (snapshot != null) {
-                reconcilePass.correct(tunnels, snapshot.view());
-            }
-        } catch (MachineException e) {
-            reconcilePass.peers().forEach(key -> tunnels.put(key, TunnelState.unknown()));
-        }
-        return tunnels;
+        Snapshot snapshot = latest();
+        return snapshot == null ? Map.of() : reconcilePass.tunnelStates(snapshot.view());
     }
 
-    /** Why the interface is not in the desired state; empty when it is. */
-    public Optional<String> problem() {
-        return Optional.ofNullable(problem).or(reconcilePass.relayTable()::trouble);
+    /** The peers of the guests that this machine receives, by key. */
+    public Map<PublicKey32, PeerState> guestPeers() {
+        return reconcilePass.guestPeers();
     }
 
     /**
-     * Stops, and deletes the interface if it is ours, along with its addresses, routes, peers and wireguard-go process.
+     * Stops, and removes everything that the agent has set up in the kernel.
+     *
+     * @return whether there was an interface
      */
-    public void tearDown() {
+    public boolean tearDown() {
         end();
-        reconcilePass.tearDown(latest());
+        return reconcilePass.tearDown(Objects.requireNonNull(latest()));
     }
 
     /** Stops, leaving the interface in a state that works without an agent. */
@@ -295,7 +235,7 @@ public final class Reconciler implements AutoCloseable {
         Snapshot snapshot = latest();
         if (snapshot != null) {
             try {
-                reconcilePass.giveAddressesBack(snapshot);
+                reconcilePass.handOver(snapshot);
             } catch (MachineException e) {
                 reconcilePass.log().failed(e, 0);
             }
@@ -324,7 +264,7 @@ public final class Reconciler implements AutoCloseable {
             try {
                 open.close();
             } catch (Exception e) {
-                throw new IllegalStateException("closing a watch fails never", e);
+                throw new IllegalStateException("cannot stop watching the network", e);
             }
         }
     }
@@ -365,14 +305,11 @@ public final class Reconciler implements AutoCloseable {
     private record Wake(boolean news, boolean linkNews) {}
 
     private boolean isDue(Wake wake, Snapshot snapshot, long nowMillis) {
-        return (wake.news() && reconcilePass.isNews(snapshot))
-                || (wake.linkNews() && linkChanged() && pace.allows(nowMillis));
-    }
-
-    private boolean linkChanged() {
         try {
-            return reconcilePass.linkChanged();
-        } catch (MachineException e) {
+            return (wake.news() && reconcilePass.isNews(snapshot))
+                    || (wake.linkNews() && reconcilePass.linkChanged() && pace.allows(nowMillis));
+        } catch (RuntimeException e) {
+            // The pass meets the same failure, and reports it.
             return true;
         }
     }
@@ -412,36 +349,39 @@ public final class Reconciler implements AutoCloseable {
 
     private long untilNextPass() {
         long now = clock.monotonicMillis();
-        return failures > 0
-                ? retryMillis(failures)
+        return retryMillis > 0
+                ? retryMillis
                 : reconcilePass.nextPassMillis(Math.max(now + pollMillis, restedMillis)) - now;
     }
 
-    private void attempt(Snapshot snapshot) {
+    /** Runs a pass, and returns its failure if it has one. */
+    private @Nullable RuntimeException attempt(Snapshot snapshot) {
         long start = clock.monotonicMillis();
+        RuntimeException failure = null;
         blind = false;
         try {
             reconcilePass.pass(snapshot);
             passListener.accept(clock.monotonicMillis() - start);
-            failures = 0;
-            problem = null;
+            backoff.reset();
+            retryMillis = 0;
         } catch (RuntimeException e) {
-            failures++;
-            problem = e.getMessage();
-            // The link is recorded before the failure is logged: a repair that follows the log line must count as a
-            // change.
-            reconcilePass.failed(snapshot, String.valueOf(e.getMessage()));
-            reconcilePass.log().failed(e, retryMillis(failures));
+            failure = e;
+            retryMillis = backoff.next();
+            reconcilePass.log().failed(e, retryMillis);
         }
-        isJoining = Desired.isUnknown(snapshot);
         long end = clock.monotonicMillis();
-        restedMillis = MeshSize.isLarge(snapshot.view()) && !isJoining
+        restedMillis = MeshSize.isLarge(snapshot.view()) && !Derivation.isUnknown(snapshot)
                 ? end + Math.min(MAX_REST_MILLIS, REST_PER_WORK * (end - start))
                 : end;
-        List<Object> now = List.of(applied(), routing().state(), reconcilePass.wish());
+        reportStatus();
+        return failure;
+    }
+
+    private void reportStatus() {
+        InterfaceStatus now = status();
         if (!now.equals(reported)) {
             reported = now;
-            appliedListener.run();
+            statusListener.run();
         }
     }
 
@@ -453,9 +393,5 @@ public final class Reconciler implements AutoCloseable {
             blind = true;
             reconcilePass.log().failed(e, untilNextPass());
         }
-    }
-
-    static long retryMillis(int failures) {
-        return Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(failures - 1, 10));
     }
 }

@@ -1,15 +1,13 @@
 package dev.weft.agent.reconcile;
 
+import java.util.ArrayList;
+
 import dev.weft.agent.os.MachineException;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
-import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
-import dev.weft.controlplane.identity.SecretFiles;
 import dev.weft.controlplane.rules.OwnRules;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The access rules of this machine's settings, resolved against the members. Remembers in a file whom each denied name
@@ -29,16 +25,10 @@ public final class SettingsRules {
     public static final String FILE = "denied-names";
 
     private static final String HEADER = "weft denied names 1";
-    private static final String END = "end";
-    /** Room for 20,000 members with the longest names. */
-    private static final int MAX_FILE_BYTES = 2 << 20;
-
-    private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
 
     private final OwnRules rules;
-    private final @Nullable Path file;
+    private final @Nullable LineFile file;
     private Map<String, Set<NodeId>> denied;
-    private boolean isSaved = true;
     private @Nullable View resolvedFor;
     private OwnRules.@Nullable Resolved resolved;
 
@@ -50,8 +40,8 @@ public final class SettingsRules {
      */
     public SettingsRules(OwnRules rules, @Nullable Path file) {
         this.rules = rules;
-        this.file = file;
-        this.denied = file == null || Files.notExists(file) ? Map.of() : read(file);
+        this.file = file == null ? null : new LineFile(file, HEADER);
+        this.denied = this.file == null ? Map.of() : read(this.file);
     }
 
     public boolean isEmpty() {
@@ -63,7 +53,7 @@ public final class SettingsRules {
         if (resolved == null || !snapshot.view().equals(resolvedFor)) {
             resolved = rules.resolve(snapshot.view(), snapshot.self(), denied);
             resolvedFor = snapshot.view();
-            if (!resolved.denied().equals(denied) || !isSaved) {
+            if (!resolved.denied().equals(denied) || (file != null && !file.isSaved())) {
                 denied = resolved.denied();
                 save();
             }
@@ -72,43 +62,23 @@ public final class SettingsRules {
     }
 
     private void save() {
-        if (file == null) {
-            return;
-        }
-        StringBuilder text = new StringBuilder(HEADER + "\n");
-        denied.forEach((name, members) -> members.forEach(member -> text.append(name + " " + member + "\n")));
-        try {
-            SecretFiles.write(file, text.append(END + "\n").toString().getBytes(StandardCharsets.UTF_8));
-            isSaved = true;
-        } catch (KeyFileException e) {
-            // The rules still hold in this run, and the next change of the members tries again.
-            isSaved = false;
-            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("denied-names.unsaved");
+        if (file != null) {
+            List<String> lines = new ArrayList<>();
+            denied.forEach((name, members) -> members.forEach(member -> lines.add(name + " " + member)));
+            file.write(lines);
         }
     }
 
-    private static Map<String, Set<NodeId>> read(Path file) {
-        List<String> lines = new String(SecretFiles.read(file, MAX_FILE_BYTES), StandardCharsets.UTF_8)
-                .lines()
-                .toList();
+    private static Map<String, Set<NodeId>> read(LineFile file) {
         Map<String, Set<NodeId>> denied = new TreeMap<>();
-        try {
-            if (lines.size() < 2
-                    || !lines.get(0).equals(HEADER)
-                    || !lines.get(lines.size() - 1).equals(END)) {
-                throw new IllegalArgumentException("its first or last line is missing");
-            }
-            for (String line : lines.subList(1, lines.size() - 1)) {
-                int blank = line.indexOf(' ');
-                denied.computeIfAbsent(NodeName.check(line.substring(0, Math.max(0, blank))), name -> new TreeSet<>())
-                        .add(NodeId.parse(line.substring(blank + 1)));
-            }
-        } catch (IllegalArgumentException e) {
-            throw new MachineException(
-                    file + " is damaged (" + e.getMessage() + "). Restore it from a backup, or check that the names"
-                            + " under 'deny' in the settings are still right and delete it.",
-                    e);
-        }
+        file.read(
+                "Restore it from a backup, or check that the names under 'deny' in the settings are still right and"
+                        + " delete it",
+                line -> {
+                    int blank = line.indexOf(' ');
+                    denied.computeIfAbsent(NodeName.check(line.substring(0, Math.max(0, blank))), name -> new TreeSet<>())
+                            .add(NodeId.parse(line.substring(blank + 1)));
+                });
         return denied;
     }
 }

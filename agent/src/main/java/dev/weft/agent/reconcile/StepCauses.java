@@ -1,7 +1,7 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.reconcile.plan.Plan;
-import dev.weft.agent.reconcile.plan.Step;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -80,7 +80,7 @@ final class StepCauses {
         if (!repairs.isEmpty() && repairs.contains(subject(step))) {
             return Stream.of(DRIFT);
         }
-        return step instanceof Step.SetAccess access
+        return step instanceof Step.SetTable access
                 ? access.table().sources().stream()
                 : concerned(step).map(member -> member.cause().shortText());
     }
@@ -91,7 +91,7 @@ final class StepCauses {
         } else if (step instanceof Step.OfPeer peer) {
             return owner(peer.key()).stream();
         } else if (step instanceof Step.SetKeyAndPort key) {
-            return owner(key.publicKey()).filter(member -> member.wireguardKey().equals(key.publicKey())).stream();
+            return owner(key.config().ownKey()).filter(member -> member.wireguardKey().equals(key.config().ownKey())).stream();
         } else if (step instanceof Step.AddAddress add) {
             InetAddress address = add.address().address();
             return view.members().stream()

@@ -1,12 +1,24 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.routing.ForwardingFaults;
+import java.util.function.Function;
+import dev.weft.agent.reconcile.desired.Inputs;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.routing.OfferedRoute;
+import java.util.function.Predicate;
+import dev.weft.agent.reconcile.tunnel.RouterChoice;
+import dev.weft.agent.kernel.Step;
+import java.util.TreeMap;
+
+import dev.weft.agent.kernel.InterfaceReader;
+import dev.weft.agent.kernel.Applier;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.reconcile.plan.Actual;
-import dev.weft.agent.reconcile.plan.Desired;
-import dev.weft.agent.reconcile.plan.DesiredPeer;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
-import dev.weft.agent.reconcile.plan.Plan;
-import dev.weft.agent.reconcile.plan.Topology;
+import dev.weft.agent.kernel.ActualInterface;
+import dev.weft.agent.kernel.DesiredInterface;
+import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.routing.Topology;
 import dev.weft.agent.reconcile.tunnel.AgentlessTunnels;
 import dev.weft.agent.reconcile.tunnel.EndpointTries;
 import dev.weft.agent.reconcile.tunnel.HandshakeWatch;
@@ -17,7 +29,7 @@ import dev.weft.agent.reconcile.tunnel.PathReports;
 import dev.weft.agent.reconcile.tunnel.QuietWatch;
 import dev.weft.agent.reconcile.tunnel.StandingTunnels;
 import dev.weft.agent.reconcile.tunnel.StandingWish;
-import dev.weft.agent.reconcile.tunnel.SteadyTime;
+import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.tcp.TcpEndpoints;
 import dev.weft.agent.tcp.TcpTunnels;
@@ -59,8 +71,9 @@ final class TunnelKeeper {
     private static final long CALM_SESSION_SECONDS = 165;
 
     private final Machine machine;
-    private final ActualReader reader;
+    private final InterfaceReader reader;
     private final Applier applier;
+    private final String interfaceName;
     private final Underlay underlay;
     private final ChangeLog log;
     private final SteadyTime clock;
@@ -73,7 +86,23 @@ final class TunnelKeeper {
     private final QuietWatch quiet = new QuietWatch();
     private final StandingTunnels standing = new StandingTunnels();
     private final IdleTunnels idle = new IdleTunnels();
+    private final RouterChoice routers = new RouterChoice();
+
     private PublicKey32 ownKey;
+
+    /** The peers that this pass has found dead, and those that it has added or pointed elsewhere. */
+    private Set<PublicKey32> dead = Set.of();
+
+    private final Set<PublicKey32> changed = new TreeSet<>();
+
+    /** Whether a pass has ended; the first finds the sessions of an earlier run. */
+    private boolean hasStarted;
+
+    /** Whether a range has a second router, so that a failure must be noticed soon. */
+    private boolean hasStandby;
+
+    private boolean isHandedOver;
+    private @Nullable Boolean isInUserSpace;
 
     /** Whether a silent peer is responding again and needs its addresses back. */
     private boolean isBack;
@@ -89,7 +118,7 @@ final class TunnelKeeper {
     TunnelKeeper(
             Machine machine,
             InterfaceConfig config,
-            ActualReader reader,
+            InterfaceReader reader,
             Applier applier,
             Underlay underlay,
             ChangeLog log,
@@ -97,13 +126,14 @@ final class TunnelKeeper {
         this.machine = machine;
         this.reader = reader;
         this.applier = applier;
+        this.interfaceName = config.name();
         this.underlay = underlay;
         this.log = log;
         this.clock = clock;
         this.ownKey = config.ownKey();
         this.wantsKeepalives = config.keepaliveSeconds() > 0;
         this.watch = new HandshakeWatch(ownKey);
-        this.directTries = new DirectTries(machine, reader, applier, clock);
+        this.directTries = new DirectTries(machine, interfaceName, reader, applier, clock);
     }
 
     void ownKeyIs(PublicKey32 key) {
@@ -115,15 +145,7 @@ final class TunnelKeeper {
         reports.onChange(listener);
     }
 
-    QuietWatch quiet() {
-        return quiet;
-    }
-
-    SortedSet<NodeId> silent() {
-        return agentless.silent();
-    }
-
-    SortedSet<NodeId> unreached() {
+    private SortedSet<NodeId> unreached() {
         return reports.unreached();
     }
 
@@ -131,8 +153,35 @@ final class TunnelKeeper {
         return standing.wish();
     }
 
-    boolean isBack() {
-        return isBack;
+    /** What the desired state must take into account. */
+    Inputs.Tunnels decisions(View view, ActualInterface actual) {
+        Set<NodeId> silent = isHandedOver ? Set.of() : agentless.silent();
+        if (silent.isEmpty()) {
+            isInUserSpace = null;
+        } else if (isInUserSpace == null && actual.exists()) {
+            isInUserSpace = machine.wireguard(interfaceName).isInUserSpace();
+        }
+        return new Inputs.Tunnels(
+                silent,
+                Boolean.TRUE.equals(isInUserSpace),
+                unreached(),
+                actual.peers().values().stream()
+                        .filter(peer -> RelayPorts.isNested(peer, view))
+                        .map(PeerState::key)
+                        .collect(Collectors.toSet()),
+                routers.carriers());
+    }
+
+    /** From now on no member counts as silent. Returns whether any did. */
+    boolean forgetSilent() {
+        isHandedOver = true;
+        return !agentless.silent().isEmpty();
+    }
+
+    /** When the next pass is due: at {@code pollMillis}, or sooner. */
+    long nextPassMillis(long pollMillis) {
+        long now = clock.monotonicMillis();
+        return isBack ? now : hasStandby ? Math.min(pollMillis, now + RouterChoice.LOOK_MILLIS) : pollMillis;
     }
 
     /** Decides which tunnels are on demand, and returns whether that needs a pass. */
@@ -148,15 +197,44 @@ final class TunnelKeeper {
         StandingTunnels.Site site =
                 new StandingTunnels.Site(wantsKeepalives || isOverTcp, unreached(), underlay::isRoutable);
         boolean wakes = idle.follow(snapshot.view(), standing.onDemand(snapshot, topology, site, millis));
-        return wakes || !before.equals(standing.wish());
+        if (wakes || !before.equals(standing.wish())) {
+            endCalm();
+            return true;
+        }
+        return false;
     }
 
     /** Begins a pass. */
-    void begin(View view, SortedMap<PublicKey32, PeerState> peers) {
+    void begin(Snapshot snapshot, Topology topology, ActualInterface actual) {
+        View view = snapshot.view();
         isBack = false;
-        calmUntilMillis = Long.MIN_VALUE;
-        look(view, peers);
+        endCalm();
+        look(view, actual.peers());
         log.silent(agentless.silent(), view);
+        chooseRouters(view, topology, actual.peers());
+        dead = dead(snapshot, actual);
+        log.dead(dead, view);
+    }
+
+    /** Chooses the routers by the state of their tunnels, and probes those in doubt. */
+    private void chooseRouters(View view, Topology topology, SortedMap<PublicKey32, PeerState> peers) {
+        long millis = clock.monotonicMillis();
+        SortedMap<IpPrefix, List<OfferedRoute>> routes = topology.remoteRoutes();
+        hasStandby = routes.values().stream().anyMatch(offers -> offers.size() > 1);
+        Function<NodeId, RouterChoice.Tunnel> tunnels = router -> view.member(router)
+                .map(member -> peers.get(member.wireguardKey()))
+                // A peer without addresses is silent, or behind a relay that carries only those of members.
+                .filter(peer -> !peer.allowedIps().isEmpty())
+                .map(peer -> new RouterChoice.Tunnel(
+                        peer.hasSession(clock.epochSeconds()),
+                        quiet.unansweredMillis(peer.key(), millis),
+                        peer.allowedIps()))
+                .orElse(RouterChoice.Tunnel.NONE);
+        Predicate<OfferedRoute> isBlocked = route ->
+                ForwardingFaults.statedBy(route.router(), view).reason(route.offer()).isPresent();
+        machine.nudge(routers.look(routes, tunnels, isBlocked, millis).stream()
+                .flatMap(router -> Topology.meshAddresses(view, router).stream().limit(1))
+                .toList());
     }
 
     /** Uses the traffic counters to update which peers are responding. */
@@ -175,20 +253,33 @@ final class TunnelKeeper {
     }
 
     /** Peers whose session is dead although their member is alive. */
-    Set<PublicKey32> dead(Snapshot snapshot, Actual actual) {
+    private Set<PublicKey32> dead(Snapshot snapshot, ActualInterface actual) {
         return quiet.dead(snapshot, actual.peers(), clock.epochSeconds(), clock.monotonicMillis());
     }
 
-    /** The other peers that must be recreated, so that they begin a new session. */
-    Set<PublicKey32> toRenew(View view, Actual actual) {
-        Set<PublicKey32> keys = new TreeSet<>(agentless.toRenew(actual.peers()));
+    /** The peers that must be recreated, so that they begin a new session. */
+    Set<PublicKey32> toRenew(
+            Snapshot snapshot, DesiredInterface desired, ActualInterface actual, @Nullable DesiredInterface applied) {
+        View view = snapshot.view();
+        Set<PublicKey32> keys = new TreeSet<>(dead(snapshot, actual));
+        keys.addAll(agentless.toRenew(actual.peers()));
+        for (PeerState present : actual.peers().values()) {
+            // One that gets its addresses back without a session would wait up to 5 s for WireGuard to begin one.
+            DesiredPeer wanted = desired.peers().get(present.key());
+            boolean wasSilent = present.allowedIps().isEmpty()
+                    && !present.hasHandshake()
+                    && (applied == null || !applied.relays().containsKey(present.key()));
+            if (wasSilent && wanted != null && !wanted.allowedIps().isEmpty()) {
+                keys.add(present.key());
+            }
+        }
         keys.addAll(NestedTunnels.stranded(actual.peers(), view));
         keys.addAll(OverdueSessions.of(view, ownKey, actual.peers(), quiet, idle, clock));
         return keys;
     }
 
     /** The endpoint to write now for an existing peer; empty to leave it unchanged. */
-    Optional<Endpoint> nextEndpoint(DesiredPeer wanted, PeerState present, View view, @Nullable Desired applied) {
+    Optional<Endpoint> nextEndpoint(DesiredPeer wanted, PeerState present, View view, @Nullable DesiredInterface applied) {
         long seconds = clock.epochSeconds();
         if (TcpTunnels.concerns(wanted, present)) {
             return TcpTunnels.next(wanted, present, applied, seconds);
@@ -199,25 +290,34 @@ final class TunnelKeeper {
                         : tries.next(wanted, present, seconds, clock.monotonicMillis()));
     }
 
-    void applying(Plan plan, Desired desired, Actual before) {
+    /** Takes the steps that a pass has applied to the mesh interface. */
+    void applied(Plan plan, DesiredInterface desired, ActualInterface before) {
+        plan.only(Step.AddPeer.class).forEach(step -> changed.add(step.key()));
+        changed.addAll(EndpointTries.triedElsewhere(plan));
         tries.applied(plan, desired.peers(), before, clock.monotonicMillis());
     }
 
-    void converged(Actual actual, Set<PublicKey32> dead) {
-        tries.settle(actual, clock.epochSeconds());
-        reports.dead(dead, clock.monotonicMillis());
+    /** Ends a pass. */
+    void end(View view, DesiredInterface desired, ActualInterface before, ActualInterface after, boolean hasSucceeded) {
+        if (hasSucceeded) {
+            tries.settle(after, clock.epochSeconds());
+            reports.dead(dead, clock.monotonicMillis());
+        }
+        startSessions(view, desired, before, after);
+        hasStarted = true;
+        changed.clear();
+        if (hasSucceeded) {
+            probe(view, desired, after.peers());
+        }
     }
 
     /**
      * Sends the first packet into tunnels that should have a session. The peer may have forgotten ours, or may not know
      * us yet. So each side sends when it starts or adds a peer, and the later one gets a response. Otherwise the
      * session stalls for 15 s.
-     *
-     * @param changed the peers that the pass added or pointed elsewhere
-     * @param isFirst whether this is the first pass, which finds the sessions of an earlier run
      */
-    void startSessions(
-            View view, Desired desired, Actual before, Actual after, Set<PublicKey32> changed, boolean isFirst) {
+    private void startSessions(View view, DesiredInterface desired, ActualInterface before, ActualInterface after) {
+        boolean isFirst = !hasStarted;
         look(view, after.peers());
         Set<PublicKey32> keys = new TreeSet<>(isFirst ? desired.peers().keySet() : changed);
         Set<PublicKey32> woken = idle.takeWoken();
@@ -229,8 +329,7 @@ final class TunnelKeeper {
             keys.removeIf(idle::isOnDemand);
         }
         // WireGuard ignores the packet if it has tried within the last 5 s, which the counters then show. For a peer
-        // that
-        // was idle, that attempt may still be answered.
+        // that was idle, that attempt may still be answered.
         Map<PublicKey32, PeerState> counters = new HashMap<>(after.peers());
         counters.keySet()
                 .removeIf(key -> !keys.contains(key)
@@ -278,13 +377,12 @@ final class TunnelKeeper {
                 peers.flatMap(peer -> peer.meshAddresses().stream().limit(1)).toList());
     }
 
-    /** Ends a pass that has succeeded. */
-    void probe(View view, Desired desired, SortedMap<PublicKey32, PeerState> peers) {
+    private void probe(View view, DesiredInterface desired, SortedMap<PublicKey32, PeerState> peers) {
         machine.nudge(agentless.questions(view, idle.idle(), clock.monotonicMillis()));
         directTries.run(view, desired, peers);
         long seconds = clock.epochSeconds();
         long millis = clock.monotonicMillis();
-        long calmMillis = watch.isEmpty() && !isOverTcp ? MAX_CALM_MILLIS : 0;
+        long calmMillis = watch.isEmpty() && !isOverTcp && !hasStandby ? MAX_CALM_MILLIS : 0;
         for (Member member : view.members()) {
             PeerState peer = peers.get(member.wireguardKey());
             if (peer != null && !idle.idle().contains(peer.key())) {
@@ -298,6 +396,10 @@ final class TunnelKeeper {
         calmUntilMillis = millis + Math.max(0, calmMillis);
     }
 
+    private void endCalm() {
+        calmUntilMillis = Long.MIN_VALUE;
+    }
+
     /** Whether no tunnel needs anything as long as no counter moves, and if so, notes that none has. */
     boolean staysCalm() {
         long millis = clock.monotonicMillis();
@@ -308,14 +410,14 @@ final class TunnelKeeper {
         return true;
     }
 
-    private void report(View view, Desired desired, SortedMap<PublicKey32, PeerState> peers) {
+    private void report(View view, DesiredInterface desired, SortedMap<PublicKey32, PeerState> peers) {
         long seconds = clock.epochSeconds();
         long millis = clock.monotonicMillis();
         reports.look(view, desired, peers, quiet.quiet(peers, seconds, millis), idle, seconds, millis);
     }
 
     /** Monitors the first handshakes of new peers; called often while any are pending. */
-    void watchHandshakes(View view, Desired desired) {
+    void watchHandshakes(View view, DesiredInterface desired) {
         if (watch.isEmpty()) {
             return;
         }
@@ -334,7 +436,14 @@ final class TunnelKeeper {
                 .filter(peer -> peer.isUndisturbed(peers.get(peer.key())))
                 .toList();
         if (!again.isEmpty()) {
-            applier.addAgain(again, peer -> endpointAgain(peer, Objects.requireNonNull(peers.get(peer.key())), view));
+            applier.apply(Plan.ofPeers(
+                    interfaceName,
+                    again.stream()
+                            .flatMap(peer -> Stream.<Step>of(
+                                    new Step.RemovePeer(peer.key(), peer.label()),
+                                    new Step.AddPeer(
+                                            peer, endpointAgain(peer, Objects.requireNonNull(peers.get(peer.key())), view))))
+                            .toList()));
             again.forEach(peer -> tries.addedAgain(peer.key(), clock.monotonicMillis()));
             send(again.stream());
             log.handshakeAgain(again);
@@ -356,8 +465,12 @@ final class TunnelKeeper {
      * Contacts the peers at once after this machine's address changed. wireguard-go 0.0.20220316 keeps sending from the
      * old address, and nothing gets out (Linux 6.18), until an endpoint is set, so the current one is rewritten.
      */
-    void addressChanged(Desired desired) {
-        applier.rewriteEndpoints(reader.wireguard().peers().values());
+    void addressChanged(DesiredInterface desired) {
+        applier.apply(Plan.ofPeers(
+                interfaceName,
+                reader.wireguard().peers().values().stream()
+                        .flatMap(peer -> peer.endpoint().map(at -> Step.ChangePeer.pointing(peer.key(), at)).stream())
+                        .toList()));
         send(desired.peers().values().stream().filter(peer -> !idle.idle().contains(peer.key())));
     }
 
@@ -366,9 +479,24 @@ final class TunnelKeeper {
         return directTries.readBetweenTries();
     }
 
-    /** Corrects WireGuard's account of the tunnels by what is known here. */
-    void correct(Map<PublicKey32, TunnelState> tunnels, View view) {
+    /**
+     * WireGuard's account of the tunnels, corrected by what is known here.
+     *
+     * @param relays maps each peer that is relayed readably to its relay
+     */
+    Map<PublicKey32, TunnelState> states(
+            SortedMap<PublicKey32, PeerState> peers, Map<PublicKey32, PublicKey32> relays, View view) {
+        Map<PublicKey32, TunnelState> tunnels = new TreeMap<>();
+        peers.forEach((key, peer) -> {
+            Optional<PeerState> readable = Optional.ofNullable(relays.get(key)).map(peers::get);
+            TunnelState state = TunnelState.of(peer, readable, clock.epochSeconds(), clock.setAheadSeconds());
+            if (readable.isEmpty() && RelayPorts.isNested(peer, view)) {
+                state = state.inside(NestedTunnels.carrier(peer, peers, view), clock.epochSeconds());
+            }
+            tunnels.put(key, state);
+        });
         agentless.doubted(view).forEach(key -> tunnels.computeIfPresent(key, (same, tunnel) -> tunnel.doubted()));
         idle.idle().forEach(key -> tunnels.computeIfPresent(key, (same, tunnel) -> tunnel.idle()));
+        return tunnels;
     }
 }

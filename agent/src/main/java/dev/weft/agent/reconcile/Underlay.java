@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile;
 
+
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
@@ -12,7 +13,6 @@ import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,10 +103,16 @@ final class Underlay {
         return widestRoutes.stream().anyMatch(range -> range.contains(address));
     }
 
-    /** See {@link UnderlayRoutes#devicesTo}. */
-    Set<String> devicesTo(IpPrefix range) {
+    /** The routes of the machine's other interfaces. */
+    List<Route> routes() {
         lookIfChanged();
-        return UnderlayRoutes.devicesTo(range, routes, interfaceName);
+        return routes;
+    }
+
+    /** Makes the next question read the network again, however recently it was read. */
+    void refresh() {
+        changed = true;
+        lookedMillis = Long.MIN_VALUE / 2;
     }
 
     private void lookIfChanged() {
@@ -123,14 +129,15 @@ final class Underlay {
     private void look() {
         try {
             List<Link> links = machine.links();
-            routes = machine.routes();
-            widestRoutes = routes.stream()
+            List<Route> all = machine.routes();
+            routes = UnderlayRoutes.without(interfaceName, all);
+            widestRoutes = all.stream()
                     .filter(route -> !route.device().equals(interfaceName))
                     .map(Route::destination)
                     .sorted(Comparator.comparingInt(IpPrefix::prefixLength))
                     .limit(MAX_ROUTES_SEARCHED)
                     .toList();
-            mtu = UnderlayRoutes.mtu(links, routes, interfaceName);
+            mtu = UnderlayRoutes.mtu(links, all, interfaceName);
             onLink = links.stream()
                     .filter(link ->
                             link.up() && !link.loopback() && !link.name().equals(interfaceName))

@@ -1,10 +1,9 @@
 package dev.weft.agent.routing;
 
-import dev.weft.agent.reconcile.RoutingReconciler;
-import dev.weft.agent.reconcile.plan.Flow;
-import dev.weft.agent.reconcile.plan.RoutingBuilder;
-import dev.weft.agent.reconcile.plan.Topology;
-import dev.weft.controlplane.Snapshot;
+import java.util.function.BiFunction;
+
+import java.util.List;
+
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
@@ -17,7 +16,7 @@ import java.util.TreeMap;
 /**
  * What a router, an exit or a gateway tells the members that it cannot carry.
  *
- * @param causes by duty and address family, such as {@code exit6}
+ * @param causes by duty and address family, such as {@code exit6}, or by the range of one route
  */
 public record ForwardingFaults(Map<String, String> causes) {
     public static final ForwardingFaults NONE = new ForwardingFaults(Map.of());
@@ -25,38 +24,42 @@ public record ForwardingFaults(Map<String, String> causes) {
     public static final Topic<ForwardingFaults> TOPIC =
             new Topic<>("forwarding", false, ForwardingFaults::causes, (key, fields) -> new ForwardingFaults(fields));
 
-    private static final String FILTER = "filter";
-    private static final String SETUP = "setup";
-    private static final String OFF = "off";
+    /** A firewall drops the packets. */
+    public static final String FILTER = "filter";
+
+    /** The agent cannot set up the forwarding. */
+    public static final String SETUP = "setup";
+
+    /** The kernel forwards no IPv6. */
+    public static final String OFF = "off";
+
+    /** The router has lost that network. */
+    private static final String DISCONNECTED = "disconnected";
+
+    /** More would not fit into a fact; beyond this, all routes of their address families count as disconnected. */
+    private static final int MAX_RANGES = 8;
 
     public ForwardingFaults {
         causes = Map.copyOf(causes);
     }
 
-    /** Those of this machine, as its last pass found them. */
-    public static ForwardingFaults of(Snapshot snapshot, RoutingMachine machine) {
-        RoutingReconciler.State state = machine.state();
-        RoutingBuilder routing = state.routing();
-        if (routing == null) {
-            return NONE;
-        }
-        boolean canFilter = machine.canFilter();
-        Topology topology =
-                canFilter ? routing.topology() : Topology.of(snapshot.view(), snapshot.self(), machine.epochSeconds());
-        boolean onlyGuestsFail = !topology.ownGuests().isEmpty() && state.gateway() == null;
+    /**
+     * Collects the faults of a machine.
+     *
+     * @param cause gives the cause for one of its duties in IPv4 or IPv6, if that fails
+     */
+    public static ForwardingFaults of(
+            Topology topology, List<Offer> disconnected, BiFunction<Flow.Duty, Boolean, Optional<String>> cause) {
         Map<String, String> causes = new TreeMap<>();
+        for (Offer route : disconnected) {
+            causes.put(
+                    disconnected.size() > MAX_RANGES ? field(Flow.Duty.ROUTE, route.range().isIpv4()) : route.key(),
+                    DISCONNECTED);
+        }
         for (boolean ipv4 : new boolean[] {true, false}) {
             for (Flow.Duty duty : Flow.Duty.values()) {
-                if (!has(topology, duty, ipv4)) {
-                    continue;
-                }
-                if (!canFilter || (!state.trouble().isEmpty() && (duty == Flow.Duty.GUESTS || !onlyGuestsFail))) {
-                    causes.put(field(duty, ipv4), SETUP);
-                } else if (state.dropped().stream()
-                        .anyMatch(drop -> drop.flow().duty() == duty && drop.ipv4() == ipv4)) {
-                    causes.put(field(duty, ipv4), FILTER);
-                } else if (!ipv4 && !routing.site().forwardsIpv6()) {
-                    causes.put(field(duty, false), OFF);
+                if (has(topology, duty, ipv4)) {
+                    cause.apply(duty, ipv4).ifPresent(found -> causes.put(field(duty, ipv4), found));
                 }
             }
         }
@@ -84,14 +87,15 @@ public record ForwardingFaults(Map<String, String> causes) {
     }
 
     /** Why an offer is not carried. An exit that lacks only IPv6 still carries. */
-    Optional<String> reason(Offer offer) {
-        return reason(
-                offer.isExit() ? Flow.Duty.EXIT : Flow.Duty.ROUTE, offer.range().isIpv4());
+    public Optional<String> reason(Offer offer) {
+        return reason(offer.key())
+                .or(() -> reason(field(offer.isExit() ? Flow.Duty.EXIT : Flow.Duty.ROUTE, offer.range().isIpv4())));
     }
 
     /** The member's own words are never shown, so that it cannot put text on other machines' screens. */
-    Optional<String> reason(Flow.Duty duty, boolean ipv4) {
-        return Optional.ofNullable(causes.get(field(duty, ipv4))).map(cause -> switch (cause) {
+    private Optional<String> reason(String field) {
+        return Optional.ofNullable(causes.get(field)).map(cause -> switch (cause) {
+            case DISCONNECTED -> "it is not connected to that network";
             case FILTER -> "its firewall drops packets that it should pass ('sudo weft doctor --fix' there)";
             case OFF -> "its kernel forwards no IPv6 ('sudo weft doctor --fix' there)";
             case SETUP -> "its agent cannot set up the forwarding ('weft status' there says why)";
@@ -104,9 +108,9 @@ public record ForwardingFaults(Map<String, String> causes) {
      *
      * @param subject such as "the exit cloud"
      */
-    Optional<String> note(Flow.Duty duty, String subject) {
-        return reason(duty, true)
+    public Optional<String> note(Flow.Duty duty, String subject) {
+        return reason(field(duty, true))
                 .map(reason -> subject + " does not work, because " + reason)
-                .or(() -> reason(duty, false).map(reason -> subject + " carries IPv4 only, because " + reason));
+                .or(() -> reason(field(duty, false)).map(reason -> subject + " carries IPv4 only, because " + reason));
     }
 }

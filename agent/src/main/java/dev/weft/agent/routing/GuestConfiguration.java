@@ -40,7 +40,7 @@ public final class GuestConfiguration {
      * @param host where the guest finds its gateway: a DNS name or an address, an IPv6 address in brackets
      * @param withDns whether the device asks the gateway's resolver
      */
-    GuestConfiguration(Guest guest, Member gateway, String host, boolean withDns, View view) {
+    public GuestConfiguration(Guest guest, Member gateway, String host, boolean withDns, View view) {
         this.guest = guest;
         this.gateway = gateway;
         this.view = view;
@@ -109,12 +109,12 @@ public final class GuestConfiguration {
     }
 
     /** What the user should know about this configuration. */
-    List<String> notes() {
+    public List<String> notes() {
         return List.copyOf(notes);
     }
 
     /** Everything but the private key. */
-    String text(Gateway door, String endpoint) {
+    public String text(Gateway door, String endpoint) {
         InetAddress resolver = Objects.requireNonNullElse(gateway.meshIp4(), gateway.meshIp6());
         return INTERFACE
                 + "Address = "

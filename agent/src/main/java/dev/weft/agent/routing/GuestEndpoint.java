@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param port 0 for the gateway's own
  * @param mapping what the gateway's router has said; null if nothing
  */
-record GuestEndpoint(
+public record GuestEndpoint(
         String host, int port, boolean isPrivate, @Nullable GuestMapping mapping) {
     GuestEndpoint(String host, int port, boolean isPrivate) {
         this(host, port, isPrivate, null);
     }
 
     /** @param given what the user has named; null to choose the gateway's DNS name, or its best address */
-    static GuestEndpoint of(@Nullable String given, Member gateway) {
+    public static GuestEndpoint of(@Nullable String given, Member gateway) {
         if (given != null) {
             PublicEndpoint named = PublicEndpoint.parse(given.strip());
             return new GuestEndpoint(
@@ -46,18 +46,18 @@ record GuestEndpoint(
     }
 
     /** The endpoint that the gateway's router has mapped, or else this one. */
-    GuestEndpoint behind(GuestMapping router) {
+    public GuestEndpoint behind(GuestMapping router) {
         return router.outer()
                 .filter(outer -> outer.address() instanceof Inet4Address)
                 .map(outer -> new GuestEndpoint(outer.address().getHostAddress(), outer.port(), false, router))
                 .orElse(new GuestEndpoint(host, port, isPrivate, router));
     }
 
-    String text(int gatewayPort) {
+    public String text(int gatewayPort) {
         return host + ":" + (port == 0 ? gatewayPort : port);
     }
 
-    List<String> notes(String gateway, int gatewayPort) {
+    public List<String> notes(String gateway, int gatewayPort) {
         return List.of(reach(gateway, gatewayPort), gateway + " can read all of this guest's traffic");
     }
 

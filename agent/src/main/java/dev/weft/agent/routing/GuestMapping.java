@@ -29,7 +29,7 @@ public record GuestMapping(Optional<Endpoint> outer) {
                     .map(Endpoint::parse)));
 
     /** Empty if the member is no gateway, or no router answers it. */
-    static Optional<GuestMapping> of(NodeId member, View view) {
+    public static Optional<GuestMapping> of(NodeId member, View view) {
         return view.facts().statedBy(member, TOPIC, KEY);
     }
 
@@ -50,7 +50,7 @@ public record GuestMapping(Optional<Endpoint> outer) {
                 : null;
         if (!mapping.equals(PortMapping.PENDING)
                 && !of(snapshot.self(), snapshot.view()).equals(Optional.ofNullable(now))) {
-            Decisions.state(controlPlane, TOPIC, KEY, now);
+            Statements.state(controlPlane, TOPIC, KEY, now);
         }
         return true;
     }

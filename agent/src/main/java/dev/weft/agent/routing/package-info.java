@@ -1,4 +1,4 @@
-/** Offers, approves and reports routes, exits and guests. The reconciler carries them out. */
+/** Routes, exits and guests as values: who carries what, what fails, and what this machine has chosen. */
 @NullMarked
 package dev.weft.agent.routing;
 

@@ -1,5 +1,11 @@
 package dev.weft.agent.rules;
 
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Health;
+import dev.weft.agent.reconcile.InterfaceStatus;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.routing.RoutingStatus;
+
 import dev.weft.agent.os.machine.Connection;
 import dev.weft.agent.reconcile.AccessControl;
 import dev.weft.controlplane.ControlPlane;
@@ -31,7 +37,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +46,20 @@ public final class SignedRulesControl implements RulesControl {
 
     private final ControlPlane controlPlane;
     private final AccessControl access;
-    private final Supplier<Map<IpPrefix, NodeId>> carriers;
+    private final Reconciler reconciler;
+    private final Health health;
 
-    /** @param carriers the router that this machine uses for each range */
-    public SignedRulesControl(
-            ControlPlane controlPlane, AccessControl access, Supplier<Map<IpPrefix, NodeId>> carriers) {
-        this.carriers = carriers;
+    public SignedRulesControl(ControlPlane controlPlane, Reconciler reconciler, Health health) {
         this.controlPlane = controlPlane;
-        this.access = access;
+        this.reconciler = reconciler;
+        this.health = health;
+        this.access = reconciler.access();
+    }
+
+    /** The router that this machine uses for each range. */
+    private Map<IpPrefix, NodeId> carriers() {
+        RoutingStatus routing = reconciler.status().routing();
+        return routing == null ? Map.of() : routing.carriers();
     }
 
     @Override
@@ -63,7 +74,7 @@ public final class SignedRulesControl implements RulesControl {
                         .filter(ruleSet -> !ruleSet.file().lines().isEmpty())
                         .map(ruleSet -> json(ruleSet, rulebook, snapshot, names, notes))
                         .toList(),
-                access.trouble(),
+                health.evidence(Code.ENFORCEMENT_FAILED),
                 bound(rulebook, snapshot, member -> !enforces(member, snapshot, digest)));
     }
 
@@ -144,7 +155,7 @@ public final class SignedRulesControl implements RulesControl {
     /** Whether the member says that it enforces rules, and, if it says which, the present ones. */
     private boolean enforces(Member member, Snapshot snapshot, String digest) {
         return member.id().equals(snapshot.self())
-                ? access.state() == AccessControl.State.ENFORCED
+                ? reconciler.status().rules() == InterfaceStatus.Rules.ENFORCED
                 : Service.enforcesRules(member.services())
                         && Applied.by(member)
                                 .map(applied -> applied.decisions().equals(digest))
@@ -248,6 +259,6 @@ public final class SignedRulesControl implements RulesControl {
     @Override
     public AccessJson explain(String from, String to, int port, @Nullable Protocol protocol) {
         Snapshot snapshot = controlPlane.snapshot();
-        return new AccessExplanation(snapshot, access.rulebook(snapshot), from, to, carriers.get()).of(port, protocol);
+        return new AccessExplanation(snapshot, access.rulebook(snapshot), from, to, carriers()).of(port, protocol);
     }
 }

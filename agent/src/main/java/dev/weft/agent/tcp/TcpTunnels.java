@@ -1,7 +1,7 @@
 package dev.weft.agent.tcp;
 
-import dev.weft.agent.reconcile.plan.Desired;
-import dev.weft.agent.reconcile.plan.DesiredPeer;
+import dev.weft.agent.kernel.DesiredInterface;
+import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public final class TcpTunnels {
      * @param before the desired state that was last reached
      */
     public static Optional<Endpoint> next(
-            DesiredPeer wanted, PeerState present, @Nullable Desired before, long nowSeconds) {
+            DesiredPeer wanted, PeerState present, @Nullable DesiredInterface before, long nowSeconds) {
         Optional<Endpoint> connection = connectionOf(wanted);
         boolean isNew = !connection.equals(Optional.ofNullable(before)
                 .map(desired -> desired.peers().get(wanted.key()))

@@ -29,6 +29,10 @@ public record PeerState(
     /** WireGuard expires a session after this long without a new handshake (its REJECT_AFTER_TIME). */
     public static final long SESSION_SECONDS = 180;
 
+    public static final long INITIATION_BYTES = 148;
+
+    private static final int MAX_INITIATIONS = 3;
+
     public PeerState {
         allowedIps = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(allowedIps));
     }
@@ -43,6 +47,14 @@ public record PeerState(
     public PeerState withAllowedIps(SortedSet<IpPrefix> prefixes) {
         return new PeerState(
                 key, endpoint, prefixes, latestHandshakeSeconds, receivedBytes, sentBytes, keepaliveSeconds);
+    }
+
+    /**
+     * Whether so many received bytes are nothing but handshake initiations. A peer that sends only those has lost its
+     * session with us, so they do not show that the session is alive.
+     */
+    public static boolean isOnlyInitiations(long bytes) {
+        return bytes % INITIATION_BYTES == 0 && bytes <= MAX_INITIATIONS * INITIATION_BYTES;
     }
 
     public boolean hasHandshake() {

@@ -7,7 +7,6 @@ import dev.weft.agent.finding.Code;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
-import dev.weft.agent.wireguard.PeerState;
 import dev.weft.chat.browser.Browser;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
@@ -18,8 +17,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -74,16 +71,7 @@ class AgentPageTest extends PageInBrowser {
                 .isTrue();
 
         agent.controlPlane.snapshot = SampleFacts.withExitAndGuest(agent.controlPlane.snapshot, "wiki");
-        agent.routing.guestPeers = Map.of(
-                Samples.key(9),
-                new PeerState(
-                        Samples.key(9),
-                        Optional.empty(),
-                        new TreeSet<>(),
-                        Instant.now().getEpochSecond(),
-                        1,
-                        1,
-                        0));
+        agent.routing.guestHandshakes = Map.of(Samples.key(9), Instant.now().getEpochSecond());
         open("");
         browser.awaitText("#guests", "phone");
         assertThat(browser.text("#guests tbody")).contains("Valid", "10.254.").containsPattern("\\d:\\d\\d");

@@ -43,7 +43,7 @@ class AccessNamespaceTest extends NamespaceMesh {
 
     @BeforeEach
     void begin() {
-        first = new Reconciler(
+        first = node(1).reconciler(
                 node(1).config(KEEPALIVE_SECONDS), node(1).machine(), clock, Reconciler.DEFAULT_POLL_MILLIS);
         reconcilers.add(first);
         first.view(snapshot(1, Map.of()));
@@ -215,7 +215,7 @@ class AccessNamespaceTest extends NamespaceMesh {
     void anotherNameOfTheInterfaceLeavesNoTableBehind() {
         rule("deny " + SECOND + " to all");
         first.close();
-        Reconciler renamed = new Reconciler(
+        Reconciler renamed = node(1).reconciler(
                 node(1).config("mesh0", KEEPALIVE_SECONDS),
                 node(1).machine(),
                 Clock.system(),

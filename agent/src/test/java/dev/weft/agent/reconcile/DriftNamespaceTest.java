@@ -147,7 +147,7 @@ class DriftNamespaceTest extends NamespaceMesh {
 
     private Reconciler start(long pollMillis) {
         Reconciler first =
-                new Reconciler(node(1).config(KEEPALIVE_SECONDS), node(1).machine(), Clock.system(), pollMillis);
+                node(1).reconciler(node(1).config(KEEPALIVE_SECONDS), node(1).machine(), Clock.system(), pollMillis);
         reconcilers.add(first);
         first.view(snapshot(1, Map.of()));
         first.start();

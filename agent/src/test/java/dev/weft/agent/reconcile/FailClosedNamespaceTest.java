@@ -1,5 +1,7 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.finding.Code;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -106,7 +108,7 @@ class FailClosedNamespaceTest extends NamespaceMesh {
             }
         };
         Machine machine = new Machine(runner, node(1).network(), addresses -> {}, new UserSpaceWireGuard(folder));
-        Reconciler reconciler = new Reconciler(node(1).config(KEEPALIVE_SECONDS), machine, Clock.system(), POLL_MILLIS);
+        Reconciler reconciler = node(1).reconciler(node(1).config(KEEPALIVE_SECONDS), machine, Clock.system(), POLL_MILLIS);
         reconcilers.add(reconciler);
         reconciler.view(snapshot);
         reconciler.start();
@@ -280,12 +282,12 @@ class FailClosedNamespaceTest extends NamespaceMesh {
 
         assertThat(node(1).peer(node(3))).isEmpty();
         await("the unrestricted member gets in", () -> reaches(2, 5_002));
-        assertThat(first.access().trouble()).contains("cut off", "apt-get install nftables");
+        assertThat(node(1).health.evidence(Code.ENFORCEMENT_FAILED)).contains("cut off", "apt-get install nftables");
 
         missing.clear();
         await("the rules are enforced", () -> pings(1, 3) && reaches(3, 5_001));
         assertThat(reaches(3, 5_002)).isFalse();
-        assertThat(first.access().trouble()).isEmpty();
+        assertThat(node(1).health.evidence(Code.ENFORCEMENT_FAILED)).isEmpty();
     }
 
     @Test
@@ -296,7 +298,7 @@ class FailClosedNamespaceTest extends NamespaceMesh {
 
         await("the restricted member is cut off", () -> node(1).peer(node(3)).isEmpty());
         await("the other gets in", () -> reaches(2, 5_002));
-        assertThat(first.access().trouble()).contains("cut off", "exit code 1");
+        assertThat(node(1).health.evidence(Code.ENFORCEMENT_FAILED)).contains("cut off", "exit code 1");
     }
 
     @Test
@@ -309,11 +311,11 @@ class FailClosedNamespaceTest extends NamespaceMesh {
                 "the revoked member is out",
                 () -> !node(1).machine().link("wg0").orElseThrow().link().up());
         assertThat(reaches(3, 5_001)).isFalse();
-        await("it is reported", () -> first.applied().isFailing());
-        assertThat(first.enforcementFailure()).contains("switched wg0 off");
+        await("it is reported", () -> first.status().applied().isFailing());
+        assertThat(node(1).health.evidence(Code.ENFORCEMENT_FAILED)).contains("switched wg0 off");
 
         failing.clear();
-        await("the others are back", () -> pings(1, 2) && !first.applied().isFailing());
+        await("the others are back", () -> pings(1, 2) && !first.status().applied().isFailing());
         assertThat(node(1).peer(node(3))).isEmpty();
     }
 }

@@ -50,7 +50,7 @@ public final class GuardedTransfer extends NamespaceMesh implements AutoCloseabl
                         + (number % 2 == 0 ? Worlds.node(1) : "all") + " port " + (PORT + number % 40 - 1) + ","
                         + (7_000 + number % 7) + "-" + (7_010 + number % 11))
                 .toArray(String[]::new);
-        receiver = new Reconciler(
+        receiver = node(1).reconciler(
                 node(1).config(KEEPALIVE_SECONDS), node(1).machine(), Clock.system(), Reconciler.DEFAULT_POLL_MILLIS);
         reconcilers.add(receiver);
         receiver.view(open);
@@ -98,9 +98,9 @@ public final class GuardedTransfer extends NamespaceMesh implements AutoCloseabl
         }
         guarded = on;
         receiver.view(on ? Worlds.saying(open, ++signed, rules) : open);
-        AccessControl.State wanted = on ? AccessControl.State.ENFORCED : AccessControl.State.FREE;
+        InterfaceStatus.Rules wanted = on ? InterfaceStatus.Rules.ENFORCED : InterfaceStatus.Rules.ABLE;
         long start = System.nanoTime();
-        while (receiver.access().state() != wanted || (!on && isGuarded())) {
+        while (receiver.status().rules() != wanted || (!on && isGuarded())) {
             if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(WITHIN_MILLIS)) {
                 throw new AssertionError("the rules are not " + wanted);
             }

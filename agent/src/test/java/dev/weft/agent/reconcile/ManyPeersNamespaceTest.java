@@ -2,8 +2,6 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.Clock;
-import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -31,7 +29,7 @@ class ManyPeersNamespaceTest extends NamespaceMesh {
     void fewProcessesAndOnePeerMoreTouchesOnePeer() {
         start(2);
         ReconcilePass reconcilePass =
-                new ReconcilePass(node(1).machine(), node(1).config(KEEPALIVE_SECONDS), new SteadyTime(Clock.system()));
+                node(1).reconcilePass(node(1).config(KEEPALIVE_SECONDS));
         node(1).commands.clear();
         reconcilePass.check(mesh(PEERS));
         reconcilePass.pass(mesh(PEERS));

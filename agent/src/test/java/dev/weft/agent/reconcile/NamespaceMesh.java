@@ -50,7 +50,7 @@ abstract class NamespaceMesh {
     }
 
     Reconciler reconciler(int number) {
-        Reconciler reconciler = new Reconciler(
+        Reconciler reconciler = node(number).reconciler(
                 node(number).config(KEEPALIVE_SECONDS), node(number).machine(), Clock.system(), POLL_MILLIS);
         reconcilers.add(reconciler);
         reconciler.view(snapshot(number, Map.of()));

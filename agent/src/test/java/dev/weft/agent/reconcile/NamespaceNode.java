@@ -1,11 +1,17 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Health;
+import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.agent.os.SteadyTime;
+
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.machine.UserSpaceWireGuard;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
+import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardDump;
 import dev.weft.controlplane.Endpoint;
@@ -73,7 +79,7 @@ final class NamespaceNode implements AutoCloseable {
         key = PublicKey32.parse(
                 ProcessRunner.local().run(List.of("wg", "pubkey"), privateKey).strip());
         keyFile = Files.createFile(
-                folder.resolve("wireguard" + number + ".key"),
+                Files.createDirectories(folder.resolve("node" + number)).resolve(IdentityKeys.WIREGUARD_FILE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(keyFile, privateKey + "\n", StandardCharsets.US_ASCII);
         run("ip", "link", "set", "lo", "up");
@@ -133,6 +139,23 @@ final class NamespaceNode implements AutoCloseable {
 
     InterfaceConfig config(String interfaceName, int keepaliveSeconds) {
         return new InterfaceConfig(interfaceName, 51820, keyFile, 1420, key, keepaliveSeconds, false);
+    }
+
+    /** The findings of the latest reconciler. */
+    Health health = new Health();
+
+    Reconciler reconciler(InterfaceConfig config, Machine machine, Clock clock, long pollMillis) {
+        health = new Health();
+        return new Reconciler(machine, Worlds.settings(config), health, clock, pollMillis);
+    }
+
+    ReconcilePass reconcilePass(InterfaceConfig config) {
+        return new ReconcilePass(machine(), Worlds.settings(config), new Health(), new SteadyTime(Clock.system()));
+    }
+
+    /** Why the interface is not as desired; empty if it is. */
+    String problem() {
+        return health.evidence(Code.INTERFACE_BROKEN);
     }
 
     Machine machine() {

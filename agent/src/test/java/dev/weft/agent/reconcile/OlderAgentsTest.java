@@ -1,15 +1,18 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.Entropy;
+import dev.weft.agent.testing.FakeKernel;
+import dev.weft.agent.finding.Health;
+import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.identity.PublicKey32;
+import org.junit.jupiter.api.io.TempDir;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.Clock;
-import dev.weft.agent.os.CommandRunner;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.machine.UserSpaceWireGuard;
-import dev.weft.agent.os.netlink.Netlink;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
-import dev.weft.agent.reconcile.plan.Topology;
-import dev.weft.agent.reconcile.tunnel.SteadyTime;
+import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.agent.rules.SignedRulesControl;
 import dev.weft.agent.testing.FakeControlPlane;
@@ -18,36 +21,12 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Members whose agent knows no access rules stay open, and people are told before they rely on them. */
 class OlderAgentsTest {
-    private static final CommandRunner SILENT = new CommandRunner() {
-        @Override
-        public String run(List<String> command, String input) {
-            return "";
-        }
-
-        @Override
-        public boolean has(String program) {
-            return true;
-        }
-    };
-
     private final FakeControlPlane plane = new FakeControlPlane();
-    private final AccessControl access = new AccessControl(
-            new Machine(SILENT, new Netlink(), addresses -> {}, new UserSpaceWireGuard(Path.of("/nonexistent"))),
-            new InterfaceConfig(
-                    "wg0",
-                    51820,
-                    Path.of("/nonexistent"),
-                    1420,
-                    Worlds.member(1, MemberStatus.ALIVE).wireguardKey(),
-                    25,
-                    false),
-            new SteadyTime(Clock.system()));
 
     private static Member invited(int number, Service... services) {
         return Samples.invitedBy(Worlds.node(1), Worlds.member(number, MemberStatus.ALIVE), services);
@@ -58,7 +37,7 @@ class OlderAgentsTest {
     }
 
     @Test
-    void whoSaysNothingOfRulesIsNamedBeforeAndAfter() {
+    void whoSaysNothingOfRulesIsNamedBeforeAndAfter(@TempDir Path folder) {
         Member[] members = {
             Worlds.member(1, MemberStatus.ALIVE),
             invited(2),
@@ -66,13 +45,21 @@ class OlderAgentsTest {
             invited(4, saying(Service.RULES_ENFORCED))
         };
         plane.snapshot = Worlds.snapshot(1, members);
-        SignedRulesControl rules = new SignedRulesControl(plane, access, Map::of);
+        Path keyFile = folder.resolve(IdentityKeys.WIREGUARD_FILE);
+        IdentityKeys.write(keyFile, PrivateKey32.random(Entropy.secure()));
+        PublicKey32 key = new BouncyCastleCrypto().agreementPublicKey(IdentityKeys.read(keyFile));
+        LocalSettings settings = Worlds.settings(new InterfaceConfig("wg0", 51_820, keyFile, 1_420, key, 25, false));
+        Health health = new Health();
+        Reconciler reconciler =
+                new Reconciler(new FakeKernel().machine(), settings, health, Clock.system(), Reconciler.DEFAULT_POLL_MILLIS);
+        SignedRulesControl rules = new SignedRulesControl(plane, reconciler, health);
         assertThat(rules.check(new RulesRequestJson("deny node4 to all", null, null))
                         .open())
                 .containsExactly("node2");
 
         plane.snapshot = Worlds.saying(plane.snapshot, 1, "deny " + Worlds.node(4) + " to all");
-        access.set(access.wanted(plane.snapshot, Topology.of(plane.snapshot.view(), plane.snapshot.self(), 0)), false);
+        reconciler.view(plane.snapshot);
+        reconciler.passNow();
 
         assertThat(rules.warnings()).singleElement().asString().contains("that bind them: node2. ");
     }

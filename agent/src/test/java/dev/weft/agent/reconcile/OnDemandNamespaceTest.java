@@ -3,7 +3,7 @@ package dev.weft.agent.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.Clock;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
+import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.controlplane.MemberStatus;
@@ -37,7 +37,7 @@ class OnDemandNamespaceTest extends NamespaceMesh {
 
         assertThat(pingOnce()).contains("1 received");
         assertThat(status(first)).isEqualTo(TunnelState.Status.UP);
-        assertThat(first.wish()).isEqualTo(StandingWish.NONE);
+        assertThat(first.status().wish()).isEqualTo(StandingWish.NONE);
     }
 
     @Test
@@ -54,9 +54,9 @@ class OnDemandNamespaceTest extends NamespaceMesh {
         Reconciler second = startLarge(2);
 
         assertThat(pings(1, 2)).isFalse();
-        Eventually.within(15_000, "node 1 asks", () -> !StandingWish.NONE.equals(first.wish()));
+        Eventually.within(15_000, "node 1 asks", () -> !StandingWish.NONE.equals(first.status().wish()));
         assertThat(status(first)).isEqualTo(TunnelState.Status.DOWN);
-        StandingWish wish = Objects.requireNonNull(first.wish());
+        StandingWish wish = Objects.requireNonNull(first.status().wish());
         assertThat(wish.members()).containsExactly(Worlds.node(2));
 
         second.view(large(2, Map.of(1, wish)));
@@ -78,7 +78,7 @@ class OnDemandNamespaceTest extends NamespaceMesh {
 
     private Reconciler startLarge(int number) {
         node(number).run("ip", "route", "add", "default", "dev", "to" + (3 - number));
-        Reconciler reconciler = new Reconciler(
+        Reconciler reconciler = node(number).reconciler(
                 node(number).config(InterfaceConfig.KEEPALIVE_WHERE_NEEDED),
                 node(number).machine(),
                 Clock.system(),

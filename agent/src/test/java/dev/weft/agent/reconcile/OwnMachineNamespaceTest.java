@@ -31,7 +31,8 @@ class OwnMachineNamespaceTest extends NamespaceMesh {
         node(1).runner().run(List.of("sh", "-c", "cat >/run/confined; chmod 755 /run/confined"), CONFINED_WG);
         node(1).run("mount", "--bind", "/run/confined", "/usr/bin/wg");
         start(2);
-        assertThat(start(1).problem()).isEmpty();
+        start(1);
+        assertThat(node(1).problem()).isEmpty();
         awaitPings(1, 2);
     }
 
@@ -40,7 +41,7 @@ class OwnMachineNamespaceTest extends NamespaceMesh {
         node(1).run("sysctl", "-q", "net.ipv6.conf.default.disable_ipv6=1");
         start(2);
         Reconciler first = start(1);
-        assertThat(first.problem()).isEmpty();
+        assertThat(node(1).problem()).isEmpty();
         assertThat(first.plan().isEmpty()).isTrue();
         assertThat(node(1).addresses()).isNotEmpty().allMatch(IpPrefix::isIpv4);
 
@@ -54,11 +55,11 @@ class OwnMachineNamespaceTest extends NamespaceMesh {
         node(1).machine().createInterface("other0");
         node(1).run("wg", "set", "other0", "listen-port", "51820");
         node(1).run("ip", "link", "set", "other0", "up");
-        Reconciler first = start(1);
-        assertThat(first.problem().orElseThrow())
+        start(1);
+        assertThat(node(1).problem())
                 .startsWith("UDP port 51820 is taken by ")
                 .contains("listenPort");
         node(1).run("ip", "link", "delete", "other0");
-        Eventually.within(10_000, "the port is its own", () -> first.problem().isEmpty());
+        Eventually.within(10_000, "the port is its own", () -> node(1).problem().isEmpty());
     }
 }

@@ -2,9 +2,9 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.reconcile.plan.DesiredPeer;
-import dev.weft.agent.reconcile.plan.Plan;
-import dev.weft.agent.reconcile.plan.Step;
+import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -23,7 +23,7 @@ class PeerHistoryTest {
     private final PeerHistory history = new PeerHistory();
 
     private void apply(Step... steps) {
-        history.applied(new Plan(List.of(steps)), key -> Optional.of(OTHER.id()), step -> "aaaaaaaa/3", Instant.EPOCH);
+        history.applied(Plan.ofPeers("wg0", List.of(steps)), key -> Optional.of(OTHER.id()), step -> "aaaaaaaa/3", Instant.EPOCH);
     }
 
     private static Step change(Optional<SortedSet<IpPrefix>> addresses, Optional<Integer> keepalive) {

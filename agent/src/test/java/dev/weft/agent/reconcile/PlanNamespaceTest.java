@@ -2,8 +2,6 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.Clock;
-import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Reach;
@@ -29,8 +27,7 @@ class PlanNamespaceTest extends NamespaceMesh {
 
     @Test
     void showsAndRepairsARelaysTableAndANarrowRoute() {
-        ReconcilePass pass = new ReconcilePass(
-                node(1).machine(), node(1).config(KEEPALIVE_SECONDS).withRelay(true), new SteadyTime(Clock.system()));
+        ReconcilePass pass = node(1).reconcilePass(node(1).config(KEEPALIVE_SECONDS).withRelay(true));
         Snapshot snapshot = new Snapshot(
                 1, Worlds.node(1), Snapshot.Standing.MEMBER, Worlds.view(seen(1), seen(2)), limiting(2, 1_300));
         String address = Objects.requireNonNull(member(2).meshIp4()).getHostAddress();

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.reconcile.plan.Plan;
+import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.reconcile.tunnel.AgentlessTunnels;
-import dev.weft.agent.reconcile.tunnel.SteadyTime;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardDump;
@@ -48,8 +47,8 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
         assertThat(node(2).addresses())
                 .extracting(Object::toString)
                 .containsExactly("10.86.1.18/16", member(2).meshIp6().getHostAddress() + "/48");
-        assertThat(second.plan()).isEqualTo(Plan.empty());
-        assertThat(second.problem()).isEmpty();
+        assertThat(second.plan()).isEqualTo(Plan.EMPTY);
+        assertThat(node(2).problem()).isEmpty();
         TunnelState tunnel = Objects.requireNonNull(second.tunnels().get(node(1).key));
         assertThat(tunnel.status()).isEqualTo(TunnelState.Status.UP);
         // A session of its own: a signal to the agent's session, or the end of it, does not reach wireguard-go.
@@ -72,7 +71,7 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
      */
     private ReconcilePass onePass() {
         ReconcilePass reconcilePass =
-                new ReconcilePass(node(1).machine(), node(1).config(KEEPALIVE_SECONDS), new SteadyTime(Clock.system()));
+                node(1).reconcilePass(node(1).config(KEEPALIVE_SECONDS));
         reconcilePass.check(snapshot(1, Map.of()));
         reconcilePass.pass(snapshot(1, Map.of()));
         return reconcilePass;
@@ -123,7 +122,7 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
         node(1).run("ip", "route", "add", "default", "dev", "to2");
         node(1).run("ip", "link", "set", "to2", "mtu", "1450");
         Reconciler reconciler =
-                new Reconciler(node(1).configWithMtuOfUnderlay(), node(1).machine(), Clock.system(), POLL_MILLIS);
+                node(1).reconciler(node(1).configWithMtuOfUnderlay(), node(1).machine(), Clock.system(), POLL_MILLIS);
         reconcilers.add(reconciler);
         reconciler.view(snapshot(1, Map.of()));
         reconciler.start();
@@ -139,7 +138,7 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
     @Test
     void theMtuFollowsTheWayToThePeers() {
         Reconciler reconciler =
-                new Reconciler(node(1).configWithMtuOfUnderlay(), node(1).machine(), Clock.system(), POLL_MILLIS);
+                node(1).reconciler(node(1).configWithMtuOfUnderlay(), node(1).machine(), Clock.system(), POLL_MILLIS);
         reconcilers.add(reconciler);
         reconciler.view(snapshot(1, Map.of()));
         // As for a line or a tunnel on the way that the interface itself knows nothing of.

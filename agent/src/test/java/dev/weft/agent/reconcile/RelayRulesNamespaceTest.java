@@ -3,7 +3,7 @@ package dev.weft.agent.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.Clock;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
+import dev.weft.agent.kernel.InterfaceConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ class RelayRulesNamespaceTest extends NamespaceMesh {
         // As an agent has left them that did not say whose they are.
         node(1).run("ip", "rule", "add", "pref", "5183", "iif", "wg0", "prohibit");
         InterfaceConfig plain = node(1).config(KEEPALIVE_SECONDS);
-        Reconciler relay = new Reconciler(
+        Reconciler relay = node(1).reconciler(
                 new InterfaceConfig(
                         plain.name(),
                         plain.listenPort(),

@@ -1,5 +1,8 @@
 package dev.weft.agent.reconcile;
 
+import java.util.EnumSet;
+import java.util.random.RandomGenerator;
+
 import dev.weft.agent.testing.SampleFacts;
 import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Member;
@@ -18,7 +21,7 @@ import java.util.Set;
 
 /** Something that node 1 of three is or does. A machine has any set of these; with none it is a plain member. */
 enum Role {
-    /** The rules restrict node 3. */
+    /** The rules keep node 3 from port 22, and from this machine's network. */
     RESTRICTING,
     /** Node 3 is revoked. */
     REVOKING,
@@ -46,6 +49,20 @@ enum Role {
         return new Offer(Ranges.parse(range), Ranges.parse(range), true);
     }
 
+    /** A set that a machine can have. */
+    static Set<Role> random(RandomGenerator random) {
+        Set<Role> roles = EnumSet.noneOf(Role.class);
+        for (Role role : values()) {
+            if (random.nextInt(role == DOWN ? 10 : 3) == 0) {
+                roles.add(role);
+            }
+        }
+        if (roles.contains(EXIT) && roles.contains(EXIT_USER)) {
+            roles.remove(random.nextBoolean() ? EXIT : EXIT_USER);
+        }
+        return roles;
+    }
+
     static String interfaceName(Set<Role> roles) {
         return roles.contains(RENAMED) ? "mesh0" : "wg0";
     }
@@ -57,7 +74,8 @@ enum Role {
                 member(2, MemberStatus.ALIVE),
                 member(3, roles.contains(REVOKING) ? MemberStatus.REVOKED : MemberStatus.ALIVE));
         if (roles.contains(RESTRICTING)) {
-            snapshot = Worlds.saying(snapshot, 1, "deny " + THIRD + " to all port 22");
+            snapshot = Worlds.saying(
+                    snapshot, 1, "deny " + THIRD + " to all port 22", "deny " + THIRD + " to " + OWN_LAN.key());
         }
         snapshot = owned(snapshot);
         for (Role role : roles) {

@@ -1,12 +1,14 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.os.machine.Machine;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
+import dev.weft.agent.kernel.InterfaceConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +65,7 @@ class StartRefusalNamespaceTest extends NamespaceMesh {
         awaitPings(1, 2);
         node(1).machine().createInterface("other0");
         InterfaceConfig before = node(1).config(KEEPALIVE_SECONDS);
-        Reconciler moved = new Reconciler(
+        Reconciler moved = node(1).reconciler(
                 new InterfaceConfig(
                         "mesh0",
                         before.listenPort(),
@@ -80,22 +82,21 @@ class StartRefusalNamespaceTest extends NamespaceMesh {
         moved.start();
         assertThat(node(1).hasInterface()).as("wg0 is gone").isFalse();
         Eventually.within(10_000, "pings by the new one", () -> pings(1, 2));
-        assertThat(moved.problem()).isEmpty();
+        assertThat(node(1).problem()).isEmpty();
         assertThat(node(1).machine().link("other0")).isPresent();
     }
 
     @Test
     void missingProgramsAreNamed() throws IOException {
         Path programs = Files.createDirectory(folder.resolve("programs"));
-        Reconciler first = new Reconciler(
-                node(1).config(KEEPALIVE_SECONDS),
-                node(1).machine(node(1).runner().withFolders(List.of(programs))),
+        Machine machine = node(1).machine(node(1).runner().withFolders(List.of(programs)));
+        Reconciler first = node(1).reconciler(node(1).config(KEEPALIVE_SECONDS), machine,
                 Clock.system(),
                 POLL_MILLIS);
         first.view(snapshot(1, Map.of()));
-        assertThatThrownBy(first::start).hasMessage("ip is not installed: apt-get install iproute2");
+        assertThatThrownBy(machine::requireReady).hasMessage("ip is not installed: apt-get install iproute2");
         link(programs, "/usr/sbin/ip", "/usr/bin/nsenter");
-        assertThatThrownBy(first::start).hasMessage("wg is not installed: apt-get install wireguard-tools");
+        assertThatThrownBy(machine::requireReady).hasMessage("wg is not installed: apt-get install wireguard-tools");
         link(programs, "/usr/bin/wg", "/usr/bin/setsid");
         assumeFalse(kernelHasWireGuard());
         assertThatThrownBy(first::start)

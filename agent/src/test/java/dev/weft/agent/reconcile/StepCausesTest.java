@@ -2,9 +2,9 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.reconcile.plan.DesiredPeer;
-import dev.weft.agent.reconcile.plan.Plan;
-import dev.weft.agent.reconcile.plan.Step;
+import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -36,15 +36,15 @@ class StepCausesTest {
     void aPeerOfAKeyThatNobodyHasAnyMoreIsTheDoingOfWhoHadIt() {
         Member after = Worlds.member(2, MemberStatus.ALIVE, Worlds.key(77), Endpoint.parse("192.0.2.1:7"));
         View later = Worlds.view(OWN, after);
-        Plan plan = new Plan(List.of(new Step.RemovePeer(OTHER.wireguardKey(), "")));
-        assertThat(new StepCauses(Plan.empty(), later, VIEW).of(plan.steps()))
+        Plan plan = Plan.ofPeers("wg0", List.of(new Step.RemovePeer(OTHER.wireguardKey(), "")));
+        assertThat(new StepCauses(Plan.EMPTY, later, VIEW).of(plan.steps()))
                 .isEqualTo(after.cause().shortText());
-        assertThat(new StepCauses(Plan.empty(), later, VIEW).nameOf(OTHER.wireguardKey()))
+        assertThat(new StepCauses(Plan.EMPTY, later, VIEW).nameOf(OTHER.wireguardKey()))
                 .isEqualTo(after.name());
-        assertThat(new StepCauses(Plan.empty(), later, null).of(plan.steps()))
+        assertThat(new StepCauses(Plan.EMPTY, later, null).of(plan.steps()))
                 .as("before the first pass")
                 .isEqualTo("local");
-        assertThat(new StepCauses(Plan.empty(), later, null).nameOf(OTHER.wireguardKey()))
+        assertThat(new StepCauses(Plan.EMPTY, later, null).nameOf(OTHER.wireguardKey()))
                 .isEmpty();
     }
 
@@ -58,7 +58,7 @@ class StepCausesTest {
     void whatIsThisNodesOwnIsTheDoingOfItsOwnEntry() {
         String entry = OWN.cause().shortText();
         IpPrefix address = new IpPrefix(Objects.requireNonNull(OWN.meshIp4()), 16);
-        assertThat(causes(new Step.SetKeyAndPort(OWN.wireguardKey(), 51820), new Step.AddAddress(address)))
+        assertThat(causes(new Step.SetKeyAndPort(Worlds.config(1)), new Step.AddAddress(address)))
                 .isEqualTo(entry);
     }
 
@@ -67,8 +67,8 @@ class StepCausesTest {
         DesiredPeer peer = new DesiredPeer(OTHER.wireguardKey(), "node2", new TreeSet<>(), List.of(), 0);
         Step back = new Step.AddPeer(peer, Optional.empty());
         Step elsewhere = new Step.AddPeer(peer, Optional.of(Endpoint.parse("192.0.2.1:7")));
-        Step own = new Step.SetKeyAndPort(OWN.wireguardKey(), 51820);
-        Plan drift = new Plan(List.of(back));
+        Step own = new Step.SetKeyAndPort(Worlds.config(1));
+        Plan drift = Plan.ofPeers("wg0", List.of(back));
         assertThat(new StepCauses(drift, VIEW, null).of(drift.steps())).isEqualTo("drift");
         assertThat(new StepCauses(drift, VIEW, null).of(List.of(elsewhere, own)))
                 .isEqualTo("drift," + OWN.cause().shortText());
@@ -82,6 +82,6 @@ class StepCausesTest {
     }
 
     private static String causes(Step... steps) {
-        return new StepCauses(Plan.empty(), VIEW, null).of(List.of(steps));
+        return new StepCauses(Plan.EMPTY, VIEW, null).of(List.of(steps));
     }
 }

@@ -53,23 +53,27 @@ class TransitionsTest {
             Files.write(record, transition("down", to, 0, new ArrayList<>()));
         }
         List<String> recorded = Files.readAllLines(record);
-        assertThat(transition("down", to, 0, new ArrayList<>())).containsExactlyElementsOf(recorded);
+        for (String from : SETUPS.keySet()) {
+            List<String> changes = new ArrayList<>();
+            assertThat(transition(from, to, 0, changes)).as("from %s", from).containsExactlyElementsOf(recorded);
+            for (int failing = 1; failing <= changes.size(); failing++) {
+                assertThat(transition(from, to, failing, new ArrayList<>()))
+                        .as("from %s, if this fails: %s", from, changes.get(failing - 1))
+                        .containsExactlyElementsOf(recorded);
+            }
+        }
     }
 
     /** @param failing the number of the change that fails, once; 0 for none */
     private Collection<String> transition(String from, String to, int failing, List<String> changes) {
-        FakeKernel kernel = new FakeKernel();
-        kernel.plugIn("eth0", "198.18.0.1/24");
-        kernel.plugIn("lan0", "192.168.1.1/24");
-        kernel.run(List.of("ip", "route", "add", "0.0.0.0/0", "via", "198.18.0.254", "dev", "eth0"));
-        new TestAgent(kernel.machine(), folder, SETUPS.getOrDefault(from, Set.of())).pass();
+        FakeKernel kernel = FakeKernel.withTwoNetworks();
+        new TestAgent(kernel.machine(), folder, SETUPS.getOrDefault(from, Set.of())).run(1);
 
         AtomicInteger count = new AtomicInteger();
         kernel.fails = change -> count.incrementAndGet() == failing;
         kernel.observer = changes::add;
-        TestAgent agent = new TestAgent(kernel.machine(), folder, SETUPS.getOrDefault(to, Set.of()));
-        agent.pass();
-        agent.pass();
-        return KernelText.of(kernel, kernel);
+        new TestAgent(kernel.machine(), folder, SETUPS.getOrDefault(to, Set.of())).run(2);
+        // The rule for the agent's user depends on who runs the test.
+        return KernelText.of(kernel, kernel).stream().filter(line -> !line.contains("uidrange")).toList();
     }
 }

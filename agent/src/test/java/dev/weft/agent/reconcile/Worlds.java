@@ -1,12 +1,9 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.reconcile.plan.Actual;
-import dev.weft.agent.reconcile.plan.Desired;
-import dev.weft.agent.reconcile.plan.DesiredPeer;
-import dev.weft.agent.reconcile.plan.Forwarding;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
+import dev.weft.controlplane.rules.OwnRules;
+
+import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.testing.Samples;
-import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -14,7 +11,6 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
-import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NetworkId;
@@ -24,12 +20,6 @@ import java.net.Inet4Address;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.random.RandomGenerator;
 
 /** Makes views, interfaces and members for tests. */
 public final class Worlds {
@@ -124,78 +114,9 @@ public final class Worlds {
         return new InterfaceConfig("wg0", 51820, Path.of("/nonexistent/wireguard.key"), 1420, key(self), 25, false);
     }
 
-    static Desired desired(RandomGenerator random) {
-        SortedMap<PublicKey32, DesiredPeer> peers = new TreeMap<>();
-        int count = random.nextInt(8);
-        for (int index = 0; index < count; index++) {
-            int number = 1 + random.nextInt(12);
-            peers.put(
-                    key(number),
-                    new DesiredPeer(
-                            key(number),
-                            "node" + number,
-                            new TreeSet<>(
-                                    List.of(IpPrefix.parse("10.86.1." + number), IpPrefix.parse("fd00::" + number))),
-                            random.nextBoolean() ? List.of(endpoint(random)) : List.of(),
-                            random.nextBoolean() ? 25 : 0));
-        }
-        return new Desired(config(200), addresses(random), peers, new TreeMap<>(), List.of());
-    }
-
-    static Actual actual(RandomGenerator random) {
-        if (random.nextInt(6) == 0) {
-            return Actual.absent();
-        }
-        SortedMap<PublicKey32, PeerState> peers = new TreeMap<>();
-        int count = random.nextInt(8);
-        for (int index = 0; index < count; index++) {
-            int number = 1 + random.nextInt(12);
-            peers.put(key(number), peer(number, random));
-        }
-        SortedSet<IpPrefix> addresses = addresses(random);
-        SortedSet<IpPrefix> routes = new TreeSet<>();
-        addresses.stream()
-                .filter(address -> random.nextInt(4) > 0)
-                .map(IpPrefix::network)
-                .forEach(route -> routes.add(route));
-        return new Actual(
-                true,
-                random.nextInt(4) > 0,
-                random.nextInt(4) > 0 ? 1420 : 1280,
-                addresses,
-                routes,
-                random.nextInt(4) > 0 ? Optional.of(key(200)) : Optional.empty(),
-                random.nextInt(4) > 0 ? 51820 : 0,
-                peers,
-                Forwarding.NONE,
-                "",
-                List.of());
-    }
-
-    private static PeerState peer(int number, RandomGenerator random) {
-        int other = random.nextInt(5) > 0 ? number : 100 + number;
-        long handshake = random.nextBoolean() ? NOW_SECONDS - random.nextInt(400) : 0;
-        return new PeerState(
-                key(number),
-                random.nextBoolean() ? Optional.of(endpoint(random)) : Optional.empty(),
-                new TreeSet<>(List.of(IpPrefix.parse("10.86.1." + other), IpPrefix.parse("fd00::" + number))),
-                handshake,
-                random.nextInt(1000),
-                random.nextInt(1000),
-                random.nextBoolean() ? 25 : 0);
-    }
-
-    private static Endpoint endpoint(RandomGenerator random) {
-        return Endpoint.parse("198.18.0." + (1 + random.nextInt(3)) + ":51820");
-    }
-
-    private static SortedSet<IpPrefix> addresses(RandomGenerator random) {
-        SortedSet<IpPrefix> addresses = new TreeSet<>();
-        for (String text : List.of("10.86.3.7/16", "10.86.3.8/16", "fd00::7/48", "10.99.0.1/24")) {
-            if (random.nextInt(3) > 0) {
-                addresses.add(IpPrefix.parse(text));
-            }
-        }
-        return addresses;
+    /** Settings without ports and rules, for the state folder that holds the key. */
+    public static LocalSettings settings(InterfaceConfig config) {
+        Path folder = config.privateKeyFile().getParent();
+        return new LocalSettings(folder, config, 0, 0, new SettingsRules(OwnRules.NONE, null));
     }
 }

@@ -2,7 +2,6 @@ package dev.weft.agent.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.reconcile.plan.Flow;
 import dev.weft.controlplane.routing.Offer;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,18 +24,5 @@ class ForwardingFaultsTest {
         ForwardingFaults faults = new ForwardingFaults(Map.of("exit4", "type this"));
 
         assertThat(faults.reason(Offer.EXIT).orElseThrow()).doesNotContain("type this");
-    }
-
-    @Test
-    void flappingFaultStaysStatedUntilTheHourIsOver() {
-        FaultStatements statements = new FaultStatements();
-        for (int second = 0; second < FaultStatements.MAX_PER_HOUR; second++) {
-            assertThat(statements.mayState(BLOCKED, ForwardingFaults.NONE, second))
-                    .isTrue();
-        }
-
-        assertThat(statements.mayState(ForwardingFaults.NONE, BLOCKED, 100)).isTrue();
-        assertThat(statements.mayState(BLOCKED, ForwardingFaults.NONE, 100)).isFalse();
-        assertThat(statements.mayState(BLOCKED, ForwardingFaults.NONE, 3_600)).isTrue();
     }
 }

@@ -36,7 +36,7 @@ class GuestConfigurationTest {
     }
 
     private static String text(GuestConfiguration configuration) {
-        return configuration.text(new Gateway(Samples.key(7), 51826), "gate.example:51826");
+        return configuration.text(new Gateway(Samples.key(7), 51826, null), "gate.example:51826");
     }
 
     private List<IpPrefix> allowed(String host, boolean exit) {

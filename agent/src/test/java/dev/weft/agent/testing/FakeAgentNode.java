@@ -1,5 +1,7 @@
 package dev.weft.agent.testing;
 
+import dev.weft.agent.finding.Code;
+
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.finding.Finding;
@@ -12,7 +14,7 @@ import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.metrics.DiskMetrics;
 import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.plane.PlaneControl;
-import dev.weft.agent.routing.RoutingMachine;
+import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -100,7 +102,7 @@ public final class FakeAgentNode implements AgentNode {
 
     @Override
     public void diagnose(Diagnosis diagnosis) {
-        diagnosis.add(findings);
+        diagnosis.add(Code.INTERFACE_BROKEN, interfaceProblem).add(findings);
     }
 
     @Override

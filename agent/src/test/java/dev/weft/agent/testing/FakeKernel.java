@@ -1,5 +1,7 @@
 package dev.weft.agent.testing;
 
+import java.util.concurrent.ConcurrentHashMap;
+
 import dev.weft.controlplane.identity.IpPrefix;
 
 import dev.weft.agent.os.CommandException;
@@ -22,7 +24,6 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,13 +41,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A kernel with WireGuard, as netlink, {@code ip}, {@code wg} and {@code nft} show it. It keeps state and forwards no
- * packets. Any single change can be made to fail. {@code KernelContract} holds it to the behaviour of the real one.
+ * packets. Any single change can be made to fail. {@code KernelNamespaceTest} holds it to the behaviour of the real one.
  */
 public final class FakeKernel implements NetworkState, CommandRunner {
     private static final Pattern RULE =
             Pattern.compile("rule (add|del) pref (\\d+)(?: iif (\\S+))?(?: to (\\S+))? (.*?)( protocol kernel)?");
     private static final Pattern TABLE_COMMAND =
-            Pattern.compile("^delete table inet (\\S+)$|^table inet (\\S+) \\{$.*?^}\n", Pattern.MULTILINE | Pattern.DOTALL);
+            Pattern.compile("^(?:delete|flush) table inet (\\S+)$|^table inet (\\S+) \\{$.*?^}\n", Pattern.MULTILINE | Pattern.DOTALL);
     private static final int CONNECTED_IPV6_METRIC = 256;
 
     /** Says which changes fail. It is given each in the words of its command. */
@@ -55,10 +56,10 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     /** Is told each change right after it was made. */
     public volatile Consumer<String> observer = change -> {};
 
-    public final Set<String> missingPrograms = new HashSet<>();
+    public final Set<String> missingPrograms = ConcurrentHashMap.newKeySet();
 
     /** The UDP ports that other programs hold. */
-    public final Set<Integer> takenPorts = new HashSet<>();
+    public final Set<Integer> takenPorts = ConcurrentHashMap.newKeySet();
 
     private final Map<String, Device> devices = new TreeMap<>();
     private final List<TableRoute> routes = new ArrayList<>();
@@ -102,6 +103,25 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     public synchronized void setCarrier(String name, boolean hasCarrier) {
         device(name).hasCarrier = hasCarrier;
         report(name);
+    }
+
+    /** Changes the kernel as a user would, with a line for {@code ip}, {@code wg} or {@code nft}. */
+    public void type(String line) {
+        List<String> words = List.of(line.split(" ", -1));
+        if (words.get(0).equals("nft")) {
+            run(List.of("nft", "-f", "-"), line.substring("nft ".length()) + "\n");
+        } else {
+            run(words.stream().filter(word -> !word.equals("-4")).toList());
+        }
+    }
+
+    /** A machine with an uplink, and with a second network that it may route. */
+    public static FakeKernel withTwoNetworks() {
+        FakeKernel kernel = new FakeKernel();
+        kernel.plugIn("eth0", "198.18.0.1/24");
+        kernel.plugIn("lan0", "192.168.1.1/24");
+        kernel.type("ip route add 0.0.0.0/0 via 198.18.0.254 dev eth0");
+        return kernel;
     }
 
     /** Does what {@code net.ipv4.ip_forward=1} does. */
@@ -166,7 +186,7 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     private String ip(List<String> command, String input) {
         List<String> lines = command.contains("-batch")
                 ? input.lines().toList()
-                : List.of(String.join(" ", command.subList(1, command.size())));
+                : List.of(String.join(" ", command.subList(command.contains("-6") ? 2 : 1, command.size())));
         List<String> errors = new ArrayList<>();
         for (String line : lines) {
             try {
@@ -346,7 +366,8 @@ public final class FakeKernel implements NetworkState, CommandRunner {
         for (Matcher part = TABLE_COMMAND.matcher(input); part.find(); ) {
             String name = part.group(1) == null ? part.group(2) : part.group(1);
             changed.add(name);
-            next.put(name, part.group(1) == null ? part.group() : "");
+            String emptied = part.group().startsWith("flush") ? "table inet " + name + " {\n}\n" : "";
+            next.put(name, part.group(1) == null ? part.group() : emptied);
         }
         next.values().removeIf(String::isEmpty);
         change("nft " + String.join(" ", changed), () -> {
@@ -381,9 +402,7 @@ public final class FakeKernel implements NetworkState, CommandRunner {
         return Optional.ofNullable(devices.get(name))
                 .map(device -> new LinkState(
                         describe(name),
-                        routes().stream().filter(route -> route.device().equals(name)).toList(),
-                        device.forwards,
-                        rules.stream().filter(rule -> rule.input().equals(name)).toList()));
+                        routes().stream().filter(route -> route.device().equals(name)).toList()));
     }
 
     @Override

@@ -1,27 +1,32 @@
 package dev.weft.agent.testing;
 
-import dev.weft.agent.reconcile.RoutingReconciler;
-import dev.weft.agent.routing.RoutingMachine;
-import dev.weft.agent.wireguard.PeerState;
-import dev.weft.controlplane.identity.NodeId;
-import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.agent.finding.Finding;
 import java.util.List;
 import java.util.Map;
+import dev.weft.controlplane.identity.NodeId;
 import org.jspecify.annotations.Nullable;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.agent.http.routing.RoutingMachine;
+import dev.weft.agent.routing.RoutingStatus;
 
 /** A machine that only remembers which exit was chosen. */
 public final class FakeRouting implements RoutingMachine {
-    public volatile Map<PublicKey32, PeerState> guestPeers = Map.of();
+    public volatile Map<PublicKey32, Long> guestHandshakes = Map.of();
     private volatile @Nullable NodeId exit;
 
     @Override
-    public RoutingReconciler.State state() {
-        return new RoutingReconciler.State(null, null, "", List.of());
+    public @Nullable RoutingStatus status() {
+        return null;
     }
 
     @Override
-    public Map<PublicKey32, PeerState> guestPeers() {
-        return guestPeers;
+    public List<Finding> findings() {
+        return List.of();
+    }
+
+    @Override
+    public Map<PublicKey32, Long> guestHandshakes() {
+        return guestHandshakes;
     }
 
     @Override
@@ -35,19 +40,7 @@ public final class FakeRouting implements RoutingMachine {
     }
 
     @Override
-    public boolean canFilter() {
-        return true;
-    }
-
-    @Override
-    public boolean passesIpv6() {
-        return false;
-    }
-
-    @Override
-    public List<String> ignoringAdvertisements() {
-        return List.of();
-    }
+    public void catchUp() {}
 
     @Override
     public long epochSeconds() {

@@ -32,7 +32,7 @@ public final class SampleFacts {
         Guest phone = new Guest("phone", Samples.key(9), 7, self, null, List.of("visitors"), false);
         Snapshot all = withValue(snapshot, Offer.OFFERED, exit, Offer.EXIT_KEY, Offer.EXIT);
         all = withValue(all, Offer.APPROVED, self, Offer.EXIT.approvalKey(exit), Offer.EXIT);
-        all = withValue(all, Gateway.TOPIC, self, Gateway.KEY, new Gateway(Samples.key(7), 51825));
+        all = withValue(all, Gateway.TOPIC, self, Gateway.KEY, new Gateway(Samples.key(7), 51825, null));
         return withValue(all, Guest.TOPIC, self, phone.name(), phone);
     }
 

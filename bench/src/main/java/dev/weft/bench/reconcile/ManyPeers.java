@@ -1,10 +1,12 @@
 package dev.weft.bench.reconcile;
 
+import dev.weft.agent.reconcile.desired.MeshInterface;
+
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.reconcile.Worlds;
-import dev.weft.agent.reconcile.plan.Desired;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
-import dev.weft.agent.reconcile.plan.Paths;
+import dev.weft.agent.kernel.DesiredInterface;
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.reconcile.desired.Paths;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -71,8 +73,8 @@ final class ManyPeers {
 
     /** The same peers for {@code wg syncconf}. */
     public Path configuration(int peers) throws IOException {
-        Desired desired =
-                Desired.of(snapshot(peers).view(), Worlds.node(SELF), config(), java.util.Set.of(), Paths.NONE);
+        DesiredInterface desired =
+                MeshInterface.of(snapshot(peers).view(), Worlds.node(SELF), config(), java.util.Set.of(), Paths.NONE);
         StringBuilder text = new StringBuilder("[Interface]\nPrivateKey = ").append(Files.readString(keyFile));
         new TreeMap<>(desired.peers())
                 .values()

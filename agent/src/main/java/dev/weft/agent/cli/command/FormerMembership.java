@@ -1,8 +1,8 @@
 package dev.weft.agent.cli.command;
 
-import dev.weft.agent.AgentLauncher;
-import dev.weft.agent.AgentPaths;
-import dev.weft.agent.Departure;
+import dev.weft.agent.daemon.AgentLauncher;
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.connection.SocketException;

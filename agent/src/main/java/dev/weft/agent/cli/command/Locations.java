@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.command;
 
-import dev.weft.agent.AgentPaths;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.text.InstanceConverter;
 import dev.weft.program.command.CliException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.command;
 
-import dev.weft.agent.AgentPaths;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.Service;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.weft.agent.cli.command;
 
-import dev.weft.agent.AgentPaths;
-import dev.weft.agent.Departure;
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.ConfigKey;

@@ -1,8 +1,8 @@
 package dev.weft.agent.cli.command;
 
-import dev.weft.agent.AgentLauncher;
-import dev.weft.agent.AgentPaths;
-import dev.weft.agent.Departure;
+import dev.weft.agent.daemon.AgentLauncher;
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.cli.text.Query;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
@@ -13,7 +13,7 @@ import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.HostName;
 import dev.weft.agent.os.machine.UserSpaceWireGuard;
-import dev.weft.agent.reconcile.ExitChoice;
+import dev.weft.agent.routing.ExitChoice;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.command.HelpOption;

@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.AgentPaths;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.command.Enrolled;
 import dev.weft.agent.cli.command.FormerMembership;
 import dev.weft.agent.cli.command.OtherNetworks;

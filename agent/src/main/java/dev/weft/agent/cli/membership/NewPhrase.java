@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.AgentPaths;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.text.PathConverter;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.client.RefusedException;

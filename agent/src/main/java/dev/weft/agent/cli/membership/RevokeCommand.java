@@ -1,5 +1,7 @@
 package dev.weft.agent.cli.membership;
 
+import dev.weft.controlplane.time.Moment;
+
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.ConfirmationPrompt;

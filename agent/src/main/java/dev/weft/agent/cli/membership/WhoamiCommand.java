@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.Departure;
+import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;

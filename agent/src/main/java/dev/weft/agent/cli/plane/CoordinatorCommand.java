@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.plane;
 
-import dev.weft.agent.CoordinatorLauncher;
+import dev.weft.agent.daemon.CoordinatorLauncher;
 import dev.weft.agent.cli.command.RootCommand;
 import dev.weft.agent.cli.command.Version;
 import dev.weft.controlplane.Endpoint;

@@ -4,7 +4,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.cli.text.PathConverter;
 import dev.weft.agent.routing.GuestConfiguration;
-import dev.weft.agent.routing.GuestsJson;
+import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.PrivateKey32;

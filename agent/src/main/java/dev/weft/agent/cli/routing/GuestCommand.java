@@ -7,7 +7,7 @@ import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.json.GuestJson;
-import dev.weft.agent.routing.GuestsJson;
+import dev.weft.agent.http.json.GuestsJson;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

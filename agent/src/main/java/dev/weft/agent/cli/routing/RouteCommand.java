@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.routing;
 
-import dev.weft.agent.routing.RoutesJson;
+import dev.weft.agent.http.json.RoutesJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -5,7 +5,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.routing.RoutesJson;
+import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.controlplane.routing.Offer;
 import java.util.List;
 import picocli.CommandLine.Mixin;

@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.text;
 
-import dev.weft.agent.AgentException;
+import dev.weft.agent.daemon.AgentException;
 import dev.weft.agent.config.ConfigException;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.connection.SocketException;

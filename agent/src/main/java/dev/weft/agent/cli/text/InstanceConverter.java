@@ -1,6 +1,6 @@
 package dev.weft.agent.cli.text;
 
-import dev.weft.agent.AgentPaths;
+import dev.weft.agent.daemon.AgentPaths;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

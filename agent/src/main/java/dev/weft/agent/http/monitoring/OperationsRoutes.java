@@ -1,9 +1,11 @@
 package dev.weft.agent.http.monitoring;
 
+import dev.weft.agent.announcement.OwnServices;
+
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.HealthJson;
 import dev.weft.agent.http.view.AgentNode;
-import dev.weft.agent.http.view.Health;
+import dev.weft.agent.http.view.Readiness;
 import dev.weft.agent.metrics.MetricsText;
 import dev.weft.program.http.Problem;
 import dev.weft.program.json.Json;
@@ -32,8 +34,8 @@ public final class OperationsRoutes {
     }
 
     public void register(RoutesConfig routes) {
-        Answers.read(routes, "/healthz", context -> health(context, Health.failures(agent)));
-        Answers.read(routes, "/readyz", context -> health(context, Health.unreadiness(agent)));
+        Answers.read(routes, "/healthz", context -> health(context, Readiness.failures(agent)));
+        Answers.read(routes, "/readyz", context -> health(context, Readiness.unreadiness(agent)));
         Answers.read(routes, "/metrics", this::metrics);
         Answers.read(routes, "/v1/sd/prometheus", this::targets);
         Answers.read(routes, "/openapi.json", OperationsRoutes::openApi);
@@ -65,7 +67,7 @@ public final class OperationsRoutes {
         if (service != null && port != null) {
             throw Problem.ofField("port", "a service has its own port: give service or port, not both");
         }
-        String offered = service == null && port == null ? AgentNode.METRICS_SERVICE : service;
+        String offered = service == null && port == null ? OwnServices.METRICS : service;
         Answers.json(context, PrometheusTargets.of(agent.controlPlane().snapshot(), offered, port(port)));
     }
 

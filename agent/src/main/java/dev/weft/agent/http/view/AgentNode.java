@@ -1,5 +1,7 @@
 package dev.weft.agent.http.view;
 
+import dev.weft.agent.routing.RoutingStatus;
+
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.json.ExplanationJson;
@@ -8,8 +10,7 @@ import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.plane.PlaneControl;
-import dev.weft.agent.routing.GuestControl;
-import dev.weft.agent.routing.RoutingMachine;
+import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
@@ -17,24 +18,14 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.invite.NamedEndpoint;
-import dev.weft.controlplane.invite.TcpUrl;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The running agent, as the HTTP interface queries and controls it. All methods may be called from any thread. */
 public interface AgentNode {
-    /** The service that advertises a member's metrics endpoint; derived from the settings. */
-    String METRICS_SERVICE = "weft-metrics";
-
-    /** Services that are derived from the settings and cannot be announced any other way. */
-    Set<String> FOLLOWING_SETTINGS =
-            Set.of(METRICS_SERVICE, Service.RELAY, Service.MESH, NamedEndpoint.SERVICE, TcpUrl.SERVICE);
-
     String version();
 
     /** The formatter for human-readable responses. */
@@ -53,7 +44,8 @@ public interface AgentNode {
 
     /** What guests and exits mean for the names on this machine. */
     default NameDuties nameDuties() {
-        return GuestControl.nameDuties(routing().state());
+        RoutingStatus status = routing().status();
+        return status == null ? NameDuties.NONE : status.nameDuties();
     }
 
     /** This machine's part in routes, exits and guests. */

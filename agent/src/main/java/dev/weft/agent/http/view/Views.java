@@ -10,7 +10,7 @@ import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
-import dev.weft.agent.routing.GuestControl;
+import dev.weft.agent.http.routing.GuestControl;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -129,7 +129,6 @@ public final class Views {
     /** The one diagnosis that status, doctor, the page and the metrics show. */
     public static List<FindingJson> findings(AgentNode agent, Snapshot snapshot, ControlPlaneStatus status) {
         Diagnosis diagnosis = new Diagnosis(snapshot)
-                .add(Code.INTERFACE_BROKEN, agent.interfaceProblem())
                 .add(Code.AGENT_STUCK, agent.failures())
                 .controlPlane(status);
         agent.diagnose(diagnosis);

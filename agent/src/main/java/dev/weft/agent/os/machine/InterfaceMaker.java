@@ -1,5 +1,7 @@
 package dev.weft.agent.os.machine;
 
+import dev.weft.agent.os.ChangesKernel;
+
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.network.NetworkState;
@@ -27,6 +29,7 @@ final class InterfaceMaker {
         this.network = network;
     }
 
+    @ChangesKernel
     void create(String name) {
         if (network.createWireGuard(name)) {
             created(name, "kernel");

@@ -1,5 +1,7 @@
 package dev.weft.agent.os.machine;
 
+import dev.weft.agent.os.ChangesKernel;
+
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.network.NetworkState;
@@ -29,11 +31,13 @@ record KernelDevice(
     }
 
     @Override
+    @ChangesKernel
     public void apply(WireGuardSet settings) {
         settings.commands().forEach(runner::run);
     }
 
     @Override
+    @ChangesKernel
     public void setPrivateKey(Path keyFile) {
         if (!network.setPrivateKey(name, keyIn(keyFile))) {
             runner.run(List.of("wg", "set", name, "private-key", keyFile.toString()));

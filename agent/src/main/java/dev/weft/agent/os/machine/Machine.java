@@ -1,5 +1,8 @@
 package dev.weft.agent.os.machine;
 
+import java.util.ArrayList;
+import dev.weft.agent.os.ChangesKernel;
+
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
@@ -31,7 +34,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** The network of this machine, or of the namespace that the runner acts in. */
 public final class Machine {
@@ -40,6 +42,7 @@ public final class Machine {
     private final Nudger nudger;
     private final UserSpaceWireGuard userSpace;
     private final UserSpaceAnswer userSpaceAnswer = new UserSpaceAnswer();
+    private final FilterTables tables;
     private final InterfaceMaker maker;
     private final SourceAddresses sources;
 
@@ -61,6 +64,7 @@ public final class Machine {
         this.network = network;
         this.nudger = nudger;
         this.userSpace = userSpace;
+        this.tables = new FilterTables(runner, network);
         this.maker = new InterfaceMaker(runner, network);
         this.sources = new SourceAddresses(network);
     }
@@ -117,6 +121,11 @@ public final class Machine {
         return network.routesThrough(name);
     }
 
+    /** The routes of type {@code unreachable}, in all tables. */
+    public List<TableRoute> unreachableRoutes() {
+        return network.unreachableRoutes();
+    }
+
     /** Whether a route leads to that address. Nothing is sent. */
     public boolean hasRouteTo(InetAddress address) {
         return network.sourceTo(address).isPresent();
@@ -143,21 +152,25 @@ public final class Machine {
     }
 
     /** Creates a WireGuard interface in the kernel, falling back to wireguard-go. */
+    @ChangesKernel
     public void createInterface(String name) {
         maker.create(name);
     }
 
     /** Deletes an interface; its wireguard-go process, if any, exits by itself. */
+    @ChangesKernel
     public void deleteInterface(String name) {
         runner.run(List.of("ip", "link", "delete", "dev", name));
     }
 
     /** Sets whether the kernel forwards IPv4 packets that arrive on the interface. */
+    @ChangesKernel
     public void setForwarding(String name, boolean on) {
         network.setForwarding(name, on);
     }
 
     /** Sets whether the kernel checks the source of IPv4 packets that arrive on the interface with their mark. */
+    @ChangesKernel
     public void setSourceMark(String name, boolean on) {
         network.setSourceMark(name, on);
     }
@@ -167,9 +180,9 @@ public final class Machine {
         return network.ipv4Settings();
     }
 
-    /** An nftables table owned by the agent. */
-    public FilterTable filterTable(String name) {
-        return new FilterTable(runner, network, name);
+    /** The agent's nftables tables. */
+    public FilterTables filterTables() {
+        return tables;
     }
 
     /** A number that changes with every change to nftables; empty if the kernel does not report it. */
@@ -193,6 +206,7 @@ public final class Machine {
     }
 
     /** Sets an interface down without starting a program; does nothing if it is down or missing. */
+    @ChangesKernel
     public void switchOff(String name) {
         network.link(name)
                 .filter(state -> state.link().up())
@@ -214,29 +228,22 @@ public final class Machine {
                 : failure;
     }
 
-    /** Runs several {@code ip} commands in one process. If one fails, the others still run. */
-    public void ip(List<String> commands) {
-        if (!commands.isEmpty()) {
-            runner.run(List.of("ip", "-force", "-batch", "-"), String.join("\n", commands) + "\n");
-        }
+    /**
+     * Runs several {@code ip} commands in one process. If one fails, the others still run.
+     *
+     * @param options such as the address family, which routing rules need
+     */
+    @ChangesKernel
+    public void ip(List<String> options, List<String> commands) {
+        List<String> program = new ArrayList<>(List.of("ip"));
+        program.addAll(options);
+        program.addAll(List.of("-force", "-batch", "-"));
+        runner.run(program, String.join("\n", commands) + "\n");
     }
 
     /** All routing rules. */
     public List<Rule> rules() {
         return network.rules();
-    }
-
-    /** Adds or removes routing rules; {@code ip} handles one address family at a time. */
-    public void rules(String verb, List<Rule> rules) {
-        for (boolean ipv4 : new boolean[] {true, false}) {
-            String commands = rules.stream()
-                    .filter(rule -> rule.ipv4() == ipv4)
-                    .map(rule -> "rule " + verb + " " + rule.words() + (verb.equals("add") ? Rule.OWNER : "") + "\n")
-                    .collect(Collectors.joining());
-            if (!commands.isEmpty()) {
-                runner.run(List.of("ip", ipv4 ? "-4" : "-6", "-force", "-batch", "-"), commands);
-            }
-        }
     }
 
     /** The WireGuard behind an interface. Ask for it anew each time, since the interface may have been replaced. */

@@ -1,5 +1,7 @@
 package dev.weft.agent.os.machine;
 
+import dev.weft.agent.os.ChangesKernel;
+
 import dev.weft.agent.wireguard.UserSpaceAnswer;
 import dev.weft.agent.wireguard.WireGuardSet;
 import dev.weft.agent.wireguard.WireGuardState;
@@ -19,6 +21,7 @@ record UserSpaceDevice(String name, UserSpaceWireGuard socket, UserSpaceAnswer p
     }
 
     @Override
+    @ChangesKernel
     public void apply(WireGuardSet settings) {
         if (!socket.set(name, settings.lines())) {
             fallback.apply(settings);
@@ -26,6 +29,7 @@ record UserSpaceDevice(String name, UserSpaceWireGuard socket, UserSpaceAnswer p
     }
 
     @Override
+    @ChangesKernel
     public void setPrivateKey(Path keyFile) {
         if (!socket.setPrivateKey(name, KernelDevice.keyIn(keyFile))) {
             fallback.setPrivateKey(keyFile);

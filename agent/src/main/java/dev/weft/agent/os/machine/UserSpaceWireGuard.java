@@ -1,5 +1,7 @@
 package dev.weft.agent.os.machine;
 
+import dev.weft.agent.os.ChangesKernel;
+
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -101,6 +103,7 @@ public final class UserSpaceWireGuard implements AutoCloseable {
     }
 
     /** @return false if wireguard-go is absent or rejects the key */
+    @ChangesKernel
     synchronized boolean setPrivateKey(String name, PrivateKey32 key) {
         return set(name, "private_key=" + HexFormat.of().formatHex(key.toBytes()) + "\n");
     }
@@ -111,6 +114,7 @@ public final class UserSpaceWireGuard implements AutoCloseable {
      * @param lines in the format that {@link #read} returns
      * @return false if wireguard-go is absent or rejects a line; the lines before it stay applied
      */
+    @ChangesKernel
     synchronized boolean set(String name, String lines) {
         return ask(name, ("set=1\n" + lines + "\n").getBytes(StandardCharsets.US_ASCII))
                 .isPresent();

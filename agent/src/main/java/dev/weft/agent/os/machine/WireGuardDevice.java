@@ -1,5 +1,7 @@
 package dev.weft.agent.os.machine;
 
+import dev.weft.agent.os.ChangesKernel;
+
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.wireguard.WireGuardSet;
 import dev.weft.agent.wireguard.WireGuardState;
@@ -11,9 +13,11 @@ public interface WireGuardDevice {
     WireGuardState read();
 
     /** Changes the port and the peers that the settings name, and leaves all else as it is. */
+    @ChangesKernel
     void apply(WireGuardSet settings);
 
     /** Sets the key from a file; it never stands in a command's arguments. */
+    @ChangesKernel
     void setPrivateKey(Path keyFile);
 
     /** Whether a process such as wireguard-go carries the packets. */

@@ -1,5 +1,7 @@
 package dev.weft.agent.os.netlink;
 
+import dev.weft.agent.os.ChangesKernel;
+
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.identity.PrivateKey32;
@@ -45,6 +47,7 @@ public final class KernelWireGuard implements AutoCloseable {
     private int sequence;
 
     /** @return false if this kernel has no WireGuard, or the interface is not a kernel WireGuard interface */
+    @ChangesKernel
     synchronized boolean setPrivateKey(String name, PrivateKey32 key) {
         ByteBuffer request = request(REQUEST_AND_ACKNOWLEDGE, SET_DEVICE, INTERFACE_NAME, text(name));
         add(request, PRIVATE_KEY, key.toBytes());

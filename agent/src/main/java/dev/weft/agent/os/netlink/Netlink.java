@@ -1,5 +1,7 @@
 package dev.weft.agent.os.netlink;
 
+import dev.weft.agent.os.ChangesKernel;
+
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.network.Ipv4Settings;
@@ -122,9 +124,6 @@ public final class Netlink implements NetworkState {
         try {
             List<RouteMessage> found = list(() -> NetlinkRequest.link(name));
             int index = found.stream().mapToInt(RouteMessage::index).findFirst().orElse(0);
-            boolean forwards = found.stream()
-                    .anyMatch(message -> message instanceof RouteMessage.OfLink one
-                            && one.ipv4().forwards());
             return links(found, list(() -> NetlinkRequest.addresses(index))).stream()
                     .filter(one -> one.name().equals(name))
                     .findFirst()
@@ -132,9 +131,7 @@ public final class Netlink implements NetworkState {
                             one,
                             routes(one.index())
                                     .map(route -> new Route(route.destination(), name, route.table(), route.hasCarrier()))
-                                    .toList(),
-                            forwards,
-                            rules(name)));
+                                    .toList()));
         } catch (NetlinkException e) {
             // The interface may vanish between two requests. The kernel returns ERANGE for an invalid interface name.
             if (e.errorNumber() == LibC.ENODEV || e.errorNumber() == LibC.ERANGE) {
@@ -142,16 +139,6 @@ public final class Netlink implements NetworkState {
             }
             throw e;
         }
-    }
-
-    /** Leaves out an administrator's rules that the agent would never write. */
-    private List<Rule> rules(String name) {
-        return rules().stream()
-                .filter(rule -> rule.input().equals(name))
-                .filter(rule -> rule.lasts()
-                        || rule.effect().equals(Rule.LOOKUP_MAIN)
-                        || rule.effect().equals(Rule.PROHIBIT))
-                .toList();
     }
 
     @Override
@@ -185,11 +172,13 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
+    @ChangesKernel
     public synchronized void setForwarding(String name, boolean on) {
         set(name, RouteMessage.FORWARDING, on);
     }
 
     @Override
+    @ChangesKernel
     public synchronized void setSourceMark(String name, boolean on) {
         set(name, RouteMessage.SOURCE_MARK, on);
     }
@@ -203,11 +192,13 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
+    @ChangesKernel
     public synchronized void switchOff(int index) {
         list(() -> NetlinkRequest.linkDown(index));
     }
 
     @Override
+    @ChangesKernel
     public synchronized boolean createWireGuard(String name) {
         try {
             list(() -> NetlinkRequest.newWireGuard(name));
@@ -221,6 +212,7 @@ public final class Netlink implements NetworkState {
     }
 
     @Override
+    @ChangesKernel
     public boolean setPrivateKey(String name, PrivateKey32 key) {
         try (KernelWireGuard kernel = new KernelWireGuard()) {
             return kernel.setPrivateKey(name, key);

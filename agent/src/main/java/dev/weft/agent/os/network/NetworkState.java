@@ -1,5 +1,7 @@
 package dev.weft.agent.os.network;
 
+import dev.weft.agent.os.ChangesKernel;
+
 import java.util.Set;
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.net.InetAddress;
@@ -40,6 +42,7 @@ public interface NetworkState {
      *
      * @return false when this kernel has no WireGuard
      */
+    @ChangesKernel
     boolean createWireGuard(String name);
 
     /**
@@ -47,20 +50,24 @@ public interface NetworkState {
      *
      * @return false if it is not a kernel WireGuard interface
      */
+    @ChangesKernel
     default boolean setPrivateKey(String name, PrivateKey32 key) {
         return false;
     }
 
     /** Sets whether the kernel forwards IPv4 packets that arrive on the interface. */
+    @ChangesKernel
     void setForwarding(String name, boolean on);
 
     /** Sets whether the kernel checks the source of IPv4 packets that arrive on the interface with their mark. */
+    @ChangesKernel
     void setSourceMark(String name, boolean on);
 
     /** The settings in effect, by interface. The ports of bridges and bonds have none. */
     Map<String, Ipv4Settings> ipv4Settings();
 
     /** Sets the interface with this index down. */
+    @ChangesKernel
     void switchOff(int index);
 
     /** A number that changes with every change to nftables; empty if the kernel does not report it. */

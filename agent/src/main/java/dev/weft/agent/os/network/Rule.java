@@ -1,5 +1,7 @@
 package dev.weft.agent.os.network;
 
+import java.util.Objects;
+
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,14 @@ public record Rule(
     @Override
     public int compareTo(Rule other) {
         return ORDER.compare(this, other);
+    }
+
+    /** Whether both stand at the same priority, for the same packets' interface, family and destination. */
+    public boolean hasSamePlace(Rule other) {
+        return priority == other.priority
+                && ipv4 == other.ipv4
+                && input.equals(other.input)
+                && Objects.equals(destination, other.destination);
     }
 
     /** The selector for packets that have this bit of their mark set. */

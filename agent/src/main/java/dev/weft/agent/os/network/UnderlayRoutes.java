@@ -34,13 +34,13 @@ public final class UnderlayRoutes {
         return inside(underlay(links, routes, ownInterface));
     }
 
-    /** The other interfaces through which hosts of a range are reached; for everything, those of the default routes. */
-    public static SortedSet<String> devicesTo(IpPrefix range, List<Route> routes, String ownInterface) {
-        List<Route> others = routes.stream()
-                .filter(route -> !route.device().isEmpty()
-                        && !route.device().equals(ownInterface)
-                        && !route.device().equals(InterfaceNames.forGuests(ownInterface)))
-                .toList();
+    /** Whether a route other than a default route leads to hosts of the range. */
+    public static boolean leadTo(IpPrefix range, List<Route> routes) {
+        return routes.stream().anyMatch(route -> !route.isDefault() && route.destination().overlaps(range));
+    }
+
+    /** The interfaces through which hosts of a range are reached; for everything, those of the default routes. */
+    public static SortedSet<String> devicesTo(IpPrefix range, List<Route> others) {
         int closest = others.stream()
                 .map(Route::destination)
                 .filter(wide -> wide.contains(range))
@@ -50,10 +50,15 @@ public final class UnderlayRoutes {
         return others.stream()
                 .filter(route -> route.destination().overlaps(range)
                         && route.destination().prefixLength() >= closest)
-                .filter(route ->
-                        range.prefixLength() > 0 || route.destination().prefixLength() <= MAX_DEFAULT_PREFIX_LENGTH)
+                .filter(route -> range.prefixLength() > 0 || route.isDefault())
                 .map(Route::device)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The routes that do not lead into the mesh interface, its guests' interface or nowhere. */
+    public static List<Route> without(String meshInterface, List<Route> routes) {
+        List<String> excluded = List.of("", meshInterface, InterfaceNames.forGuests(meshInterface));
+        return routes.stream().filter(route -> !excluded.contains(route.device())).toList();
     }
 
     /** The mesh MTU for the given underlay MTU. */

@@ -168,7 +168,7 @@ public final class AgentlessTunnels {
     private static boolean isHeard(Tunnel tunnel, PeerState peer) {
         boolean wasMadeAnew = peer.receivedBytes() < tunnel.receivedBytes;
         long received = peer.receivedBytes() - (wasMadeAnew ? 0 : tunnel.receivedBytes);
-        return (received > 0 && !QuietWatch.isOnlyInitiations(received))
+        return (received > 0 && !PeerState.isOnlyInitiations(received))
                 || (peer.hasHandshake() && peer.latestHandshakeSeconds() != tunnel.handshakeSeconds);
     }
 

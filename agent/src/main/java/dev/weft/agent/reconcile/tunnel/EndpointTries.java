@@ -1,9 +1,9 @@
 package dev.weft.agent.reconcile.tunnel;
 
-import dev.weft.agent.reconcile.plan.Actual;
-import dev.weft.agent.reconcile.plan.DesiredPeer;
-import dev.weft.agent.reconcile.plan.Plan;
-import dev.weft.agent.reconcile.plan.Step;
+import dev.weft.agent.kernel.ActualInterface;
+import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -95,7 +95,7 @@ public final class EndpointTries {
     }
 
     /** Records a try for each endpoint that the plan wrote. */
-    public void applied(Plan plan, SortedMap<PublicKey32, DesiredPeer> wanted, Actual before, long nowMillis) {
+    public void applied(Plan plan, SortedMap<PublicKey32, DesiredPeer> wanted, ActualInterface before, long nowMillis) {
         plan.only(Step.AddPeer.class)
                 .forEach(step -> tries.put(
                         step.key(),
@@ -132,7 +132,7 @@ public final class EndpointTries {
     }
 
     /** Forgets peers that have a session, or are gone. */
-    public void settle(Actual actual, long nowSeconds) {
+    public void settle(ActualInterface actual, long nowSeconds) {
         tries.keySet().removeIf(key -> {
             PeerState peer = actual.peers().get(key);
             return peer == null || peer.hasSession(nowSeconds);

@@ -1,7 +1,7 @@
 package dev.weft.agent.reconcile.tunnel;
 
-import dev.weft.agent.reconcile.plan.Desired;
-import dev.weft.agent.reconcile.plan.DesiredPeer;
+import dev.weft.agent.kernel.DesiredInterface;
+import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Endpoint;
@@ -25,7 +25,7 @@ public final class NestedTunnels {
      * @param before the desired state that was last reached
      */
     public static Optional<Endpoint> next(
-            DesiredPeer wanted, PeerState present, View view, @Nullable Desired before, long nowSeconds) {
+            DesiredPeer wanted, PeerState present, View view, @Nullable DesiredInterface before, long nowSeconds) {
         if (!RelayPorts.isNested(present, view)) {
             return Optional.empty();
         }

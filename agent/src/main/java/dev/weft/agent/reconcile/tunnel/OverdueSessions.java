@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile.tunnel;
 
+import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;

@@ -1,6 +1,6 @@
 package dev.weft.agent.reconcile.tunnel;
 
-import dev.weft.agent.reconcile.plan.Desired;
+import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.DataPath;
@@ -49,7 +49,7 @@ public final class PathReports {
      */
     public void look(
             View view,
-            Desired desired,
+            DesiredInterface desired,
             SortedMap<PublicKey32, PeerState> peers,
             Set<PublicKey32> quietPeers,
             IdleTunnels idle,

@@ -1,6 +1,6 @@
 package dev.weft.agent.reconcile.tunnel;
 
-import dev.weft.agent.reconcile.plan.DesiredPeer;
+import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.HashMap;

@@ -34,13 +34,6 @@ public final class QuietWatch {
     private static final long PASSIVE_KEEPALIVE_MILLIS = 10_000;
 
     /**
-     * A peer that sends only initiations has lost its session with us, so they do not show that the session is alive.
-     */
-    static final long INITIATION_BYTES = 148;
-
-    private static final int MAX_INITIATIONS = 3;
-
-    /**
      * The last observation of one peer.
      *
      * @param heardMillis when it was last heard from, or when watching began
@@ -74,17 +67,13 @@ public final class QuietWatch {
         long received = peer.receivedBytes() - before.receivedBytes;
         long sent = peer.sentBytes() - before.sentBytes;
         boolean wasAddedAgain = received < 0 || sent < 0;
-        if (wasAddedAgain || (received > 0 && !isOnlyInitiations(received))) {
+        if (wasAddedAgain || (received > 0 && !PeerState.isOnlyInitiations(received))) {
             return new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, NEVER, NEVER);
         }
         boolean asks = sent > keepaliveBytes(peer, nowMillis - lookedMillis);
         long asked = asks ? Math.min(before.askedMillis, lookedMillis) : before.askedMillis;
         long noticed = asks ? Math.min(before.noticedMillis, nowMillis) : before.noticedMillis;
         return new Seen(peer.receivedBytes(), peer.sentBytes(), before.heardMillis, asked, noticed);
-    }
-
-    static boolean isOnlyInitiations(long bytes) {
-        return bytes % INITIATION_BYTES == 0 && bytes <= MAX_INITIATIONS * INITIATION_BYTES;
     }
 
     /** The most bytes that keepalives can account for, both WireGuard's own and the configured ones. */

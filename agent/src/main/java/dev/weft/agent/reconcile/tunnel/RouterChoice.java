@@ -1,5 +1,7 @@
 package dev.weft.agent.reconcile.tunnel;
 
+import java.util.function.Predicate;
+
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.OfferedRoute;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the router for each range. It goes by the tunnels, not by the members' status, because a router forwards
- * without its agent. A router carries until its tunnel stops answering and another one's does.
+ * without its agent. A router carries until it is blocked or its tunnel stops answering, and another one works.
  */
 public final class RouterChoice {
     /** How often to look while a range has a second router. */
@@ -48,9 +50,16 @@ public final class RouterChoice {
         public static final Tunnel NONE = new Tunnel(false, 0, Set.of());
     }
 
-    /** Returns the routers to probe: those that carry a range with a second router, and owe an answer. */
+    /**
+     * Returns the routers to probe: those that carry a range with a second router, and owe an answer.
+     *
+     * @param isBlocked whether a router has said that it cannot carry its offer
+     */
     public Set<NodeId> look(
-            Map<IpPrefix, List<OfferedRoute>> routes, Function<NodeId, Tunnel> tunnels, long nowMillis) {
+            Map<IpPrefix, List<OfferedRoute>> routes,
+            Function<NodeId, Tunnel> tunnels,
+            Predicate<OfferedRoute> isBlocked,
+            long nowMillis) {
         Set<NodeId> routers = routes.values().stream()
                 .flatMap(List::stream)
                 .map(OfferedRoute::router)
@@ -60,7 +69,7 @@ public final class RouterChoice {
         carriers.keySet().retainAll(routes.keySet());
         Set<NodeId> doubted = new TreeSet<>();
         routes.forEach((range, offers) -> {
-            NodeId carrier = choose(range, offers, tunnels, nowMillis);
+            NodeId carrier = choose(range, offers, tunnels, isBlocked, nowMillis);
             carriers.put(range, carrier);
             if (offers.size() > 1 && tunnels.apply(carrier).unansweredMillis() > 0) {
                 doubted.add(carrier);
@@ -77,7 +86,7 @@ public final class RouterChoice {
                 heard, before != null && before.works() && works ? before.steadySinceMillis() : nowMillis, works);
     }
 
-    private NodeId choose(IpPrefix range, List<OfferedRoute> offers, Function<NodeId, Tunnel> tunnels, long nowMillis) {
+    private NodeId choose(IpPrefix range, List<OfferedRoute> offers, Function<NodeId, Tunnel> tunnels, Predicate<OfferedRoute> isBlocked, long nowMillis) {
         List<NodeId> routers = offers.stream().map(OfferedRoute::router).toList();
         // After a restart of the agent, the interface says who carries.
         NodeId current = Optional.ofNullable(carriers.get(range))
@@ -86,13 +95,14 @@ public final class RouterChoice {
                         .filter(router -> tunnels.apply(router).ranges().contains(range))
                         .findFirst())
                 .orElse(null);
-        boolean hasFailed = current == null || nowMillis - healthOf(current).heardMillis() >= SILENT_MILLIS;
+        List<NodeId> blocked = offers.stream().filter(isBlocked).map(OfferedRoute::router).toList();
+        boolean hasFailed = current == null || blocked.contains(current) || nowMillis - healthOf(current).heardMillis() >= SILENT_MILLIS;
         boolean mustAgree = offers.stream().anyMatch(offer -> !offer.offer().masquerade());
         for (NodeId router : routers) {
             Health other = healthOf(router);
             if (router.equals(current) && !hasFailed) {
                 return router;
-            } else if (other.works()
+            } else if (other.works() && !blocked.contains(router)
                     && (hasFailed || (mustAgree && nowMillis - other.steadySinceMillis() >= STEADY_MILLIS))) {
                 return router;
             }

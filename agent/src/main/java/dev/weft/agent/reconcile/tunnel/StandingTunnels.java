@@ -1,6 +1,6 @@
 package dev.weft.agent.reconcile.tunnel;
 
-import dev.weft.agent.reconcile.plan.Topology;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MeshSize;

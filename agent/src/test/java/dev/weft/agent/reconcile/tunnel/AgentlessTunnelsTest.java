@@ -168,7 +168,7 @@ class AgentlessTunnelsTest {
         Machine machine = machine(2);
         machine.isUp = false;
         millisUntilSilent();
-        machine.receivedBytes += QuietWatch.INITIATION_BYTES;
+        machine.receivedBytes += PeerState.INITIATION_BYTES;
         assertThat(look()).isEmpty();
         assertThat(silent()).containsExactly(2);
     }

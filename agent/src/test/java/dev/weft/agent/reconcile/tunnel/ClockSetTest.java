@@ -1,10 +1,12 @@
 package dev.weft.agent.reconcile.tunnel;
 
+import dev.weft.agent.wireguard.HandshakeTimes;
+import dev.weft.agent.os.SteadyTime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.reconcile.Worlds;
-import dev.weft.agent.reconcile.plan.DesiredPeer;
+import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;

@@ -1,14 +1,15 @@
 package dev.weft.agent.reconcile.tunnel;
 
+import dev.weft.agent.wireguard.WireGuardState;
+
 import static dev.weft.agent.reconcile.Worlds.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.reconcile.Worlds;
-import dev.weft.agent.reconcile.plan.Actual;
-import dev.weft.agent.reconcile.plan.DesiredPeer;
-import dev.weft.agent.reconcile.plan.Forwarding;
-import dev.weft.agent.reconcile.plan.Plan;
-import dev.weft.agent.reconcile.plan.Step;
+import dev.weft.agent.kernel.ActualInterface;
+import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -66,7 +67,7 @@ class EndpointTriesTest {
     @Test
     void aNewPeerThatIsAddedAgainGetsEachEndpointTwice() {
         DesiredPeer wanted = wanted(25, A, B);
-        tries.applied(new Plan(List.of(new Step.AddPeer(wanted, Optional.empty()))), peers(wanted), Actual.absent(), 0);
+        tries.applied(Plan.ofPeers("wg0", List.of(new Step.AddPeer(wanted, Optional.empty()))), peers(wanted), ActualInterface.ABSENT, 0);
         List<String> tried = new ArrayList<>();
         for (int attempt = 0; attempt < 6; attempt++) {
             tried.add(tries.again(wanted, present(A, 0)).orElseThrow().toString());
@@ -81,7 +82,7 @@ class EndpointTriesTest {
         DesiredPeer wanted = wanted(25, A, B);
         Endpoint found = Endpoint.parse("203.0.113.9:4000");
         tries.applied(
-                new Plan(List.of(new Step.AddPeer(wanted, Optional.of(found)))), peers(wanted), Actual.absent(), 0);
+                Plan.ofPeers("wg0", List.of(new Step.AddPeer(wanted, Optional.of(found)))), peers(wanted), ActualInterface.ABSENT, 0);
         List<String> tried = new ArrayList<>();
         for (int attempt = 0; attempt < 6; attempt++) {
             tried.add(tries.again(wanted, present(found.toString(), 0))
@@ -95,13 +96,13 @@ class EndpointTriesTest {
     @Test
     void whatAPeerAnnouncesNowIsTriedAtOnce() {
         DesiredPeer before = wanted(25, B, C);
-        tries.applied(new Plan(List.of(new Step.AddPeer(before, Optional.empty()))), peers(before), Actual.absent(), 0);
+        tries.applied(Plan.ofPeers("wg0", List.of(new Step.AddPeer(before, Optional.empty()))), peers(before), ActualInterface.ABSENT, 0);
         assertThat(next(before, present(B, 0), 10)).isEmpty();
         DesiredPeer wanted = wanted(25, A, B, C);
         assertThat(next(wanted, present(B, 0), 20)).contains(Endpoint.parse(A));
         Step step = new Step.ChangePeer(
                 wanted.key(), "", Optional.empty(), Optional.empty(), Optional.of(Endpoint.parse(A)));
-        tries.applied(new Plan(List.of(step)), peers(wanted), Actual.absent(), 30);
+        tries.applied(Plan.ofPeers("wg0", List.of(step)), peers(wanted), ActualInterface.ABSENT, 30);
         assertThat(next(wanted, present(A, 0), 40)).isEmpty();
         assertThat(tries.again(wanted, present(A, 0))).contains(Endpoint.parse(A));
         assertThat(next(wanted, present(A, 0), 30 + EndpointTries.FIRST_WAIT_MILLIS))
@@ -111,11 +112,11 @@ class EndpointTriesTest {
     @Test
     void aSessionEndsTheTries() {
         DesiredPeer wanted = wanted(25, A, B);
-        tries.applied(new Plan(List.of(new Step.AddPeer(wanted, Optional.empty()))), peers(wanted), Actual.absent(), 0);
+        tries.applied(Plan.ofPeers("wg0", List.of(new Step.AddPeer(wanted, Optional.empty()))), peers(wanted), ActualInterface.ABSENT, 0);
         assertThat(next(wanted, present(A, 0), 10)).isEmpty();
         TreeMap<PublicKey32, PeerState> peers = new TreeMap<>();
         peers.put(wanted.key(), present(A, Worlds.NOW_SECONDS));
-        Actual actual = withPeers(peers);
+        ActualInterface actual = withPeers(peers);
         tries.settle(actual, Worlds.NOW_SECONDS);
         assertThat(next(wanted, present(A, STALE), 20)).contains(Endpoint.parse(B));
     }
@@ -133,9 +134,9 @@ class EndpointTriesTest {
                 times.add(now);
                 TreeMap<PublicKey32, PeerState> peers = new TreeMap<>();
                 peers.put(wanted.key(), present);
-                Actual before = withPeers(peers);
+                ActualInterface before = withPeers(peers);
                 Step step = new Step.ChangePeer(wanted.key(), "", Optional.empty(), Optional.empty(), next);
-                tries.applied(new Plan(List.of(step)), peers(wanted), before, now);
+                tries.applied(Plan.ofPeers("wg0", List.of(step)), peers(wanted), before, now);
             }
         }
         return written;
@@ -147,19 +148,11 @@ class EndpointTriesTest {
         return peers;
     }
 
-    private static Actual withPeers(SortedMap<PublicKey32, PeerState> peers) {
-        return new Actual(
+    private static ActualInterface withPeers(SortedMap<PublicKey32, PeerState> peers) {
+        return new ActualInterface(
                 true,
                 true,
-                1420,
-                new TreeSet<>(),
-                new TreeSet<>(),
-                Optional.empty(),
-                0,
-                peers,
-                Forwarding.NONE,
-                "",
-                List.of());
+                1420, true, new TreeSet<>(), new TreeSet<>(), new WireGuardState(Optional.empty(), 0, peers, List.of()), "");
     }
 
     private Optional<Endpoint> next(DesiredPeer wanted, PeerState present, long nowMillis) {

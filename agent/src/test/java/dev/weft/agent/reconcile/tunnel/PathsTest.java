@@ -1,14 +1,14 @@
 package dev.weft.agent.reconcile.tunnel;
 
+import dev.weft.agent.reconcile.desired.MeshInterface;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.reconcile.Worlds;
-import dev.weft.agent.reconcile.plan.Desired;
-import dev.weft.agent.reconcile.plan.DesiredPeer;
-import dev.weft.agent.reconcile.plan.Forwarding;
-import dev.weft.agent.reconcile.plan.InterfaceConfig;
-import dev.weft.agent.reconcile.plan.Paths;
-import dev.weft.agent.reconcile.plan.Step;
+import dev.weft.agent.kernel.DesiredInterface;
+import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.reconcile.desired.Paths;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -67,7 +67,7 @@ class PathsTest {
 
     @Test
     void theAddressesOfARelayedPeerAreAtTheRelay() {
-        Desired desired = relayed(Map.of(Worlds.node(2), Worlds.node(3)));
+        DesiredInterface desired = relayed(Map.of(Worlds.node(2), Worlds.node(3)));
         assertThat(peer(desired, 2).allowedIps()).isEmpty();
         assertThat(peer(desired, 2).endpoints()).isNotEmpty();
         assertThat(peer(desired, 3).allowedIps())
@@ -119,28 +119,6 @@ class PathsTest {
         assertThat(watch.unreached()).as("a new session").isEmpty();
     }
 
-    @Test
-    void aRelayForwardsAndOnlyIntoTheMesh() {
-        List<IpPrefix> addresses = List.of(IpPrefix.parse("10.86.3.7/16"), IpPrefix.parse("fd00::7/48"));
-        Forwarding relay = Forwarding.ofRelay("wg0", addresses);
-        assertThat(relay.stepsFrom(Forwarding.NONE, "wg0"))
-                .extracting(Step::describe)
-                .containsExactly(
-                        "add rule IPv4 pref 5182 iif wg0 to 10.86.0.0/16 lookup main",
-                        "add rule IPv4 pref 5183 iif wg0 prohibit",
-                        "add rule IPv6 pref 5182 iif wg0 to fd00:0:0:0:0:0:0:0/48 lookup main",
-                        "add rule IPv6 pref 5183 iif wg0 prohibit",
-                        "switch forwarding of IPv4 on interface wg0 on");
-        assertThat(relay.stepsFrom(relay, "wg0")).isEmpty();
-        assertThat(Forwarding.NONE.stepsFrom(relay, "wg0"))
-                .hasSize(5)
-                .first()
-                .hasToString("SetForwarding[name=wg0, on=false]");
-        assertThat(Forwarding.NONE.stepsFrom(new Forwarding(true, new TreeSet<>()), "wg0"))
-                .as("a machine that forwards for reasons of its own")
-                .isEmpty();
-    }
-
     private static Reach seenAt(String endpoint) {
         return new Reach(List.of(Endpoint.parse(endpoint)), List.of(), new TreeMap<>(), new TreeSet<>());
     }
@@ -158,22 +136,22 @@ class PathsTest {
     }
 
     private static int keepalive(InterfaceConfig config, Paths paths) {
-        return peer(Desired.of(view(), Worlds.node(1), config, Set.of(), paths), 2)
+        return peer(MeshInterface.of(view(), Worlds.node(1), config, Set.of(), paths), 2)
                 .keepaliveSeconds();
     }
 
-    private static DesiredPeer peer(Desired desired, int number) {
+    private static DesiredPeer peer(DesiredInterface desired, int number) {
         return Objects.requireNonNull(desired.peers().get(Worlds.key(number)));
     }
 
-    private static Desired direct() {
+    private static DesiredInterface direct() {
         return relayed(Map.of());
     }
 
-    private static Desired relayed(Map<NodeId, NodeId> relays) {
+    private static DesiredInterface relayed(Map<NodeId, NodeId> relays) {
         Paths paths = new Paths(
                 new Reach(List.of(), List.of(), new TreeMap<>(relays), new TreeSet<>()), new TreeSet<>(), List.of());
-        return Desired.of(view(), Worlds.node(1), Worlds.config(1), Set.of(), paths);
+        return MeshInterface.of(view(), Worlds.node(1), Worlds.config(1), Set.of(), paths);
     }
 
     private static View view() {

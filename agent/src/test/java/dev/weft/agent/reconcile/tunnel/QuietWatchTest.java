@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class QuietWatchTest {
     private static final long KEEPALIVE = QuietWatch.KEEPALIVE_BYTES;
-    private static final long INITIATION = QuietWatch.INITIATION_BYTES;
+    private static final long INITIATION = PeerState.INITIATION_BYTES;
     private static final long PING = 128;
 
     private final QuietWatch watch = new QuietWatch();

@@ -24,6 +24,7 @@ class RouterChoiceTest {
 
     private final RouterChoice choice = new RouterChoice();
     private boolean masquerade = true;
+    private Set<NodeId> blocked = Set.of();
     private long now;
     private Set<NodeId> probed = Set.of();
 
@@ -33,12 +34,22 @@ class RouterChoiceTest {
                 .map(router -> new OfferedRoute(
                         new Offer(LAN, LAN, masquerade), new EntryRef(router, 3), new EntryRef(FIRST, 4)))
                 .toList();
-        probed = choice.look(Map.of(LAN, offers), router -> router.equals(FIRST) ? first : second, now);
+        probed = choice.look(Map.of(LAN, offers), router -> router.equals(FIRST) ? first : second, route -> blocked.contains(route.router()), now);
         return choice.carriers().get(LAN);
     }
 
     private static Tunnel owes(long millis) {
         return new Tunnel(true, millis, Set.of());
+    }
+
+    @Test
+    void blockedRouterGivesWayOnlyToOneThatWorks() {
+        assertThat(after(0, WORKS, WORKS)).isEqualTo(FIRST);
+        blocked = Set.of(FIRST, SECOND);
+        assertThat(after(500, WORKS, WORKS)).isEqualTo(FIRST);
+        blocked = Set.of(FIRST);
+        assertThat(after(500, WORKS, Tunnel.NONE)).isEqualTo(FIRST);
+        assertThat(after(500, WORKS, WORKS)).isEqualTo(SECOND);
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.reconcile.LargeViews;
 import dev.weft.agent.reconcile.Worlds;
-import dev.weft.agent.reconcile.plan.Topology;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;

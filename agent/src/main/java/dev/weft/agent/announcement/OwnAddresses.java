@@ -1,0 +1,67 @@
+package dev.weft.agent.announcement;
+
+import dev.weft.agent.os.machine.Machine;
+
+import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.NodeId;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Caches this machine's addresses until they may have changed, because a refresh costs one query per peer. */
+public final class OwnAddresses {
+    private final Machine machine;
+    private final Runnable movedListener;
+    private final FactsSource facts;
+    private @Nullable List<InetAddress> known;
+    private volatile boolean areOld = true;
+    private volatile Map<NodeId, Endpoint> sessions = Map.of();
+
+    /** @param movedListener is called when the addresses turn out to have changed */
+    public OwnAddresses(Machine machine, FactsSource facts, Runnable movedListener) {
+        this.machine = machine;
+        this.movedListener = movedListener;
+        this.facts = facts;
+    }
+
+    public void mayHaveChanged() {
+        areOld = true;
+    }
+
+    /**
+     * Whether the sessions changed; they determine which addresses lead to peers. Identical reports arrive repeatedly.
+     */
+    public boolean mayChangeWith(DataPath path) {
+        boolean isNews = !path.sessions().equals(sessions);
+        sessions = path.sessions();
+        return isNews;
+    }
+
+    public synchronized List<InetAddress> now() {
+        List<InetAddress> before = known;
+        if (before != null && !areOld) {
+            return before;
+        }
+        areOld = false;
+        List<InetAddress> local;
+        try {
+            local = machine.localAddresses(sessions.values().stream().map(Endpoint::address).distinct().toList(), facts.config().interfaceName());
+        } catch (RuntimeException e) {
+            areOld = true;
+            throw e;
+        }
+        known = local;
+        if (before != null && !Set.copyOf(before).equals(Set.copyOf(local))) {
+            // A peer that only listens would not notice that this machine has moved.
+            movedListener.run();
+        }
+        facts.carriesIpv6(machine.carriesIpv6(facts.config().interfaceName()));
+        if (facts.isRelay()) {
+            facts.passesIpv6(machine.passesIpv6());
+        }
+        return local;
+    }
+}

@@ -1,0 +1,158 @@
+package dev.weft.agent.announcement;
+
+import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.routing.Gateway;
+import dev.weft.agent.reconcile.InterfaceStatus;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.agent.routing.Statements;
+
+import dev.weft.agent.portmap.PortMapping;
+import dev.weft.agent.reconcile.tunnel.StandingWish;
+import dev.weft.agent.routing.GuestMapping;
+import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Reach;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.Snapshot;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What this machine tells the other members about itself. Holding its lock keeps any announcement from being made. */
+public final class OwnAnnouncement {
+    private static final int ANNOUNCE_SECONDS = 5;
+
+    private static final Logger LOG = LoggerFactory.getLogger(OwnAnnouncement.class);
+
+    private final FactsSource facts;
+    private final Reconciler reconciler;
+    private final ControlPlane controlPlane;
+    private final OwnAddresses addresses;
+    private final FaultStatements faults = new FaultStatements();
+
+    /** Changed by one request at a time, read by all. */
+    private volatile List<Service> services = List.of();
+
+    private volatile Reach reach = Reach.NONE;
+
+    public OwnAnnouncement(ControlPlane controlPlane, FactsSource facts, OwnAddresses addresses, Reconciler reconciler) {
+        this.controlPlane = controlPlane;
+        this.facts = facts;
+        this.addresses = addresses;
+        this.reconciler = reconciler;
+    }
+
+    /** Restores what the last run announced. Must precede the first pass, or a relay would lose its rules. */
+    public void resume(Snapshot lastKnown) {
+        services = announcedBefore(lastKnown);
+        decideRelay(lastKnown, List.of(), true);
+    }
+
+    /** Records how others see this machine, and returns whether that changes the announcement. */
+    public boolean see(Reach now) {
+        Reach before = reach;
+        reach = now;
+        return !before.observed().equals(now.observed())
+                || !before.observedControl().equals(now.observedControl())
+                || !before.sightings().equals(now.sightings());
+    }
+
+    public List<Service> services() {
+        return services;
+    }
+
+    public CompletableFuture<Snapshot> announceServices(List<Service> wanted) {
+        List<Service> before = services;
+        services = List.copyOf(wanted);
+        return announceFacts().whenComplete((snapshot, failure) -> {
+            if (failure != null) {
+                services = before;
+            }
+        });
+    }
+
+    /** The services that this node announced earlier; the ledger keeps them across restarts. */
+    private static List<Service> announcedBefore(Snapshot snapshot) {
+        return snapshot.view()
+                .member(snapshot.self())
+                .map(self -> self.services().stream()
+                        .filter(service -> !OwnServices.FOLLOWING_SETTINGS.contains(service.name()))
+                        .toList())
+                .orElse(List.of());
+    }
+
+    /** @param isStarting whether this machine's addresses are still unknown */
+    private void decideRelay(Snapshot snapshot, List<InetAddress> local, boolean isStarting) {
+        boolean isOffered = DefaultRelay.ofThisMachine(facts.config())
+                .isOffered(
+                        snapshot,
+                        local,
+                        isStarting ? PortMapping.PENDING : facts.mapping(),
+                        !isStarting && reconciler.status().attributes().containsKey(Service.MESH_RULES));
+        facts.relaysByDefault(isOffered);
+        reconciler.settings().relays(facts.isRelay());
+    }
+
+    public LocalFacts currentFacts() {
+        decideRelay(controlPlane.snapshot(), addresses.now(), false);
+        return facts.facts(addresses.now(), reach, services);
+    }
+
+    /** Serialized, so that older facts are never announced after newer ones. */
+    public synchronized CompletableFuture<Snapshot> announceFacts() {
+        return controlPlane.announce(currentFacts());
+    }
+
+    /** Other members judge this machine by the plane that it announces. */
+    public void announcePlane() {
+        try {
+            announceFacts().get(ANNOUNCE_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException | RuntimeException e) {
+            LOG.warn("cannot announce the control plane of this machine yet", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * States what others must know of the data plane: the port for guests, which tunnels are standing, and what it
+     * cannot forward.
+     */
+    public void stateFacts() {
+        try {
+            Snapshot snapshot = controlPlane.snapshot();
+            InterfaceStatus status = reconciler.status();
+            RoutingStatus routing = status.routing();
+            if (routing == null || snapshot.standing() != Snapshot.Standing.MEMBER) {
+                return;
+            }
+            stateWish(snapshot, status.wish());
+            Gateway gateway = routing.gateway();
+            // An owner writes a guest's file as soon as the gateway is announced, so the router's answer goes first.
+            if (GuestMapping.announce(controlPlane, gateway != null, facts.mapping())
+                    && !Gateway.of(snapshot.self(), snapshot.view()).equals(Optional.ofNullable(gateway))) {
+                Statements.state(controlPlane, Gateway.TOPIC, Gateway.KEY, gateway);
+            }
+            faults.update(controlPlane, routing.faults(), Clock.system().epochSeconds());
+        } catch (RuntimeException e) {
+            LOG.debug("cannot state the facts of the data plane yet", e);
+        }
+    }
+
+    private void stateWish(Snapshot snapshot, @Nullable StandingWish wish) {
+        StandingWish stated = StandingWish.in(snapshot.view()).getOrDefault(snapshot.self(), StandingWish.NONE);
+        if (wish != null && !wish.equals(stated)) {
+            controlPlane
+                    .governance()
+                    .state(StandingWish.TOPIC, StandingWish.KEY, wish.equals(StandingWish.NONE) ? null : wish);
+        }
+    }
+}

@@ -1,0 +1,464 @@
+package dev.weft.agent.daemon;
+
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Health;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.agent.rules.SignedRulesControl;
+
+import dev.weft.agent.announcement.OwnAddresses;
+import dev.weft.agent.announcement.OwnAnnouncement;
+import dev.weft.agent.announcement.FactsSource;
+import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.diagnosis.CloneWatch;
+import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.diagnosis.LoopWatch;
+import dev.weft.agent.diagnosis.RouteWatch;
+import dev.weft.agent.dns.NameService;
+import dev.weft.agent.http.AgentServer;
+import dev.weft.agent.http.connection.ListenAddresses;
+import dev.weft.agent.http.json.ExplanationJson;
+import dev.weft.agent.http.json.PlanJson;
+import dev.weft.agent.http.json.RotationJson;
+import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.http.view.AnswerText;
+import dev.weft.agent.metrics.MetricsText;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.plane.PlaneControl;
+import dev.weft.agent.portmap.PortMapKeeper;
+import dev.weft.agent.http.routing.RoutingMachine;
+import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.MeshSize;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.routing.Gateway;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A running agent: the control plane tracks the members, the reconciler keeps their tunnels, and an API exposes both.
+ */
+final class AgentDaemon implements AgentNode, AutoCloseable {
+    /** Also the interval for feeding the watchdog, whose timeout users may set to 15 s. */
+    static final int LOOK_AROUND_SECONDS = 10;
+
+    /** A fallback: the kernel reports address changes. */
+    static final int ADDRESSES_SECONDS = 30;
+
+    static final int ADDRESSES_SETTLE_MILLIS = 300;
+    static final int NAMES_SETTLE_MILLIS = 200;
+    static final int NAMES_REST_MILLIS = 5_000;
+    static final int INTERFACE_LOOK_MILLIS = 200;
+
+    private static final Logger LOG = LoggerFactory.getLogger(AgentDaemon.class);
+
+    /**
+     * The components of a daemon.
+     *
+     * @param controlPlane has loaded the ledger from disk, but has not contacted any peer
+     * @param starter starts the control plane
+     * @param reconciler not started
+     * @param health where the parts keep their findings
+     * @param facts supplies the facts that this node announces
+     * @param keys generates a new interface key and writes it to the key file
+     * @param planes changes the control plane
+     * @param names keeps the hosts file, the SSH host keys and the resolver
+     * @param hints knows endpoints that the members do not announce
+     * @param routes finds routes that divert the mesh's traffic
+     * @param metrics adds metrics from outside these components
+     */
+    record Parts(
+            ControlPlane controlPlane,
+            Consumer<LocalFacts> starter,
+            Machine machine,
+            Reconciler reconciler,
+            Health health,
+            FactsSource facts,
+            Supplier<NodePlane.KeyChange> keys,
+            PlaneControl planes,
+            NameService names,
+            EndpointHints hints,
+            RouteWatch routes,
+            Path recoveryPhraseFile,
+            Consumer<MetricsText> metrics) {}
+
+    private final Parts parts;
+    private final String version;
+    private final AnswerText text;
+    private final String interfaceName;
+    private final CloneWatch cloneWatch = new CloneWatch();
+    private final LoopWatch loopWatch = new LoopWatch(Clock.system());
+    private final CountDownLatch stopAsked = new CountDownLatch(1);
+    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
+        Thread thread = new Thread(task, "agent");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final Object showing = new Object();
+    private @Nullable Snapshot shown;
+    private final KeyRotation rotation;
+    private ControlPlane.@Nullable Subscription subscription;
+    private @Nullable AgentServer server;
+    private volatile @Nullable PortMapKeeper portMaps;
+    private volatile Set<NodeId> unreached = Set.of();
+
+    private final OwnAddresses addresses;
+    private final OwnAnnouncement announcement;
+    private volatile Runnable loopListener = () -> {};
+    /** One network change causes several notifications; a single check after the last one covers them all. */
+    private final DelayedTask addressesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::announceIfChanged);
+
+    private final DelayedTask routesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::lookAtRoutes);
+    private final DelayedTask announceNow = new DelayedTask(worker, 0, this::announceIfChanged);
+    private final DelayedTask stateNow;
+    private final DelayedTask namesSoon =
+            new DelayedTask(worker, NAMES_SETTLE_MILLIS, this::namesRestMillis, this::updateNames);
+    private boolean closed;
+
+    private AgentDaemon(Parts parts, String version, AnswerText text, String interfaceName) {
+        this.parts = parts;
+        this.addresses = new OwnAddresses(parts.machine(), parts.facts(), parts.reconciler()::addressChanged);
+        this.announcement = new OwnAnnouncement(parts.controlPlane(), parts.facts(), addresses, parts.reconciler());
+        this.stateNow = new DelayedTask(worker, 0, this::stateFacts);
+        this.rotation = new KeyRotation(parts, announcement);
+        this.version = version;
+        this.text = text;
+        this.interfaceName = interfaceName;
+    }
+
+    /** Starts all components in order. If one fails, those already started are stopped. */
+    static AgentDaemon start(
+            Parts parts, String version, AnswerText text, String interfaceName, ListenAddresses listen) {
+        AgentDaemon daemon = new AgentDaemon(parts, version, text, interfaceName);
+        try {
+            daemon.begin(listen);
+        } catch (RuntimeException e) {
+            daemon.close();
+            throw e;
+        }
+        return daemon;
+    }
+
+    private void begin(ListenAddresses listen) {
+        // Restore the last known peers first, so the machine is back in its mesh before it hears from anyone.
+        Snapshot lastKnown = controlPlane().snapshot();
+        announcement.resume(lastKnown);
+        parts.reconciler().view(lastKnown);
+        parts.reconciler().start();
+        parts.planes().onChange(announcement::announcePlane);
+        parts.starter().accept(announcement.currentFacts());
+        parts.reconciler().onUnderlayChange(() -> {
+            lookAtAddressesSoon();
+            routesSoon.ask();
+        });
+        parts.reconciler().onStatusChange(() -> {
+            announceNow.ask();
+            namesSoon.ask();
+            stateNow.ask();
+        });
+        parts.reconciler().onPaths(path -> {
+            unreached = path.unreached();
+            parts.hints().see(path);
+            controlPlane().see(path);
+            if (addresses.mayChangeWith(path)) {
+                lookAtAddressesSoon();
+            }
+        });
+        subscription = controlPlane().subscribe((snapshot, events) -> changed(snapshot));
+        parts.hints().start(controlPlane()::snapshot, () -> unreached, () -> show(null));
+        server = AgentServer.start(this, listen);
+        every(LOOK_AROUND_SECONDS, this::lookAround);
+        every(ADDRESSES_SECONDS, addresses::mayHaveChanged);
+        // The kernel's reports do not cover routing rules.
+        every(ADDRESSES_SECONDS, routesSoon::ask);
+        routesSoon.ask();
+        // The resolver listens on the interface's addresses.
+        onInterfaceUp(namesSoon::ask);
+    }
+
+    private void every(int seconds, Runnable task) {
+        worker.scheduleWithFixedDelay(task, seconds, seconds, TimeUnit.SECONDS);
+    }
+
+    /** Runs on the control plane's thread. */
+    private void changed(Snapshot snapshot) {
+        show(snapshot);
+        parts.planes().follow(snapshot);
+        namesSoon.ask();
+        if (announcement.see(snapshot.reach())) {
+            announceNow.ask();
+        }
+    }
+
+    /** Hands the reconciler a new snapshot, or the last one with new hints. */
+    private void show(@Nullable Snapshot snapshot) {
+        synchronized (showing) {
+            if (snapshot != null) {
+                shown = snapshot;
+            }
+            if (shown != null) {
+                parts.reconciler().view(parts.hints().addTo(shown));
+            }
+        }
+    }
+
+    /** Begins to ask the router. Only the launcher calls this, so that a daemon made of fakes never does. */
+    void mapPorts(AgentConfig config) {
+        PortMapKeeper keeper =
+                new PortMapKeeper(controlPlane().snapshot().self(), config.listenPort(), config.controlPort());
+        portMaps = keeper;
+        keeper.start(
+                () -> controlPlane().snapshot().view().members().stream()
+                        .anyMatch(member -> member.status().isPresent() && unreached.contains(member.id())),
+                mapping -> {
+                    parts.facts().mapping(mapping);
+                    announceNow.ask();
+                    stateNow.ask();
+                });
+        stateNow.ask();
+    }
+
+    private void stateFacts() {
+        PortMapKeeper keeper = portMaps;
+        if (keeper != null) {
+            RoutingStatus routing = routing().status();
+            Gateway gateway = routing == null ? null : routing.gateway();
+            keeper.receiveGuestsAt(gateway == null ? 0 : gateway.port());
+        }
+        announcement.stateFacts();
+    }
+
+    private void lookAtAddressesSoon() {
+        addresses.mayHaveChanged();
+        addressesSoon.ask();
+    }
+
+    private void lookAtRoutes() {
+        parts.routes().look(controlPlane().snapshot());
+    }
+
+    private void lookAround() {
+        parts.facts().runsTwice(cloneWatch.look(controlPlane().status().counters()));
+        announceIfChanged();
+        stateFacts();
+        // Another program may have changed the hosts file.
+        namesSoon.ask();
+    }
+
+    /** The control plane skips facts that it has already announced. */
+    private void announceIfChanged() {
+        try {
+            long asked = loopWatch.asked();
+            announcement.announceFacts().whenComplete((snapshot, failure) -> {
+                loopWatch.answered(asked);
+                loopListener.run();
+                if (failure != null) {
+                    LOG.warn("cannot announce the addresses of this machine", failure);
+                }
+            });
+        } catch (RuntimeException e) {
+            LOG.warn("cannot look at the addresses of this machine", e);
+        }
+    }
+
+    @Override
+    public PlaneControl planes() {
+        return parts.planes();
+    }
+
+    @Override
+    public SignedRulesControl rules() {
+        return new SignedRulesControl(controlPlane(), parts.reconciler(), parts.health());
+    }
+
+    @Override
+    public RoutingMachine routing() {
+        return new LocalRouting(parts.reconciler(), parts.health(), controlPlane(), this::tunnels);
+    }
+
+    @Override
+    public CompletableFuture<RotationJson> rotateKey() {
+        return rotation.rotate(controlPlane().snapshot().standing());
+    }
+
+    @Override
+    public List<Service> services() {
+        return announcement.services();
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> announceServices(List<Service> wanted) {
+        return announcement.announceServices(wanted);
+    }
+
+    @Override
+    public int maxServices() {
+        return parts.facts().maxServices();
+    }
+
+    @Override
+    public List<String> failures() {
+        return loopWatch.failures();
+    }
+
+    @Override
+    public void writeMetrics(MetricsText text) {
+        loopWatch.write(text);
+        parts.metrics().accept(text);
+    }
+
+    /** Sets the listener to call each time the control plane's event loop responds; it is polled every few seconds. */
+    void onLoopAnswer(Runnable listener) {
+        loopListener = listener;
+    }
+
+    /** Calls the listener once, as soon as the interface is healthy. */
+    void onInterfaceUp(Runnable listener) {
+        if (interfaceProblem().isEmpty()) {
+            listener.run();
+        } else {
+            try {
+                worker.schedule(() -> onInterfaceUp(listener), INTERFACE_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the agent ends before its interface is up");
+            }
+        }
+    }
+
+    /** Blocks until a stop is requested. */
+    void awaitStop() throws InterruptedException {
+        stopAsked.await();
+    }
+
+    @Override
+    public String version() {
+        return version;
+    }
+
+    @Override
+    public AnswerText text() {
+        return text;
+    }
+
+    @Override
+    public String interfaceName() {
+        return interfaceName;
+    }
+
+    @Override
+    public String interfaceProblem() {
+        return parts.health().evidence(Code.INTERFACE_BROKEN);
+    }
+
+    @Override
+    public ControlPlane controlPlane() {
+        return parts.controlPlane();
+    }
+
+    @Override
+    public PlanJson plan() {
+        return InterfaceJson.plan(parts.reconciler().plan(), parts.reconciler().status().skipped());
+    }
+
+    @Override
+    public List<ExplanationJson.PeerChangeJson> peerChanges(NodeId member) {
+        return InterfaceJson.peerChanges(parts.reconciler().history().of(member));
+    }
+
+    @Override
+    public Map<PublicKey32, TunnelJson> tunnels() {
+        return TunnelView.of(
+                InterfaceJson.tunnels(parts.reconciler().tunnels(), controlPlane().snapshot().view()),
+                controlPlane().snapshot(),
+                controlPlane().tunnelProbes(),
+                unreached);
+    }
+
+    @Override
+    public void diagnose(Diagnosis diagnosis) {
+        AgentFindings.collect(diagnosis, parts, addresses.now(), tunnels(), unreached);
+        diagnosis.add(Code.RULES_INEFFECTIVE, rules().warnings());
+    }
+
+    @Override
+    public Optional<Path> recoveryPhraseFile() {
+        return Optional.of(parts.recoveryPhraseFile()).filter(Files::exists);
+    }
+
+    /** Each update costs work for every member, so in a large mesh joins that come close together share one. */
+    private long namesRestMillis() {
+        Snapshot snapshot = controlPlane().snapshot();
+        return MeshSize.isLarge(snapshot.view()) && snapshot.standing() == Snapshot.Standing.MEMBER
+                ? NAMES_REST_MILLIS
+                : 0;
+    }
+
+    private void updateNames() {
+        parts.names().update(controlPlane().snapshot(), nameDuties());
+    }
+
+    @Override
+    public void down() {
+        parts.names().remove(controlPlane().snapshot());
+        parts.reconciler().tearDown();
+        Optional.ofNullable(portMaps).ifPresent(PortMapKeeper::release);
+    }
+
+    @Override
+    public void stop() {
+        stopAsked.countDown();
+    }
+
+    /** Stops everything and leaves the interface as it is. May be called twice. */
+    @Override
+    public synchronized void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        stopAsked.countDown();
+        if (server != null) {
+            quietly(server::close);
+        }
+        if (subscription != null) {
+            quietly(subscription::close);
+        }
+        worker.shutdownNow();
+        quietly(parts.names()::close);
+        Optional.ofNullable(portMaps).ifPresent(PortMapKeeper::close);
+        quietly(parts.hints()::close);
+        quietly(parts.planes()::stopFollowing);
+        quietly(parts.reconciler()::close);
+        quietly(parts.controlPlane()::close);
+    }
+
+    /** A component that fails to stop must not keep the others from stopping. */
+    private static void quietly(Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException e) {
+            LOG.error("a part of the agent did not stop", e);
+        }
+    }
+}

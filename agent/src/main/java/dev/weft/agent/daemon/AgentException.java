@@ -1,0 +1,31 @@
+package dev.weft.agent.daemon;
+
+/** The daemon cannot start or continue; the message gives the cause and the remedy. */
+public final class AgentException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final boolean lasting;
+
+    public AgentException(String message) {
+        this(message, false);
+    }
+
+    public AgentException(String message, Throwable cause) {
+        super(message, cause);
+        lasting = false;
+    }
+
+    private AgentException(String message, boolean lasting) {
+        super(message);
+        this.lasting = lasting;
+    }
+
+    /** A failure that needs user action; retrying will not help. */
+    static AgentException lasting(String message) {
+        return new AgentException(message, true);
+    }
+
+    public boolean isLasting() {
+        return lasting;
+    }
+}

@@ -1,0 +1,333 @@
+package dev.weft.agent.daemon;
+
+import dev.weft.agent.os.CommandRunner;
+import dev.weft.agent.finding.Health;
+import dev.weft.agent.metrics.Histogram;
+import dev.weft.agent.metrics.Labels;
+import dev.weft.agent.reconcile.LocalSettings;
+import dev.weft.agent.reconcile.ReconcilePass;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.os.SpawnWatch;
+import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.os.TimedRunner;
+
+import dev.weft.agent.announcement.SlowStart;
+import dev.weft.agent.announcement.FactsSource;
+import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.diagnosis.RouteWatch;
+import dev.weft.agent.dns.NameService;
+import dev.weft.agent.hook.EventHook;
+import dev.weft.agent.hosts.HostKeyPublisher;
+import dev.weft.agent.hosts.HostsKeeper;
+import dev.weft.agent.hosts.MachineNames;
+import dev.weft.agent.hosts.ShortNames;
+import dev.weft.agent.http.EphemeralLeave;
+import dev.weft.agent.http.connection.ListenAddresses;
+import dev.weft.agent.http.view.AnswerText;
+import dev.weft.agent.instance.FolderOwner;
+import dev.weft.agent.metrics.DiskMetrics;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.PortHolder;
+import dev.weft.agent.os.ProcessAge;
+import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.os.ServiceManager;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.netlink.Netlink;
+import dev.weft.agent.plane.PlaneKeeper;
+import dev.weft.agent.reconcile.SettingsRules;
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.tcp.TcpTransport;
+import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.controlplane.identity.KeyFileException;
+import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import dev.weft.controlplane.planes.PlaneSwitch;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Builds the real components of an agent on this machine and runs them until a stop is requested. */
+public final class AgentLauncher {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentLauncher.class);
+    private static final int PATIENCE_IN_STARTS = 10;
+    private static final int CLOSING_SECONDS = 3;
+
+    private AgentLauncher() {}
+
+    /** Returns when a stop is requested through the socket. SIGTERM ends the process with exit code 0. */
+    public static void run(AgentPaths paths, AgentConfig config, String version, AnswerText text) {
+        LOG.atInfo()
+                .addKeyValue("version", version)
+                .addKeyValue("name", config.name())
+                .addKeyValue("state", paths.stateFolder())
+                .log("starting");
+        Machine.local().requireReady();
+        NodePlane plane = open(paths, config);
+        AgentDaemon daemon;
+        SpawnWatch spawns = new SpawnWatch(ProcessRunner.local());
+        EventHook hook = EventHook.of(config.hook(), paths.event(), Clock.system());
+        Optional<FolderOwner> owner = FolderOwner.find();
+        try {
+            refuseAfterLeaving(plane.snapshot(), paths);
+            paths.prepareSocket(owner);
+            SettingsRules rules = new SettingsRules(config.rules(), paths.stateFolder().resolve(SettingsRules.FILE));
+            daemon = AgentDaemon.start(
+                    parts(plane, spawns, settings(plane, paths, config, rules), paths, config, hook, version),
+                    version,
+                    text,
+                    config.interfaceName(),
+                    listen(paths, config));
+        } catch (RuntimeException e) {
+            plane.close();
+            throw e;
+        }
+        hook.follow(daemon.controlPlane());
+        ServiceManager manager = ServiceManager.of(System.getenv());
+        AtomicBoolean ended = endOnSignal(daemon, manager, () -> paths.keepOwner(owner));
+        daemon.onLoopAnswer(manager::alive);
+        paths.keepOwner(owner);
+        // An agent that cannot continue exits rather than show stale state forever; its interface stays as it is.
+        CompletableFuture<String> failure =
+                plane.failure().applyToEither(afterClosing(spawns.failure()), reason -> reason);
+        CompletableFuture<Void> failing = failure.thenAccept(reason -> daemon.stop());
+        daemon.onInterfaceUp(() -> {
+            if (plane.failure().isDone()) {
+                return;
+            }
+            if (config.mapsPorts()) {
+                daemon.mapPorts(config);
+            }
+            sayReady(plane.snapshot(), config, paths);
+            manager.ready(
+                    "in network " + plane.snapshot().view().networkName() + ", interface " + config.interfaceName());
+        });
+        try {
+            daemon.awaitStop();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (ended.compareAndSet(false, true)) {
+            manager.stopping();
+            if (plane.snapshot().standing() == Snapshot.Standing.LEFT) {
+                noteDeparture(plane.snapshot(), paths);
+            }
+            daemon.close();
+            paths.keepOwner(owner);
+            LOG.info("stopped");
+            if (failing.isDone()) {
+                throw new AgentException(failure.join());
+            }
+        }
+    }
+
+    /** Delays a failure, so that the reconciler can close what it can and tell the other members. */
+    private static CompletableFuture<String> afterClosing(CompletableFuture<String> failure) {
+        return failure.thenCompose(
+                reason -> new CompletableFuture<String>().completeOnTimeout(reason, CLOSING_SECONDS, TimeUnit.SECONDS));
+    }
+
+    /**
+     * Removes the interface and host names that a stopped agent left behind.
+     *
+     * @return whether there was an interface
+     */
+    public static boolean takeDown(AgentPaths paths, AgentConfig config) {
+        Machine machine = Machine.local();
+        machine.requireReady();
+        try (NodePlane plane = open(paths, config)) {
+            LocalSettings settings = settings(plane, paths, config, new SettingsRules(config.rules(), null));
+            names(paths, config, plane).remove(plane.snapshot());
+            return new ReconcilePass(machine, settings, new Health(), new SteadyTime(Clock.system()))
+                    .tearDown(plane.snapshot());
+        }
+    }
+
+    private static ListenAddresses listen(AgentPaths paths, AgentConfig config) {
+        Endpoint local = config.httpListen();
+        return new ListenAddresses(
+                paths.socket(), local == null ? null : local.toSocketAddress(), config.metricsPort());
+    }
+
+    private static NameService names(AgentPaths paths, AgentConfig config, ControlPlane plane) {
+        // The names are written by another JVM, which takes as long to start as this one did.
+        long startMillis = ProcessAge.millis();
+        Path hosts = config.hostsFile();
+        Netlink network = new Netlink();
+        return new NameService(
+                new HostsKeeper(
+                        hosts,
+                        new ShortNames(config.shortNames()),
+                        paths.wantedNames(),
+                        Clock.system(),
+                        PATIENCE_IN_STARTS * startMillis),
+                hosts == null ? null : MachineNames.of(hosts, paths.wantedNames()),
+                new HostKeyPublisher(config.sshHostKey(), plane::governance),
+                () -> network.links().stream()
+                        .filter(link -> link.name().equals(config.interfaceName()))
+                        .findFirst());
+    }
+
+    private static NodePlane open(AgentPaths paths, AgentConfig config) {
+        return NodePlane.open(paths.stateFolder(), NodePlaneConfig.of(new InetSocketAddress(config.controlPort())));
+    }
+
+    private static AgentDaemon.Parts parts(
+            NodePlane plane,
+            CommandRunner runner,
+            LocalSettings settings,
+            AgentPaths paths,
+            AgentConfig config,
+            EventHook hook,
+            String version) {
+        Clock clock = Clock.system();
+        TimedRunner commands = new TimedRunner(runner, clock);
+        Machine machine = Machine.local(commands);
+        Health health = new Health();
+        Reconciler reconciler = new Reconciler(machine, settings, health, clock, Reconciler.DEFAULT_POLL_MILLIS);
+        Histogram passes = new Histogram(0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5);
+        reconciler.onPass(millis -> passes.add(millis / 1e3));
+        PlaneKeeper keeper = new PlaneKeeper(
+                plane, config.planes(), paths.stateFolder(), () -> Instant.ofEpochSecond(clock.epochSeconds()));
+        return new AgentDaemon.Parts(
+                keeper.planes(),
+                facts -> start(keeper.planes(), config, facts),
+                machine,
+                reconciler,
+                health,
+                new FactsSource(config, plane.wireguardPublicKey(), new SlowStart(ProcessAge::millis)).with(() -> {
+                    Map<String, String> attributes = new TreeMap<>(keeper.attributes());
+                    attributes.put(Service.MESH_VERSION, version);
+                    attributes.put(FeatureLevel.ATTRIBUTE, Integer.toString(FeatureLevel.CURRENT));
+                    attributes.putAll(reconciler.status().attributes());
+                    return attributes;
+                }),
+                plane::changeWireguardKey,
+                keeper,
+                names(paths, config, keeper.planes()),
+                new EndpointHints(
+                                () -> Enrolment.contacts(paths.stateFolder()),
+                                plane::setContacts,
+                                InetAddress::getAllByName)
+                        .with(new TcpTransport(plane, keeper.planes()::snapshot, config, clock)),
+                new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
+                paths.recoveryPhraseFile(),
+                text -> {
+                    hook.writeMetrics(text);
+                    DiskMetrics.write(text, paths.stateFolder());
+                    commands.write(text);
+                    text.histograms(
+                            "weft_reconcile_seconds",
+                            "How long passes over the interface took that did not fail.",
+                            Map.of(Labels.NONE, passes));
+                });
+    }
+
+    private static void start(PlaneSwitch plane, AgentConfig config, LocalFacts facts) {
+        try {
+            plane.start(facts);
+        } catch (ControlPlaneException e) {
+            if (e.getCause() instanceof BindException) {
+                int port = config.controlPort();
+                throw new AgentException(
+                        PortHolder.text(port, Machine.local().ports().ofUdp(port, ""), "controlPort"));
+            }
+            throw e;
+        }
+    }
+
+    private static LocalSettings settings(NodePlane plane, AgentPaths paths, AgentConfig config, SettingsRules rules) {
+        return new LocalSettings(
+                paths.stateFolder(),
+                interfaceConfig(plane, paths, config),
+                config.controlPort(),
+                config.guestPort(),
+                rules);
+    }
+
+    private static InterfaceConfig interfaceConfig(NodePlane plane, AgentPaths paths, AgentConfig config) {
+        return new InterfaceConfig(
+                config.interfaceName(),
+                config.listenPort(),
+                paths.stateFolder()
+                        .toAbsolutePath()
+                        .resolve(IdentityKeys.FOLDER)
+                        .resolve(IdentityKeys.WIREGUARD_FILE),
+                config.mtu(),
+                plane.wireguardPublicKey(),
+                config.keepaliveSeconds(),
+                config.relay(),
+                config.readableRelays());
+    }
+
+    /** A revoked node, by contrast, may run: it removes its peers and reports why. */
+    private static void refuseAfterLeaving(Snapshot snapshot, AgentPaths paths) {
+        if (snapshot.standing() == Snapshot.Standing.LEFT) {
+            throw AgentException.lasting(noteDeparture(snapshot, paths).text(paths.command()));
+        }
+    }
+
+    private static Departure noteDeparture(Snapshot snapshot, AgentPaths paths) {
+        Departure departure = Departure.of(snapshot);
+        try {
+            departure.write(paths.stateFolder());
+        } catch (KeyFileException e) {
+            LOG.warn("cannot note that this machine has left its network: {}", e.getMessage());
+        }
+        return departure;
+    }
+
+    /** The interface stays as it is, so that sessions survive a restart. */
+    private static AtomicBoolean endOnSignal(AgentDaemon daemon, ServiceManager manager, Runnable afterwards) {
+        AtomicBoolean ended = new AtomicBoolean();
+        Thread hook = new Thread(
+                () -> {
+                    if (ended.compareAndSet(false, true)) {
+                        LOG.info("stopping on a signal");
+                        manager.stopping();
+                        if (EphemeralLeave.run(daemon)) {
+                            daemon.down();
+                        }
+                        daemon.close();
+                        afterwards.run();
+                        LOG.info("stopped");
+                        // The JVM would exit with 143, but this is a clean shutdown.
+                        Runtime.getRuntime().halt(0);
+                    }
+                },
+                "shutdown");
+        Runtime.getRuntime().addShutdownHook(hook);
+        return ended;
+    }
+
+    private static void sayReady(Snapshot snapshot, AgentConfig config, AgentPaths paths) {
+        long tookMillis = ProcessAge.millis();
+        LOG.atInfo()
+                .addKeyValue("node", snapshot.self().shortText())
+                .addKeyValue("network", snapshot.view().network().shortText())
+                .addKeyValue("standing", snapshot.standing())
+                .addKeyValue("members", snapshot.view().members().size())
+                .addKeyValue("interface", config.interfaceName())
+                .addKeyValue("socket", paths.socket())
+                .addKeyValue("tookMillis", tookMillis)
+                .log("ready");
+    }
+}

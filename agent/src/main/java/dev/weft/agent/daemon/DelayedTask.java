@@ -1,0 +1,59 @@
+package dev.weft.agent.daemon;
+
+import dev.weft.agent.os.Clock;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a task once for all requests that arrive within a short time, and optionally rests between two runs. */
+final class DelayedTask {
+    private static final Logger LOG = LoggerFactory.getLogger(DelayedTask.class);
+
+    private final ScheduledExecutorService worker;
+    private final long settleMillis;
+    private final Runnable task;
+    private final AtomicBoolean asked = new AtomicBoolean();
+
+    private final LongSupplier restMillis;
+    private final Clock clock = Clock.system();
+    private volatile long restedMillis = Long.MIN_VALUE / 2;
+
+    DelayedTask(ScheduledExecutorService worker, long settleMillis, Runnable task) {
+        this(worker, settleMillis, () -> 0, task);
+    }
+
+    DelayedTask(ScheduledExecutorService worker, long settleMillis, LongSupplier restMillis, Runnable task) {
+        this.restMillis = restMillis;
+        this.worker = worker;
+        this.settleMillis = settleMillis;
+        this.task = task;
+    }
+
+    /** Requests a run without blocking. */
+    void ask() {
+        if (asked.compareAndSet(false, true)) {
+            try {
+                worker.schedule(
+                        this::run,
+                        Math.max(settleMillis, restedMillis - clock.monotonicMillis()),
+                        TimeUnit.MILLISECONDS);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the agent ends; nobody does this any more");
+            }
+        }
+    }
+
+    private void run() {
+        restedMillis = clock.monotonicMillis() + restMillis.getAsLong();
+        asked.set(false);
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            LOG.error("a task of the agent failed", e);
+        }
+    }
+}

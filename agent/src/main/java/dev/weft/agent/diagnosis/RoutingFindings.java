@@ -1,0 +1,84 @@
+package dev.weft.agent.diagnosis;
+
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.routing.ExitChoice;
+import dev.weft.agent.finding.Finding;
+import dev.weft.agent.routing.ForwardingFaults;
+import java.util.List;
+import java.util.Map;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.identity.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.OfferedRoute;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.agent.routing.Topology;
+import dev.weft.controlplane.View;
+
+/** What the offers, the approvals and the tunnels mean for this machine's routes and its exit. */
+public final class RoutingFindings {
+    private RoutingFindings() {}
+
+    /** The offers that wait for an approval, as far as this machine can do something about them. */
+    public static List<Finding> ofOffers(Snapshot snapshot) {
+        View view = snapshot.view();
+        return OfferedRoute.in(view).stream()
+                .filter(route -> !route.isApproved())
+                .filter(route -> route.router().equals(snapshot.self()) || view.owners().contains(snapshot.self()))
+                .map(route -> {
+                    String router = name(view, route.router());
+                    Offer offer = route.offer();
+                    return Code.ROUTE_UNAPPROVED.found(router + " offers "
+                            + (offer.isExit() ? "an exit" : offer.key()) + "; an owner approves it with: weft "
+                            + (offer.isExit() ? "exit approve " + router : "route approve " + router + " " + offer.key()));
+                })
+                .toList();
+    }
+
+    /**
+     * Whether traffic leaves at the chosen exit.
+     *
+     * @param status null before the first pass
+     */
+    public static List<Finding> ofExit(
+            View view, @Nullable NodeId exit, @Nullable RoutingStatus status, Map<PublicKey32, Tunnel> tunnels) {
+        if (exit == null) {
+            return List.of();
+        }
+        String off = "; 'weft exit off' returns to this machine's own connection";
+        String fault = exitFault(view, exit, tunnels);
+        if (!fault.isEmpty()) {
+            return List.of(Code.EXIT_UNUSABLE.found("nothing reaches the internet, because " + fault + off));
+        }
+        return List.of(
+                status != null && status.usesExit()
+                        ? Code.EXIT_IN_USE.found(
+                                "all traffic for the internet leaves at " + name(view, exit) + "; 'weft exit off' ends that")
+                        : Code.EXIT_UNUSABLE.found("the exit " + name(view, exit)
+                                + " is not fully set up on this machine, so traffic may be blocked or may pass beside it" + off));
+    }
+
+    private static String exitFault(View view, NodeId exit, Map<PublicKey32, Tunnel> tunnels) {
+        String name = name(view, exit);
+        if (exit.equals(ExitChoice.UNREADABLE)) {
+            return "the file '" + ExitChoice.FILE + "' in the state folder does not say which exit to use";
+        } else if (!Topology.of(view, exit, 0).isExit()) {
+            return name + " is no longer an approved exit";
+        }
+        boolean isDown = view.member(exit)
+                .map(member -> tunnels.get(member.wireguardKey()))
+                .filter(Tunnel::isDown)
+                .isPresent();
+        return isDown
+                ? "the exit " + name + " does not answer"
+                : ForwardingFaults.statedBy(exit, view).reason(Offer.EXIT).isPresent()
+                        ? "the exit " + name + " cannot forward ('weft exit' says why)"
+                        : "";
+    }
+
+    private static String name(View view, NodeId node) {
+        return view.member(node).map(Member::name).orElse(node.shortText());
+    }
+}

@@ -1,0 +1,29 @@
+package dev.weft.agent.http.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** @param notes what keeps guests from working */
+public record GuestsJson(List<GuestJson> guests, List<String> notes) {
+
+    /**
+     * A guest to add.
+     *
+     * @param endpoint HOST or HOST:PORT at which the guest reaches the gateway; null for what that announces
+     * @param dns false if the device keeps its own DNS servers
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL) // An older agent may still be running and not know every field.
+    public record Request(
+            @Nullable String name,
+            @Nullable String publicKey,
+            @Nullable String gateway,
+            @Nullable Long expiresSeconds,
+            @Nullable List<String> tags,
+            @Nullable Boolean exit,
+            @Nullable String endpoint,
+            @Nullable Boolean dns) {}
+
+    /** @param configuration for WireGuard's apps, complete but for the private key, which the agent never sees */
+    public record Added(GuestJson guest, String configuration, List<String> notes) {}
+}

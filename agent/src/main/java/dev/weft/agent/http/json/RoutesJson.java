@@ -1,0 +1,50 @@
+package dev.weft.agent.http.json;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The offered routes and exits.
+ *
+ * @param exit the exit that this machine has chosen; null for none
+ * @param notes what keeps any of this from working
+ */
+public record RoutesJson(List<RouteJson> routes, @Nullable NamedNodeJson exit, List<String> notes) {
+    public static final String UNAPPROVED = "unapproved";
+    public static final String CARRYING = "carrying";
+    public static final String STANDBY = "standby";
+    public static final String BLOCKED = "blocked";
+    public static final String OWN = "own";
+    public static final String LOCAL = "local";
+
+    /**
+     * One member's offer.
+     *
+     * @param range what the members address, or {@code exit}
+     * @param lan the real addresses, if they are others
+     * @param state what it means for this machine: one of the constants above
+     * @param approvedBy null until an owner has approved it
+     * @param entries those of the offer and of the approval
+     */
+    public record RouteJson(
+            String range,
+            @Nullable String lan,
+            boolean masquerade,
+            NamedNodeJson router,
+            String state,
+            @Nullable NamedNodeJson approvedBy,
+            List<String> entries) {}
+
+    /**
+     * Offers, approves or removes a route, or chooses an exit.
+     *
+     * @param range a range, or {@code exit}
+     * @param node the router or the exit
+     * @param as the range under which the members reach it
+     */
+    public record Request(
+            @Nullable String range,
+            @Nullable String node,
+            @Nullable String as,
+            @Nullable Boolean masquerade) {}
+}

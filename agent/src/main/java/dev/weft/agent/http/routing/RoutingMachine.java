@@ -1,0 +1,34 @@
+package dev.weft.agent.http.routing;
+
+import dev.weft.agent.finding.Finding;
+import java.util.List;
+import java.util.Map;
+import dev.weft.controlplane.identity.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.agent.routing.RoutingStatus;
+
+/** This machine's part in routes, exits and guests. */
+public interface RoutingMachine {
+    /** Null until the kernel has been read back for the first time. */
+    @Nullable
+    RoutingStatus status();
+
+    /** What keeps routes, exits and guests from working here, and whether an exit is in use. */
+    List<Finding> findings();
+
+    /** When each guest of this machine last had a handshake, by key, in seconds since 1970; 0 for never. */
+    Map<PublicKey32, Long> guestHandshakes();
+
+    /** The exit that this machine has chosen; null for none. */
+    @Nullable
+    NodeId exit();
+
+    /** Chooses an exit, or none. */
+    void useExit(@Nullable NodeId exit);
+
+    /** Returns once the kernel has followed the latest decisions as far as it can. */
+    void catchUp();
+
+    long epochSeconds();
+}

@@ -1,0 +1,90 @@
+package dev.weft.agent.kernel;
+
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.agent.os.network.LinkState;
+import java.util.Optional;
+import dev.weft.agent.wireguard.PeerState;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.agent.os.network.Route;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import dev.weft.agent.wireguard.WireGuardState;
+
+/**
+ * The actual state of a WireGuard interface.
+ *
+ * @param exists whether the interface exists; if not, everything else is empty
+ * @param up whether it is switched on
+ * @param mtu in bytes
+ * @param addresses excluding link-local ones, which the kernel manages
+ * @param routes destinations routed through it, excluding link-local ones
+ * @param failure why WireGuard does not answer, so that its key and peers are unknown; empty if it does
+ */
+public record ActualInterface(
+        boolean exists,
+        boolean up,
+        int mtu,
+        boolean carriesIpv6,
+        SortedSet<IpPrefix> addresses,
+        SortedSet<IpPrefix> routes,
+        WireGuardState wireguard,
+        String failure) {
+    public static final ActualInterface ABSENT =
+            new ActualInterface(false, false, 0, true, new TreeSet<>(), new TreeSet<>(), WireGuardState.empty(), "");
+
+    static ActualInterface of(LinkState state, WireGuardState wireguard, String failure) {
+        return new ActualInterface(
+                true,
+                state.link().up(),
+                state.link().mtu(),
+                state.link().carriesIpv6(),
+                withoutLinkLocal(state.link().addresses().stream()),
+                withoutLinkLocal(state.routes().stream().map(Route::destination)),
+                wireguard,
+                failure);
+    }
+
+    private static SortedSet<IpPrefix> withoutLinkLocal(Stream<IpPrefix> prefixes) {
+        return prefixes.filter(prefix -> !prefix.address().isLinkLocalAddress())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Empty until a key is set. */
+    public Optional<PublicKey32> publicKey() {
+        return wireguard.publicKey();
+    }
+
+    public int listenPort() {
+        return wireguard.listenPort();
+    }
+
+    public SortedMap<PublicKey32, PeerState> peers() {
+        return wireguard.peers();
+    }
+
+    /** Whether the link, addresses and routes are the same. */
+    public boolean hasSameLink(ActualInterface other) {
+        return exists == other.exists
+                && up == other.up
+                && mtu == other.mtu
+                && addresses.equals(other.addresses)
+                && routes.equals(other.routes);
+    }
+
+    boolean isSameAs(ActualInterface other) {
+        return hasSameLink(other)
+                && publicKey().equals(other.publicKey())
+                && listenPort() == other.listenPort()
+                && failure.equals(other.failure)
+                && Arrays.equals(peers().values().toArray(), other.peers().values().toArray());
+    }
+
+    public boolean hasHandshake(PublicKey32 key) {
+        PeerState peer = peers().get(key);
+        return peer != null && peer.hasHandshake();
+    }
+}

@@ -1,0 +1,48 @@
+package dev.weft.agent.kernel;
+
+import dev.weft.agent.os.network.Ipv4Settings;
+import java.util.List;
+import java.util.Map;
+import dev.weft.agent.os.network.Rule;
+import java.util.Set;
+import java.util.SortedSet;
+import dev.weft.agent.os.network.TableRoute;
+
+/**
+ * What the kernel has of all that the agent {@link Ownership owns}, as it was read.
+ *
+ * @param interfaces those that exist, by name
+ * @param tables the texts of those that exist, by name; see {@link FilterTables#read}
+ */
+public record ActualKernel(Map<String, ActualInterface> interfaces, Map<String, String> tables, Routing routing) {
+    /**
+     * The part that decides where packets go.
+     *
+     * @param otherRules the rules that are not the agent's
+     * @param settings those of all interfaces
+     * @param switchedOn the settings that the agent has switched on
+     */
+    public record Routing(
+            SortedSet<Rule> rules,
+            List<Rule> otherRules,
+            Set<TableRoute> routes,
+            Map<String, Ipv4Settings> settings,
+            SortedSet<Sysctl> switchedOn) {}
+
+    public ActualInterface of(String interfaceName) {
+        return interfaces.getOrDefault(interfaceName, ActualInterface.ABSENT);
+    }
+
+    /** Empty if there is no such table. */
+    public String table(String name) {
+        return tables.getOrDefault(name, "");
+    }
+
+    /** Whether nothing differs, not even a counter. Much faster than {@link #equals} with hundreds of peers. */
+    public boolean isSameAs(ActualKernel other) {
+        return interfaces.keySet().equals(other.interfaces.keySet())
+                && interfaces.keySet().stream().allMatch(name -> of(name).isSameAs(other.of(name)))
+                && tables.equals(other.tables)
+                && routing.equals(other.routing);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.weft.agent.kernel;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * What a resource in the kernel is there for. Features fail one by one, and each says here what its failure costs.
+ * {@link Ownership} assigns every resource to one.
+ */
+public enum Feature {
+    /** The mesh interface with its addresses and peers. The agent is ready when this alone is in place. */
+    MESH,
+
+    /** The table of the access rules. */
+    ACCESS,
+
+    /** The rules, routes, table and settings of routes and exits, which also forward for guests. */
+    ROUTING,
+
+    /** The interface on which a gateway receives its guests. */
+    GUESTS,
+
+    RELAY,
+
+    /** Routes to single members, which lower the MTU or make a connection fail at once. */
+    HOST_ROUTES;
+
+    /** The features that must be closed and guarded as wanted before this one opens anything. */
+    Set<Feature> needs() {
+        return switch (this) {
+            case MESH, ROUTING, GUESTS, ACCESS -> EnumSet.of(this, ACCESS);
+            case RELAY -> EnumSet.of(this, MESH);
+            case HOST_ROUTES -> EnumSet.of(this);
+        };
+    }
+
+    /**
+     * The interfaces that are switched off while this feature cannot take away what is forbidden. Where there are none,
+     * a failure degrades this feature only.
+     */
+    public Set<Feature> closes() {
+        return switch (this) {
+            case MESH, GUESTS -> EnumSet.of(this);
+            case ACCESS -> EnumSet.of(MESH, GUESTS);
+            case ROUTING, RELAY, HOST_ROUTES -> Set.of();
+        };
+    }
+}

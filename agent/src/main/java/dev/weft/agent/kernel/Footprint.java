@@ -1,0 +1,76 @@
+package dev.weft.agent.kernel;
+
+import dev.weft.agent.os.machine.FilterTables;
+import dev.weft.agent.os.network.InterfaceNames;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.agent.os.network.Rule;
+
+/**
+ * The names and numbers that belong to one mesh interface. They follow from its name, so that a machine can be in
+ * several networks, and whatever an earlier run left behind is found by that name alone.
+ */
+public record Footprint(String meshInterface) {
+    /** Marks the agent's routes to single members, and lets its other routes win over its unreachable ones. */
+    public static final int METRIC = 5_182;
+
+    private static final int BLOCKS = 1_000;
+    private static final int PRIORITIES = 16;
+
+    public String guestInterface() {
+        return InterfaceNames.forGuests(meshInterface);
+    }
+
+    public String accessTable() {
+        return FilterTables.OWN_PREFIX + meshInterface.replaceAll("[^A-Za-z0-9]", "_");
+    }
+
+    public String routingTable() {
+        return accessTable() + ".routing";
+    }
+
+    public String relayTable() {
+        return accessTable() + ".relay";
+    }
+
+    /** The table that guards the machine from its boot until the agent has taken over. */
+    public String bootTable() {
+        return accessTable() + ".boot";
+    }
+
+    private int block() {
+        return Math.floorMod(meshInterface.hashCode(), BLOCKS);
+    }
+
+    /** A priority in this interface's block of routing rules. */
+    public int priority(int offset) {
+        return 10_000 + PRIORITIES * block() + offset;
+    }
+
+    /** The routing table for the ranges behind other members. */
+    public int routesTable() {
+        return 5_180_000 + 2 * block();
+    }
+
+    public int exitTable() {
+        return routesTable() + 1;
+    }
+
+    /** The effect of a rule that leads into the block from ahead of another program's rules. */
+    public String jump() {
+        return "goto " + priority(0);
+    }
+
+    boolean isInBlock(Rule rule) {
+        boolean hasPriority = rule.priority() >= priority(0) && rule.priority() < priority(PRIORITIES);
+        return rule.lasts() && (hasPriority || rule.effect().endsWith(jump()));
+    }
+
+    /**
+     * A rule that changes nothing, and records that the agent has switched a setting on for another interface. Like
+     * that setting, it outlives the agent and ends with a reboot.
+     */
+    public Rule receipt(Sysctl setting) {
+        int offset = setting.kind() == Sysctl.Kind.FORWARDING ? 15 : 14;
+        return new Rule(priority(offset), true, setting.device(), IpPrefix.parse("127.0.0.1"), Rule.LOOKUP_MAIN);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.weft.agent.kernel;
+
+import dev.weft.controlplane.identity.PublicKey32;
+import java.nio.file.Path;
+
+/**
+ * The local settings of this machine's WireGuard interface.
+ *
+ * @param name like {@code wg0}
+ * @param listenPort its UDP port
+ * @param privateKeyFile holds the private key, one line of base64
+ * @param mtu in bytes; 0: as the underlay allows
+ * @param ownKey the public half of that key
+ * @param keepaliveSeconds the keepalive interval of an idle tunnel; 0 = never, or {@link #KEEPALIVE_WHERE_NEEDED}
+ * @param relay whether it relays traffic between members
+ * @param readableRelays whether its own traffic may pass a relay that can read it
+ */
+public record InterfaceConfig(
+        String name,
+        int listenPort,
+        Path privateKeyFile,
+        int mtu,
+        PublicKey32 ownKey,
+        int keepaliveSeconds,
+        boolean relay,
+        boolean readableRelays) {
+    public static final int MTU_OF_UNDERLAY = 0;
+    public static final String DEFAULT_NAME = "wg0";
+    public static final int DEFAULT_LISTEN_PORT = 51820;
+    /** Sends keepalives only from behind a NAT and to unreached peers. */
+    public static final int KEEPALIVE_WHERE_NEEDED = -1;
+
+    public static final int NEEDED_KEEPALIVE_SECONDS = 25;
+
+    /** Accepts readable relays, as the default settings do. */
+    public InterfaceConfig(
+            String name,
+            int listenPort,
+            Path privateKeyFile,
+            int mtu,
+            PublicKey32 ownKey,
+            int keepaliveSeconds,
+            boolean relay) {
+        this(name, listenPort, privateKeyFile, mtu, ownKey, keepaliveSeconds, relay, true);
+    }
+
+    public InterfaceConfig withOwnKey(PublicKey32 newKey) {
+        return new InterfaceConfig(
+                name, listenPort, privateKeyFile, mtu, newKey, keepaliveSeconds, relay, readableRelays);
+    }
+
+    public InterfaceConfig withRelay(boolean newRelay) {
+        return new InterfaceConfig(
+                name, listenPort, privateKeyFile, mtu, ownKey, keepaliveSeconds, newRelay, readableRelays);
+    }
+
+    public InterfaceConfig withMtu(int newMtu) {
+        return new InterfaceConfig(
+                name, listenPort, privateKeyFile, newMtu, ownKey, keepaliveSeconds, relay, readableRelays);
+    }
+}

@@ -1,0 +1,125 @@
+package dev.weft.agent.kernel;
+
+import java.util.ArrayList;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
+import java.util.List;
+import java.util.Optional;
+import dev.weft.agent.wireguard.PeerState;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The steps that bring one WireGuard interface to its desired state, by the phase that they belong to.
+ *
+ * <p>Matching state is never touched, so sessions continue. WireGuard follows a roaming peer and knows its location
+ * better than any record. An endpoint is therefore written only for a new peer, or when the {@link PeerPolicy} asks for
+ * it. A session is dropped only once it has proved dead: the peer is re-added at its last working endpoint and starts a
+ * handshake immediately. The same happens to all peers when the interface's own key changes.
+ */
+final class InterfaceDiff {
+    /** Remove the peers that are not wanted. */
+    final List<Step> removals = new ArrayList<>();
+
+    /** Take addresses from peers that stay. */
+    final List<Step> narrowings = new ArrayList<>();
+
+    /** Create the interface, and set its key and port. */
+    final List<Step> setup = new ArrayList<>();
+
+    final List<Step> peers = new ArrayList<>();
+
+    /** Set its MTU and addresses, and bring it up. */
+    final List<Step> link = new ArrayList<>();
+
+    /** @param narrowsFirst whether peers lose addresses in a step of their own, because a table changes in between */
+    InterfaceDiff(DesiredInterface desired, ActualInterface actual, PeerPolicy policy, boolean narrowsFirst) {
+        InterfaceConfig config = desired.config();
+        if (!actual.exists()) {
+            setup.add(new Step.CreateInterface(config.name()));
+        }
+        if (!actual.publicKey().equals(Optional.of(config.ownKey())) || actual.listenPort() != config.listenPort()) {
+            setup.add(new Step.SetKeyAndPort(config));
+        }
+        comparePeers(desired, actual, policy, narrowsFirst);
+        compareLinks(desired, actual);
+    }
+
+    private void compareLinks(DesiredInterface desired, ActualInterface actual) {
+        if (actual.mtu() != desired.config().mtu()) {
+            link.add(new Step.SetMtu(desired.config().mtu()));
+        }
+        for (IpPrefix address : actual.addresses()) {
+            if (!desired.addresses().contains(address)) {
+                link.add(new Step.RemoveAddress(address));
+            }
+        }
+        for (IpPrefix address : desired.addresses()) {
+            if (!actual.addresses().contains(address)) {
+                link.add(new Step.AddAddress(address));
+            } else if (actual.up() && !actual.routes().contains(address.network())) {
+                // Adding an address or bringing the link up creates the route automatically.
+                link.add(new Step.AddRoute(address));
+            }
+        }
+        if (!actual.up()) {
+            link.add(new Step.LinkUp(desired.config().name()));
+        }
+    }
+
+    private void comparePeers(
+            DesiredInterface desired, ActualInterface actual, PeerPolicy policy, boolean narrowsFirst) {
+        boolean sessionsAreOver = actual.publicKey()
+                .filter(key -> !key.equals(desired.config().ownKey()))
+                .isPresent();
+        List<PeerState> unwanted = new ArrayList<>(actual.peers().values());
+        unwanted.removeIf(peer -> desired.peers().containsKey(peer.key()));
+        unwanted.forEach(peer -> removals.add(new Step.RemovePeer(peer.key(), policy.names().apply(peer.key()))));
+        for (DesiredPeer wanted : desired.peers().values()) {
+            PeerState found = actual.peers().get(wanted.key());
+            if (found == null) {
+                peers.add(new Step.AddPeer(wanted, endpointOfFormerKey(wanted, unwanted)));
+                continue;
+            }
+            PeerState present = narrowsFirst ? narrow(wanted, found) : found;
+            if (sessionsAreOver || policy.toRenew().contains(wanted.key())) {
+                peers.add(new Step.RemovePeer(wanted.key(), wanted.label()));
+                // Without a handshake, the current endpoint is merely the last one tried.
+                peers.add(new Step.AddPeer(wanted, present.endpoint().filter(at -> present.hasHandshake())));
+            } else {
+                change(wanted, present, policy.endpoints().apply(wanted, found)).ifPresent(peers::add);
+            }
+        }
+    }
+
+    /** Returns the peer as it is after it has lost the addresses that it should not have. */
+    private PeerState narrow(DesiredPeer wanted, PeerState present) {
+        SortedSet<IpPrefix> kept = new TreeSet<>(present.allowedIps());
+        if (kept.retainAll(wanted.allowedIps())) {
+            narrowings.add(new Step.ChangePeer(
+                    wanted.key(), wanted.label(), Optional.of(kept), Optional.empty(), Optional.empty()));
+        }
+        return present.withAllowedIps(kept);
+    }
+
+    /**
+     * A member that changed its key has not moved, so reuse the endpoint of its old peer, which has the same addresses.
+     */
+    private static Optional<Endpoint> endpointOfFormerKey(DesiredPeer wanted, List<PeerState> unwanted) {
+        return unwanted.stream()
+                .filter(former -> former.allowedIps().equals(wanted.allowedIps()))
+                .findFirst()
+                .flatMap(PeerState::endpoint);
+    }
+
+    private static Optional<Step> change(DesiredPeer wanted, PeerState present, Optional<Endpoint> endpoint) {
+        Optional<SortedSet<IpPrefix>> allowedIps =
+                wanted.allowedIps().equals(present.allowedIps()) ? Optional.empty() : Optional.of(wanted.allowedIps());
+        Optional<Integer> keepalive = wanted.keepaliveSeconds() == present.keepaliveSeconds()
+                ? Optional.empty()
+                : Optional.of(wanted.keepaliveSeconds());
+        return allowedIps.isEmpty() && keepalive.isEmpty() && endpoint.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Step.ChangePeer(wanted.key(), wanted.label(), allowedIps, keepalive, endpoint));
+    }
+}

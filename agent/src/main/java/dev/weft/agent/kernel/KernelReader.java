@@ -1,0 +1,91 @@
+package dev.weft.agent.kernel;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.HashMap;
+import dev.weft.agent.os.network.Ipv4Settings;
+import java.util.LinkedHashSet;
+import java.util.List;
+import dev.weft.agent.os.machine.Machine;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.weft.agent.os.network.Rule;
+import java.util.Set;
+import java.util.SortedSet;
+import dev.weft.agent.os.SteadyTime;
+import java.util.stream.Stream;
+import dev.weft.agent.os.network.TableRoute;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Reads all that the agent owns in the kernel. */
+public final class KernelReader {
+    /** Limits how long links and routes are taken as known, since not every change produces an event. */
+    private static final long MAX_AGE_MILLIS = 15_000;
+
+    private final Machine machine;
+    private final SteadyTime time;
+    private final InterfaceReader mesh;
+    private final Map<String, InterfaceReader> interfaces = new HashMap<>();
+
+    private volatile boolean hasChanged = true;
+    private ActualKernel.@Nullable Routing routing;
+    private long readMillis;
+
+    public KernelReader(Machine machine, String meshInterface, SteadyTime time) {
+        this.machine = machine;
+        this.time = time;
+        this.mesh = new InterfaceReader(machine, meshInterface, time);
+        interfaces.put(meshInterface, mesh);
+    }
+
+    public InterfaceReader mesh() {
+        return mesh;
+    }
+
+    /** Makes the next read a whole one. */
+    public void invalidate() {
+        hasChanged = true;
+    }
+
+    /**
+     * Reads the kernel. On a plain member, links and routes are read again only if they may have changed. Changes to
+     * rules and settings produce no event, so a machine that has any is read whole.
+     */
+    public ActualKernel read(Ownership own) {
+        ActualKernel.Routing known = routing;
+        boolean isWhole = known == null
+                || hasChanged
+                || !known.rules().isEmpty()
+                || !known.routes().isEmpty()
+                || time.monotonicMillis() - readMillis >= MAX_AGE_MILLIS;
+        if (isWhole) {
+            routing = null;
+            hasChanged = false;
+            readMillis = time.monotonicMillis();
+        }
+        Map<String, ActualInterface> found = new TreeMap<>();
+        for (String name : own.interfaces().keySet()) {
+            found.put(name, interfaces.computeIfAbsent(name, same -> new InterfaceReader(machine, name, time)).read(isWhole));
+        }
+        found.values().removeIf(each -> !each.exists());
+        Map<String, String> tables = new TreeMap<>(machine.filterTables().read());
+        tables.keySet().retainAll(own.tables().keySet());
+        ActualKernel.Routing now = known == null || isWhole ? readRouting(own, found.keySet()) : known;
+        routing = now;
+        return new ActualKernel(found, tables, now);
+    }
+
+    private ActualKernel.Routing readRouting(Ownership own, Set<String> devices) {
+        SortedSet<Rule> rules = new TreeSet<>();
+        List<Rule> others = new ArrayList<>();
+        machine.rules().forEach(rule -> (own.of(rule).isPresent() ? rules : others).add(rule));
+        Set<TableRoute> routes = Stream.concat(
+                        devices.stream().flatMap(device -> machine.routesThrough(device).stream()),
+                        machine.unreachableRoutes().stream())
+                .filter(route -> own.of(route).isPresent())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        Map<String, Ipv4Settings> settings = machine.ipv4Settings();
+        return new ActualKernel.Routing(rules, others, routes, settings, own.switchedOn(rules, settings));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.weft.agent.reconcile;
+
+import dev.weft.agent.kernel.ActualInterface;
+import dev.weft.agent.kernel.ActualKernel;
+import dev.weft.agent.reconcile.desired.Inputs;
+import dev.weft.controlplane.identity.IpPrefix;
+import java.util.List;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.controlplane.routing.OfferedRoute;
+import java.util.Set;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.routing.Topology;
+
+/** Gathers the {@link Inputs} of the desired state from the parts that know them. */
+final class InputSource {
+    private final Machine machine;
+    private final LocalSettings settings;
+    private final AccessControl access;
+    private final Underlay underlay;
+    private final TunnelKeeper tunnels;
+    private final NetworkNotes notes;
+    private final SteadyTime clock;
+    private Set<IpPrefix> attached = Set.of();
+
+    InputSource(
+            Machine machine,
+            LocalSettings settings,
+            AccessControl access,
+            Underlay underlay,
+            TunnelKeeper tunnels,
+            NetworkNotes notes,
+            SteadyTime clock) {
+        this.machine = machine;
+        this.settings = settings;
+        this.access = access;
+        this.underlay = underlay;
+        this.tunnels = tunnels;
+        this.notes = notes;
+        this.clock = clock;
+    }
+
+    /** Brings the parts up to date with a snapshot, and returns whether the tunnels need a pass for that. */
+    boolean follow(Snapshot snapshot) {
+        Topology topology = topology(snapshot);
+        settings.follow(snapshot, topology);
+        tunnels.ownKeyIs(settings.mesh().ownKey());
+        // An offer keeps its note while it waits for an approval, or has lost that.
+        List<IpPrefix> offered = OfferedRoute.in(snapshot.view()).stream()
+                .filter(route -> route.router().equals(snapshot.self()) && !route.offer().isExit())
+                .map(route -> route.offer().lan())
+                .toList();
+        attached = notes.noteAttached(offered, underlay.routes());
+        return tunnels.follow(snapshot, topology);
+    }
+
+    Topology topology(Snapshot snapshot) {
+        return Topology.of(snapshot.view(), snapshot.self(), clock.systemSeconds());
+    }
+
+    Inputs read(Snapshot snapshot, ActualKernel actual, Inputs.Failures failures, boolean hasNft) {
+        Topology topology = topology(snapshot);
+        Inputs.Settings chosen = settings.current();
+        ActualInterface mesh = actual.of(chosen.mesh().name());
+        return new Inputs(
+                snapshot,
+                topology,
+                chosen,
+                access.rules(snapshot),
+                new Inputs.Host(
+                        underlay.mtu(),
+                        underlay.onLink(),
+                        underlay.routes(),
+                        attached,
+                        actual.routing(),
+                        hasNft,
+                        mesh.carriesIpv6(),
+                        topology.forwards() && machine.passesIpv6()),
+                tunnels.decisions(snapshot.view(), mesh),
+                failures);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.weft.agent.reconcile;
+
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.Entropy;
+import dev.weft.agent.routing.ExitChoice;
+import java.nio.file.Files;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.agent.reconcile.desired.Inputs;
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.os.network.InterfaceNames;
+import dev.weft.controlplane.identity.KeyFileException;
+import dev.weft.controlplane.Member;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.agent.routing.Topology;
+import dev.weft.agent.os.UnderlayUser;
+
+/** What this machine's settings and state folder contribute to the desired state. Safe for all threads. */
+public final class LocalSettings {
+    private final Path stateFolder;
+    private final int controlPort;
+    private final int guestPort;
+    private final SettingsRules rules;
+    private final ExitChoice exit;
+
+    private InterfaceConfig mesh;
+
+    /** A new key that is already in the key file. */
+    private @Nullable PublicKey32 nextKey;
+
+    private @Nullable InterfaceConfig guests;
+    private String guestKeyFailure = "";
+
+    /** @param controlPort on which the control plane listens; 0 for none */
+    public LocalSettings(Path stateFolder, InterfaceConfig mesh, int controlPort, int guestPort, SettingsRules rules) {
+        this.stateFolder = stateFolder;
+        this.mesh = mesh;
+        this.controlPort = controlPort;
+        this.guestPort = guestPort;
+        this.rules = rules;
+        this.exit = new ExitChoice(stateFolder);
+    }
+
+    Path stateFolder() {
+        return stateFolder;
+    }
+
+    SettingsRules rules() {
+        return rules;
+    }
+
+    public ExitChoice exit() {
+        return exit;
+    }
+
+    public synchronized InterfaceConfig mesh() {
+        return mesh;
+    }
+
+    /** Signals that the key file holds a new key. The interface switches to it once the membership lists it too. */
+    public synchronized void useKey(PublicKey32 key) {
+        nextKey = key;
+    }
+
+    /** Whether to relay from the next pass on, which the changed announcement brings about. */
+    public synchronized void relays(boolean now) {
+        mesh = mesh.withRelay(now);
+    }
+
+    /** Takes a new key once it is announced, and makes or reads the guests' key when it is first needed. */
+    synchronized void follow(Snapshot snapshot, Topology topology) {
+        PublicKey32 next = nextKey;
+        if (next != null && snapshot.view().member(snapshot.self()).map(Member::wireguardKey).equals(Optional.of(next))) {
+            mesh = mesh.withOwnKey(next);
+            nextKey = null;
+        }
+        guestKeyFailure = "";
+        if (guests == null && !topology.ownGuests().isEmpty()) {
+            try {
+                guests = guestInterface();
+            } catch (KeyFileException e) {
+                guestKeyFailure = String.valueOf(e.getMessage());
+            }
+        }
+    }
+
+    private InterfaceConfig guestInterface() {
+        Path file = mesh.privateKeyFile().resolveSibling(IdentityKeys.GUESTS_FILE);
+        if (Files.notExists(file)) {
+            IdentityKeys.write(file, PrivateKey32.random(Entropy.secure()));
+        }
+        PublicKey32 key = new BouncyCastleCrypto().agreementPublicKey(IdentityKeys.read(file));
+        return new InterfaceConfig(InterfaceNames.forGuests(mesh.name()), guestPort, file, Guest.MTU, key, 0, false);
+    }
+
+    /** Why there can be no interface for the guests; empty if there can, or none is needed. */
+    synchronized String guestKeyFailure() {
+        return guestKeyFailure;
+    }
+
+    synchronized Inputs.Settings current() {
+        return new Inputs.Settings(mesh, guests, controlPort, guestPort, exit.get(), UnderlayUser.id());
+    }
+}

@@ -1,0 +1,43 @@
+package dev.weft.agent.reconcile.desired;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import dev.weft.agent.os.machine.FilterTables;
+import dev.weft.controlplane.identity.IpPrefix;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Generates the nftables table that a unit loads before the network comes up. Until the agent has made its routes,
+ * traffic for the mesh, for routed ranges and for the exit would leave by the uplink. The table lets the tunnel pass,
+ * so the agent removes it only when everything else is in place.
+ */
+final class BootTable {
+    private BootTable() {}
+
+    /** Empty if there is nothing to guard. */
+    static String text(RoutingLayout layout) {
+        if (layout.addresses().isEmpty() && layout.exit() == null) {
+            return "";
+        }
+        List<IpPrefix> ranges = Stream.of(
+                        layout.topology().mesh(),
+                        layout.topology().guests().isEmpty() ? List.<IpPrefix>of() : layout.topology().guestRanges(),
+                        layout.remoteRanges())
+                .flatMap(Collection::stream)
+                .toList();
+        List<String> rules = new ArrayList<>(RoutingTable.exemptions(layout));
+        if (!layout.remoteRanges().isEmpty()) {
+            rules.add("ct direction reply accept");
+        }
+        // The machine may come up inside such a range, and then reaches it without a gateway from outside.
+        ranges.forEach(range ->
+                rules.add("%1$s daddr %2$s rt %1$s nexthop != %2$s drop".formatted(NftText.family(range), range)));
+        String name = layout.names().bootTable();
+        return FilterTables.deleting(name)
+                + "table inet " + name + " {\n"
+                + NftText.chain("ranges", "filter hook postrouting priority filter", rules)
+                + (layout.exit() == null ? "" : RoutingTable.confinement(layout))
+                + "}\n";
+    }
+}

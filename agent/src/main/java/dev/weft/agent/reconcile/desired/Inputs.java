@@ -1,0 +1,101 @@
+package dev.weft.agent.reconcile.desired;
+
+import dev.weft.agent.kernel.ActualKernel;
+import dev.weft.agent.kernel.Feature;
+import dev.weft.agent.kernel.Footprint;
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.controlplane.identity.IpPrefix;
+import java.util.List;
+import java.util.Map;
+import dev.weft.controlplane.identity.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.agent.os.network.Route;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.RulesInForce;
+import java.util.Set;
+import dev.weft.controlplane.Snapshot;
+import java.util.SortedSet;
+import dev.weft.agent.routing.Topology;
+
+/**
+ * Everything that the desired state depends on.
+ *
+ * @param topology the routes and guests of the snapshot that have not expired
+ */
+public record Inputs(
+        Snapshot snapshot,
+        Topology topology,
+        Settings settings,
+        Rules rules,
+        Host host,
+        Tunnels tunnels,
+        Failures failures) {
+    /**
+     * What this machine's user has chosen.
+     *
+     * @param guests the guests' interface; null if it is not needed, or its key cannot be read
+     * @param exit the exit in use, whether or not that still is one; null for none
+     * @param user the user whose sockets never enter the mesh by a route or an exit
+     */
+    public record Settings(
+            InterfaceConfig mesh,
+            @Nullable InterfaceConfig guests,
+            int controlPort,
+            int guestPort,
+            @Nullable NodeId exit,
+            int user) {}
+
+    /**
+     * The access rules in force at this moment.
+     *
+     * @param trialEnds earliest first
+     */
+    public record Rules(Rulebook rulebook, List<RulesInForce.TrialEnd> trialEnds) {}
+
+    /**
+     * What the machine has apart from Weft.
+     *
+     * @param mtu the largest that the paths to the peers allow the interface
+     * @param onLink the networks that its other interfaces are in
+     * @param routes those of its other interfaces
+     * @param attached the ranges that it routes, and to which it has or once had a route of their own
+     * @param hasIpv6 whether the mesh interface may have IPv6 addresses
+     */
+    public record Host(
+            int mtu,
+            List<IpPrefix> onLink,
+            List<Route> routes,
+            Set<IpPrefix> attached,
+            ActualKernel.Routing routing,
+            boolean hasNft,
+            boolean hasIpv6,
+            boolean forwardsIpv6) {}
+
+    /**
+     * What the tunnels' history has decided.
+     *
+     * @param silent the members whose agent and tunnel are both down
+     * @param dropsInSilence whether WireGuard drops packets for them without an error, as wireguard-go does
+     * @param unreached the members that got no session in the expected time
+     * @param nested the peers whose tunnel runs inside that to a relay
+     * @param carriers the router chosen for each range
+     */
+    public record Tunnels(
+            Set<NodeId> silent,
+            boolean dropsInSilence,
+            SortedSet<NodeId> unreached,
+            Set<PublicKey32> nested,
+            Map<IpPrefix, NodeId> carriers) {}
+
+    /** What has failed, and what the state must therefore do without; see {@link KernelState}. */
+    public record Failures(Set<Feature> withoutTable, Set<Feature> switchedOff) {}
+
+    Footprint footprint() {
+        return new Footprint(settings.mesh().name());
+    }
+
+    boolean canWrite(Feature feature) {
+        return !failures.withoutTable().contains(feature);
+    }
+}

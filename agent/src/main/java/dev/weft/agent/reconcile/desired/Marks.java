@@ -1,0 +1,15 @@
+package dev.weft.agent.reconcile.desired;
+
+/** The bits of a packet's mark by which the tables tell the routing rules what they have decided. */
+final class Marks {
+    /** Lets a packet pass the rules of the mesh's interfaces. Without the routing table, no packet has it. */
+    static final int ADMITTED = 0x0200_0000;
+
+    /** For connections that came in beside the exit, and whose replies therefore leave beside it. */
+    static final int BESIDE_EXIT = 0x0800_0000;
+
+    /** For IPv6 packets that came out of the mesh, so that a check of their source finds the way back there. */
+    static final int FROM_MESH = 0x1000_0000;
+
+    private Marks() {}
+}

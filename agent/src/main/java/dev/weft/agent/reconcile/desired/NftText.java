@@ -1,0 +1,51 @@
+package dev.weft.agent.reconcile.desired;
+
+import dev.weft.controlplane.identity.IpPrefix;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Phrases that the nftables tables share. */
+final class NftText {
+    static final String TCP_OR_UDP = "meta l4proto { tcp, udp } th ";
+
+    private NftText() {}
+
+    static String family(IpPrefix range) {
+        return range.isIpv4() ? "ip" : "ip6";
+    }
+
+    static String quoted(Collection<String> names) {
+        return names.stream().map(name -> '"' + name + '"').collect(Collectors.joining(", ", "{ ", " }"));
+    }
+
+    /** @param hook the chain's type, hook and priority */
+    static String chain(String name, String hook, List<String> rules) {
+        return rules.stream()
+                .map(rule -> "    " + rule + "\n")
+                .collect(Collectors.joining(
+                        "", "  chain " + name + " {\n    type " + hook + "; policy accept;\n", "  }\n"));
+    }
+
+    /**
+     * One rule for each address family that is among the ranges.
+     *
+     * @param pattern has a {@code %s} for the family, such as {@code ip6}, and then one for the set
+     */
+    static List<String> byFamily(String pattern, Collection<IpPrefix> ranges) {
+        // nft refuses a set in which one range contains another.
+        return ranges.stream()
+                .distinct()
+                .filter(range -> ranges.stream().noneMatch(other -> !other.equals(range) && other.contains(range)))
+                .collect(Collectors.groupingBy(
+                        NftText::family,
+                        TreeMap::new,
+                        Collectors.mapping(IpPrefix::toString, Collectors.joining(", "))))
+                .entrySet()
+                .stream()
+                .map(set -> String.format(Locale.ROOT, pattern, set.getKey(), "{ " + set.getValue() + " }"))
+                .toList();
+    }
+}

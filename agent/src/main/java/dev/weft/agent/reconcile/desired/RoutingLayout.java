@@ -1,0 +1,277 @@
+package dev.weft.agent.reconcile.desired;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import dev.weft.controlplane.DataPath;
+import dev.weft.agent.kernel.Feature;
+import dev.weft.agent.kernel.Footprint;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.net.InetAddress;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.agent.os.network.Ipv4Settings;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.identity.NodeId;
+import org.jspecify.annotations.Nullable;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.OfferedRoute;
+import java.util.Optional;
+import java.util.OptionalInt;
+import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.Reach;
+import dev.weft.agent.os.network.Route;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+import dev.weft.agent.kernel.Sysctl;
+import dev.weft.agent.os.network.TableRoute;
+import dev.weft.agent.routing.Topology;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import dev.weft.agent.os.network.UnderlayRoutes;
+import dev.weft.controlplane.View;
+
+/**
+ * What one machine forwards for others and sends through others. Its routes, {@link RoutingRules rules} and
+ * {@link RoutingTable table} all follow from this.
+ *
+ * @param topology empty if the machine must not take part
+ * @param addresses its mesh addresses, with the prefix length of the range; none if it is no member
+ * @param carriers the member that carries each remote range
+ * @param exit the exit that it has chosen, whether or not that still is one; null for none
+ * @param neighbours the addresses that members have inside its site-to-site networks
+ */
+public record RoutingLayout(
+        Inputs inputs,
+        Topology topology,
+        Set<IpPrefix> addresses,
+        Map<IpPrefix, NodeId> carriers,
+        @Nullable Exit exit,
+        List<IpPrefix> neighbours) {
+    /** A host of containers may have an interface for each, and every receipt is a routing rule. */
+    private static final int MAX_SOURCE_MARKS = 256;
+
+    /** @param addresses its mesh addresses; none if it is no longer an exit, so that nothing gets out */
+    public record Exit(NodeId member, List<InetAddress> addresses) {}
+
+    static RoutingLayout of(Inputs inputs, Topology topology, Set<IpPrefix> addresses, Paths paths) {
+        View view = inputs.snapshot().view();
+        Map<IpPrefix, NodeId> carriers = new TreeMap<>();
+        topology.remoteRoutes().forEach((range, offers) -> carriers.put(
+                range,
+                offers.stream()
+                        .map(OfferedRoute::router)
+                        .filter(router -> router.equals(inputs.tunnels().carriers().get(range)))
+                        .findFirst()
+                        .orElse(offers.get(0).router())));
+        NodeId chosen = inputs.settings().exit();
+        Exit exit = chosen == null
+                ? null
+                : new Exit(chosen, topology.isExit(chosen) ? Topology.meshAddresses(view, chosen) : List.of());
+        List<IpPrefix> neighbours = topology.ownRoutes().stream()
+                .filter(route -> !route.masquerade())
+                .flatMap(site -> view.members().stream()
+                        .filter(member -> MemberNames.isCurrent(member) && !member.id().equals(topology.self()))
+                        .filter(member -> paths.isNeighbour(member.endpoints()))
+                        .flatMap(member -> member.endpoints().stream())
+                        .map(endpoint -> IpPrefix.host(endpoint.address()))
+                        .filter(site.lan()::contains))
+                .sorted()
+                .toList();
+        return new RoutingLayout(inputs, topology, addresses, carriers, exit, neighbours);
+    }
+
+    public Footprint names() {
+        return inputs.footprint();
+    }
+
+    Inputs.Host host() {
+        return inputs.host();
+    }
+
+    /** The ranges of the mesh in the address families that the machine has. */
+    List<IpPrefix> meshRanges() {
+        return topology.mesh().stream().filter(this::hasFamilyOf).toList();
+    }
+
+    /** The ranges behind other members. They stay off the uplink even while this machine cannot take part. */
+    Set<IpPrefix> remoteRanges() {
+        return addresses.isEmpty() ? Set.of() : inputs.topology().remoteRoutes().keySet();
+    }
+
+    private boolean hasFamilyOf(IpPrefix range) {
+        return range.isIpv4() || host().hasIpv6();
+    }
+
+    /** The UDP ports of WireGuard and of the agent, whose packets never enter the mesh by a route. */
+    List<Integer> ownPorts() {
+        Inputs.Settings settings = inputs.settings();
+        return Stream.of(
+                        settings.mesh().listenPort(),
+                        settings.controlPort(),
+                        topology.ownGuests().isEmpty() ? 0 : settings.guestPort())
+                .filter(port -> port != 0)
+                .toList();
+    }
+
+    boolean isRelay() {
+        return inputs.settings().mesh().relay() && !addresses.isEmpty();
+    }
+
+    boolean hasGuestInterface() {
+        return inputs.settings().guests() != null && !topology.ownGuests().isEmpty();
+    }
+
+    /** Without its table, a machine that should forward refuses everything instead. */
+    boolean forwards() {
+        return topology.forwards() && inputs.canWrite(Feature.ROUTING);
+    }
+
+    /**
+     * Whether IPv6 packets from beyond the members need help with firewalld's check of their source. On recent kernels
+     * that check ignores {@code suppress_prefixlength}, finds the machine's default route, and drops them.
+     */
+    boolean marksIpv6Sources() {
+        return host().hasIpv6()
+                && host().hasNft()
+                && (exit != null || carriers.keySet().stream().anyMatch(range -> !range.isIpv4()));
+    }
+
+    /** Whether the machine is in that range itself, or in a wider network that contains it. */
+    public boolean isLocal(IpPrefix range) {
+        return host().onLink().stream().anyMatch(lan -> lan.contains(range));
+    }
+
+    /** The interfaces by which packets for one of its own routes may leave; none while that network is cut off. */
+    SortedSet<String> devicesTo(Offer route) {
+        List<Route> working = host().routes().stream().filter(Route::hasCarrier).toList();
+        if (!host().attached().contains(route.lan())) {
+            return UnderlayRoutes.devicesTo(route.lan(), host().routes());
+        }
+        return UnderlayRoutes.leadTo(route.lan(), working)
+                ? UnderlayRoutes.devicesTo(route.lan(), working)
+                : new TreeSet<>();
+    }
+
+    /** Its own routes to networks that it was attached to, and no longer reaches. */
+    public List<Offer> disconnected() {
+        return topology.ownRoutes().stream()
+                .filter(route -> host().attached().contains(route.lan()) && devicesTo(route).isEmpty())
+                .toList();
+    }
+
+    /** The settings of Weft's own interfaces, and those of others that are on only if the agent sees to it. */
+    SortedSet<Sysctl> sysctls() {
+        SortedSet<Sysctl> sysctls = otherSysctls();
+        if (isRelay()) {
+            sysctls.add(new Sysctl(names().meshInterface(), Sysctl.Kind.FORWARDING));
+        }
+        for (String input : forwards() ? forwardingInputs() : List.<String>of()) {
+            Stream.of(Sysctl.Kind.values()).forEach(kind -> sysctls.add(new Sysctl(input, kind)));
+        }
+        return sysctls;
+    }
+
+    /** Weft's own interfaces, as far as they should forward beyond the members. */
+    List<String> forwardingInputs() {
+        if (hasGuestInterface()) {
+            return List.of(names().meshInterface(), names().guestInterface());
+        }
+        return topology.forwards() ? List.of(names().meshInterface()) : List.of();
+    }
+
+    /** The settings of other interfaces, each of which needs a receipt. What somebody else has set is left alone. */
+    SortedSet<Sysctl> otherSysctls() {
+        if (!forwards() && exit == null) {
+            return new TreeSet<>();
+        }
+        Map<String, Ipv4Settings> settings = host().routing().settings();
+        // The replies to routed packets arrive on these.
+        Set<String> returning = Stream.concat(
+                        topology.ownRoutes().stream(), topology.isExit() ? Stream.of(Offer.EXIT) : Stream.empty())
+                .filter(route -> forwards() && route.lan().isIpv4())
+                .flatMap(route -> devicesTo(route).stream())
+                .filter(settings::containsKey)
+                .collect(Collectors.toSet());
+        // Their check of sources would drop what they forward, unless it sees the packets' marks.
+        Stream<String> checking = settings.keySet().stream()
+                .filter(name -> !List.of("lo", names().meshInterface(), names().guestInterface()).contains(name))
+                .filter(name -> {
+                    Ipv4Settings own = settings.getOrDefault(name, Ipv4Settings.OFF);
+                    boolean forwardsAnyway = own.forwards() && !isSwitchedOn(new Sysctl(name, Sysctl.Kind.FORWARDING));
+                    return own.checksSource() && (forwardsAnyway || returning.contains(name));
+                })
+                .sorted(Comparator.comparing((String name) -> !returning.contains(name)).thenComparing(name -> name))
+                .limit(MAX_SOURCE_MARKS);
+        return Stream.concat(
+                        returning.stream().map(name -> new Sysctl(name, Sysctl.Kind.FORWARDING)),
+                        checking.map(name -> new Sysctl(name, Sysctl.Kind.SOURCE_MARK)))
+                .filter(setting -> !setting.isOnEverywhere(settings) && (!setting.isOn(settings) || isSwitchedOn(setting)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private boolean isSwitchedOn(Sysctl setting) {
+        return host().routing().switchedOn().contains(setting);
+    }
+
+    /** The routes to ranges, guests and the internet, each with the mesh address to send from. */
+    Map<TableRoute, Optional<InetAddress>> routes() {
+        List<TableRoute> routes = new ArrayList<>();
+        carriers.forEach((range, router) -> routes.add(through(router, range, names().routesTable())));
+        // Those go with the interface, and the default route must not take their place.
+        remoteRanges().forEach(range -> routes.add(TableRoute.unreachable(range, names().routesTable(), Footprint.METRIC)));
+        if (exit != null && !exit.addresses().isEmpty()) {
+            Ranges.EVERYTHING.forEach(all -> routes.add(through(exit.member(), all, names().exitTable())));
+        }
+        topology.guests().forEach((guest, own) -> own.forEach(address -> {
+            if (!guest.gateway().equals(topology.self())) {
+                routes.add(through(guest.gateway(), address, TableRoute.MAIN));
+            } else if (hasGuestInterface()) {
+                routes.add(new TableRoute(address, names().guestInterface(), TableRoute.MAIN, 0));
+            }
+        }));
+        Map<TableRoute, Optional<InetAddress>> sourced = new LinkedHashMap<>();
+        for (TableRoute route : routes) {
+            addresses.stream()
+                    .filter(own -> own.isIpv4() == route.destination().isIpv4())
+                    .forEach(own -> sourced.put(route, route.isUnreachable() ? Optional.empty() : Optional.of(own.address())));
+        }
+        return sourced;
+    }
+
+    private TableRoute through(NodeId member, IpPrefix range, int table) {
+        Reach reach = inputs.snapshot().reach();
+        int limit = reach.packetLimits().getOrDefault(member, 0);
+        if (reach.relays().containsKey(member)) {
+            limit = limit == 0 ? DataPath.NESTED_MTU : Math.min(limit, DataPath.NESTED_MTU);
+        }
+        return new TableRoute(range, names().meshInterface(), table, limit);
+    }
+
+    /** The ranges that each member's peer carries besides the member's own addresses. */
+    Map<NodeId, SortedSet<IpPrefix>> rangesByMember() {
+        Map<NodeId, SortedSet<IpPrefix>> ranges = new HashMap<>();
+        Function<NodeId, Set<IpPrefix>> of = member -> ranges.computeIfAbsent(member, same -> new TreeSet<>());
+        carriers.forEach((range, router) -> of.apply(router).add(range));
+        topology.guests().forEach((guest, own) -> of.apply(guest.gateway()).addAll(own));
+        if (exit != null && !exit.addresses().isEmpty()) {
+            // A router that offers one of the same prefixes keeps it.
+            topology.internet().stream()
+                    .filter(range -> !carriers.containsKey(range))
+                    .forEach(of.apply(exit.member())::add);
+        }
+        return ranges;
+    }
+
+    /** The priority of another program's rules if they leave no room for Weft's ahead of them. */
+    public OptionalInt blockingPriority() {
+        return meshRanges().stream()
+                .flatMapToInt(mesh -> OtherVpns.firstPriority(this, mesh.isIpv4()).stream())
+                .filter(first -> !RoutingRules.fitAheadOf(first))
+                .min();
+    }
+}

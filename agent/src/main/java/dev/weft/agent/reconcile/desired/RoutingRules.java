@@ -1,0 +1,174 @@
+package dev.weft.agent.reconcile.desired;
+
+import dev.weft.agent.os.UnderlayUser;
+
+import dev.weft.agent.kernel.Footprint;
+import dev.weft.controlplane.identity.IpPrefix;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.OptionalInt;
+import dev.weft.agent.os.network.Rule;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import dev.weft.agent.os.network.UnderlayRoutes;
+
+/**
+ * Derives the routing rules of one address family. The input rules decide what may be forwarded from members and
+ * guests. The rules in the interface's block send traffic to routers and to the exit.
+ */
+final class RoutingRules {
+    /** Between the local table (0) and the main one (32766), and ahead of every block. */
+    private static final int FIRST_INPUT_PRIORITY = 5_179;
+
+    private static final int INPUT_PRIORITIES = 6;
+    private static final String MAIN = Rule.LOOKUP_MAIN;
+    private static final String LOCAL = "lo";
+
+    private final RoutingLayout layout;
+    private final Footprint names;
+    private final IpPrefix mesh;
+    private final Set<Rule> rules;
+
+    /** The priority right ahead of another VPN's rules; empty if there are none to get ahead of. */
+    private final OptionalInt lead;
+
+    private RoutingRules(RoutingLayout layout, IpPrefix mesh, Set<Rule> rules) {
+        this.layout = layout;
+        this.names = layout.names();
+        this.mesh = mesh;
+        this.rules = rules;
+        this.lead = OtherVpns.firstPriority(layout, mesh.isIpv4()).stream()
+                .filter(RoutingRules::fitAheadOf)
+                .map(first -> first - 1)
+                .findFirst();
+    }
+
+    static SortedSet<Rule> of(RoutingLayout layout) {
+        SortedSet<Rule> rules = new TreeSet<>();
+        for (IpPrefix mesh : layout.meshRanges()) {
+            RoutingRules family = new RoutingRules(layout, mesh, rules);
+            family.addInputRules();
+            if (layout.exit() != null || !layout.remoteRanges().isEmpty() || layout.topology().forwards()) {
+                family.addBlock();
+            }
+        }
+        layout.otherSysctls().forEach(setting -> rules.add(layout.names().receipt(setting)));
+        return rules;
+    }
+
+    static boolean fitAheadOf(int priority) {
+        return priority > INPUT_PRIORITIES + 1;
+    }
+
+    private void input(int offset, String input, @Nullable IpPrefix destination, String effect) {
+        rules.add(new Rule(inputPriority(offset), mesh.isIpv4(), input, destination, effect));
+    }
+
+    private int inputPriority(int offset) {
+        return Math.min(FIRST_INPUT_PRIORITY, lead.orElse(Integer.MAX_VALUE) - INPUT_PRIORITIES) + offset;
+    }
+
+    private void addInputRules() {
+        if (layout.isRelay() && layout.addresses().stream().anyMatch(own -> own.isIpv4() == mesh.isIpv4())) {
+            // Mesh traffic goes back out of the same interface, and the owner's network stays closed.
+            input(3, names.meshInterface(), mesh, MAIN);
+            input(4, names.meshInterface(), null, Rule.PROHIBIT);
+        }
+        for (String input : layout.forwardingInputs()) {
+            input(4, input, null, Rule.PROHIBIT);
+            if (layout.forwards()) {
+                admit(input);
+            }
+        }
+    }
+
+    /** Lets through what the routing table has admitted. */
+    private void admit(String input) {
+        String admitted = Rule.marked(Marks.ADMITTED) + " ";
+        boolean isExit = layout.topology().isExit();
+        boolean isForGuests = input.equals(names.guestInterface());
+        if (isExit || isForGuests) {
+            layout.topology().ownRoutes().stream()
+                    .filter(route -> route.lan().isIpv4() == mesh.isIpv4())
+                    .forEach(route -> input(0, input, route.lan(), admitted + MAIN));
+        }
+        if (isForGuests) {
+            input(1, input, null, admitted + "lookup " + names.routesTable());
+        }
+        // An exit's users leave as the machine's own traffic does, which may be through another VPN.
+        input(2, input, null, admitted + (isExit ? "goto " + inputPriority(5) : MAIN));
+        if (isExit) {
+            input(5, input, null, Rule.NOP);
+        }
+    }
+
+    private void block(int offset, String input, @Nullable IpPrefix destination, String effect) {
+        rules.add(new Rule(names.priority(offset), mesh.isIpv4(), input, destination, effect));
+    }
+
+    /** Brings these packets to the block past another VPN's rules, and leaves all others to that VPN. */
+    private void lead(String input, @Nullable IpPrefix destination, String selector) {
+        lead.ifPresent(priority ->
+                rules.add(new Rule(priority, mesh.isIpv4(), input, destination, selector + names.jump())));
+    }
+
+    private void exempt(int offset, String input, String selector) {
+        block(offset, input, null, selector + " " + MAIN);
+        lead(input, null, selector + " ");
+    }
+
+    private void addBlock() {
+        layout.ownPorts().forEach(port -> exempt(0, "", "ipproto 17 sport " + port));
+        exempt(1, "", Rule.marked(Rule.UNDERLAY_MARK));
+        int user = layout.inputs().settings().user();
+        if (user != UnderlayUser.NONE) {
+            exempt(1, LOCAL, "uidrange " + user + "-" + user);
+        }
+        if (!mesh.isIpv4() && layout.marksIpv6Sources()) {
+            block(0, LOCAL, null, Rule.marked(Marks.FROM_MESH) + " lookup " + names.routesTable());
+            block(0, LOCAL, null, Rule.marked(Marks.FROM_MESH) + " lookup " + names.exitTable());
+        }
+        layout.remoteRanges().stream()
+                .filter(range -> range.isIpv4() == mesh.isIpv4() && !layout.isLocal(range))
+                .forEach(this::prefer);
+        // Otherwise every route of the machine's own wins, except those that stand for its default route.
+        block(3, "", null, MAIN + " suppress_prefixlength " + UnderlayRoutes.MAX_DEFAULT_PREFIX_LENGTH);
+        block(4, "", null, "lookup " + names.routesTable());
+        if (layout.exit() != null) {
+            addExit();
+        }
+    }
+
+    /** Lets a range win over the machine's wider routes, though not over those that are as narrow. */
+    private void prefer(IpPrefix range) {
+        List<IpPrefix> parts = List.of(range);
+        for (IpPrefix inner : layout.remoteRanges()) {
+            if (range.contains(inner) && !range.equals(inner)) {
+                parts = parts.stream().flatMap(part -> part.minus(inner).stream()).toList();
+            }
+        }
+        parts.forEach(part -> block(1, "", part, MAIN + " suppress_prefixlength " + (range.prefixLength() - 1)));
+        block(2, "", range, "lookup " + names.routesTable());
+        lead("", range, "");
+    }
+
+    private void addExit() {
+        lead("", null, "");
+        block(5, "", null, Rule.marked(Marks.BESIDE_EXIT) + " " + MAIN);
+        // A new connection has no source address yet. One with an address of another interface is a reply, which
+        // leaves where its request came in; the nftables table drops whatever else has such a source.
+        String toExit = " goto " + names.priority(8);
+        block(6, LOCAL, null, "from " + mesh + toExit);
+        if (mesh.isIpv4()) {
+            block(6, LOCAL, null, "from 0.0.0.0/32" + toExit);
+            block(7, LOCAL, null, MAIN);
+        } else {
+            Stream.of("::/1", "8000::/1").forEach(half -> block(7, LOCAL, null, "from " + IpPrefix.parse(half) + " " + MAIN));
+        }
+        block(8, "", null, "lookup " + names.exitTable());
+        // The route in that table goes with the interface.
+        block(9, "", null, Rule.PROHIBIT);
+    }
+}

@@ -1,0 +1,310 @@
+package dev.weft.agent.reconcile.desired;
+
+import dev.weft.agent.os.UnderlayUser;
+
+import java.util.Comparator;
+import dev.weft.agent.kernel.Footprint;
+import java.util.Set;
+import dev.weft.agent.kernel.Sysctl;
+
+import dev.weft.agent.routing.Topology;
+import static dev.weft.agent.reconcile.desired.NftText.TCP_OR_UDP;
+import static dev.weft.agent.reconcile.desired.NftText.byFamily;
+import static dev.weft.agent.reconcile.desired.NftText.family;
+import static dev.weft.agent.reconcile.desired.NftText.quoted;
+
+import dev.weft.agent.hosts.NameDuties;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.Ranges;
+import java.net.InetAddress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Generates the nftables table of a router, an exit, a gateway, or a machine that uses an exit or an IPv6 route. It
+ * decides where packets may go and translates addresses; who may send them is up to the {@link AccessTable}.
+ */
+final class RoutingTable {
+    private static final String ADMIT = "meta mark set meta mark | " + Marks.ADMITTED;
+    private static final String PASS_EXIT = "meta mark set meta mark | " + Marks.BESIDE_EXIT;
+    private static final String DNS = TCP_OR_UDP + "dport 53 ";
+
+    /** A network that claims wider ranges as local is trying to draw traffic out of the tunnel. */
+    private static final int WIDEST_PUBLIC_LAN_IPV4 = 16;
+
+    private static final int WIDEST_PUBLIC_LAN_IPV6 = 48;
+
+    private final RoutingLayout layout;
+    private final Topology topology;
+    private final Footprint names;
+    /** The interfaces on which members and guests arrive. */
+    private final String inside;
+
+    private final String guests;
+    private final StringBuilder chains = new StringBuilder();
+
+    RoutingTable(RoutingLayout layout) {
+        this.layout = layout;
+        this.topology = layout.topology();
+        this.names = layout.names();
+        this.inside = quoted(List.of(names.meshInterface(), names.guestInterface()));
+        this.guests = "iifname \"" + names.guestInterface() + "\" ";
+    }
+
+    /** Empty if the machine needs no table. */
+    String text() {
+        if (topology.forwards()) {
+            translate();
+            admit();
+            masquerade();
+            protect();
+            chains.append(FlowCounters.of(layout));
+        }
+        RoutingLayout.Exit exit = layout.exit();
+        if (exit != null) {
+            redirectDns(exit.addresses());
+            confine();
+        }
+        if (layout.marksIpv6Sources()) {
+            chain(
+                    "sources",
+                    "filter hook prerouting priority dstnat + 10",
+                    List.of("iifname \"" + names.meshInterface() + "\" meta nfproto ipv6 meta mark set meta mark | "
+                            + Marks.FROM_MESH));
+        }
+        return chains.isEmpty()
+                ? ""
+                : "table inet " + names.routingTable() + " {\n" + chains + "}\n";
+    }
+
+    private List<IpPrefix> lans(Predicate<Offer> which) {
+        return topology.ownRoutes().stream().filter(which).map(Offer::lan).toList();
+    }
+
+    private static String toResolver(InetAddress address) {
+        return "dnat " + family(IpPrefix.host(address)) + " to " + new Endpoint(address, NameDuties.DNS_PORT);
+    }
+
+    private void translate() {
+        List<String> rules = new ArrayList<>();
+        for (Offer route : topology.ownRoutes()) {
+            if (!route.range().equals(route.lan())) {
+                rules.add("iifname %1$s %2$s daddr %3$s dnat %2$s prefix to %2$s daddr map { %3$s : %4$s }"
+                        .formatted(inside, family(route.range()), route.range(), route.lan()));
+            }
+        }
+        for (InetAddress own : layout.addresses().stream().map(IpPrefix::address).toList()) {
+            rules.add(guests + family(IpPrefix.host(own)) + " daddr " + own.getHostAddress() + " " + DNS
+                    + toResolver(own));
+        }
+        chain("translate", "nat hook prerouting priority dstnat", rules);
+    }
+
+    /**
+     * To check a packet's source, {@code rp_filter} routes its reply. For a packet on its way into the mesh, that
+     * lookup meets the routing rules of the mesh's interface, and needs the mark to pass them. Other packets keep their
+     * mark as it is, because wg-quick and others compare the whole of it.
+     */
+    private List<String> admitReversePaths() {
+        String outside = "iifname != " + inside + " ";
+        return layout.exit() != null
+                ? List.of(outside + "fib daddr type != local " + ADMIT)
+                : byFamily(
+                        outside + "%s daddr %s " + ADMIT,
+                        join(
+                                topology.mesh(),
+                                topology.guestRanges(),
+                                layout.carriers().keySet()));
+    }
+
+    private void admit() {
+        List<String> rules = join(admitReversePaths(), List.of("iifname != " + inside + " accept"));
+        for (Guest guest : topology.ownGuests()) {
+            Instant expires = guest.expires();
+            if (expires != null) {
+                // The kernel ends it, so that no agent need be running.
+                rules.addAll(byFamily(
+                        "%s saddr %s meta time >= " + expires.getEpochSecond() + " drop",
+                        topology.addresses(List.of(guest))));
+            }
+        }
+        if (!layout.host().forwardsIpv6()) {
+            // The kernel would drop it in silence, and programs would wait long before they try IPv4.
+            rules.add("ip6 daddr != ff00::/8 meta l4proto tcp fib daddr type != local reject with tcp reset");
+        }
+        String pass = ADMIT + " accept";
+        rules.addAll(List.of(
+                "ct state { invalid, untracked } accept", "ct direction reply " + pass, "ct status dnat " + pass));
+        rules.addAll(byFamily("%s daddr %s " + pass, lans(route -> route.range().equals(route.lan()))));
+        rules.addAll(byFamily("%s daddr %s " + pass, topology.addresses(topology.ownGuests())));
+        rules.addAll(byFamily(
+                guests + "%s daddr %s " + pass,
+                join(
+                        topology.mesh(),
+                        topology.addresses(topology.guests().keySet()),
+                        layout.carriers().keySet())));
+        if (topology.isExit()) {
+            rules.addAll(byFamily(
+                    "%s daddr %s accept",
+                    join(Ranges.PRIVATE, Ranges.UNROUTABLE, layout.host().onLink(), topology.mesh(), lans(route -> true))));
+            rules.add("iifname \"" + names.meshInterface() + "\" " + pass);
+            rules.addAll(byFamily(
+                    "%s saddr %s " + pass,
+                    topology.addresses(
+                            topology.ownGuests().stream().filter(Guest::exit).toList())));
+        }
+        chain("admit", "filter hook prerouting priority dstnat + 10", rules);
+    }
+
+    private void masquerade() {
+        List<String> rules =
+                new ArrayList<>(List.of("iifname != " + inside + " accept", "oifname " + inside + " accept"));
+        // A member in that network would reply through its own tunnel, from an address that no peer accepts.
+        rules.addAll(byFamily("%s daddr %s masquerade", layout.neighbours()));
+        rules.addAll(byFamily("%s daddr %s accept", lans(route -> !route.masquerade())));
+        rules.addAll(byFamily("%s daddr %s masquerade", lans(Offer::masquerade)));
+        if (topology.isExit()) {
+            rules.addAll(List.of("ct status dnat accept", "masquerade"));
+        }
+        chain("masquerading", "nat hook postrouting priority srcnat", rules);
+    }
+
+    /** Forwarding for the members must open nothing to the neighbours, and nothing more of this machine. */
+    private void protect() {
+        String clamp = " tcp flags & (syn | rst) == syn tcp option maxseg size set rt mtu";
+        List<String> rules = new ArrayList<>(List.of(
+                refusingUnadmitted(inside, names), "oifname " + inside + clamp, "iifname " + inside + clamp));
+        keepInAttachedNetworks(rules);
+        rules.addAll(List.of(
+                "iifname " + inside + " accept",
+                "ct state { established, related } accept",
+                "oifname \"" + names.guestInterface() + "\" drop"));
+        rules.addAll(byFamily("oifname " + inside + " %s saddr %s accept", lans(route -> !route.masquerade())));
+        rules.addAll(byFamily("oifname " + inside + " %s saddr %s drop", lans(Offer::masquerade)));
+        List<String> opened = layout.otherSysctls().stream()
+                .filter(setting -> setting.kind() == Sysctl.Kind.FORWARDING)
+                .map(Sysctl::device)
+                .toList();
+        if (!opened.isEmpty()) {
+            rules.addAll(List.of("ct status dnat accept", "meta nfproto ipv4 iifname " + quoted(opened) + " drop"));
+        }
+        chain("forward", "filter hook forward priority filter - 10", rules);
+
+        // The refusal tells a member at once that the tunnel works, whatever the rules and whether or not an agent
+        // runs.
+        rules = new ArrayList<>(
+                List.of("iifname != " + inside + " accept", "udp dport " + TableText.DISCARD_PORT + " reject"));
+        if (topology.isExit()) {
+            rules.addAll(byFamily("%s daddr %s accept", join(topology.mesh(), lans(route -> true))));
+            rules.addAll(byFamily("%s daddr %s drop", Ranges.PRIVATE));
+        }
+        chain("input", "filter hook input priority filter - 20", rules);
+    }
+
+    /** The routing rules refuse the same, unless another program has put its own ahead of them. */
+    static String refusingUnadmitted(String inputs, Footprint names) {
+        return "iifname %s oifname != \"%s\" meta mark & %d == 0 drop"
+                .formatted(inputs, names.meshInterface(), Marks.ADMITTED);
+    }
+
+    /** When such a network loses its route, its packets must not follow the default route to the provider. */
+    private void keepInAttachedNetworks(List<String> rules) {
+        topology.ownRoutes().stream()
+                .sorted(Comparator.comparingInt(route -> -route.lan().prefixLength()))
+                .forEach(route -> {
+                    String toLan = "iifname " + inside + " " + family(route.lan()) + " daddr " + route.lan();
+                    if (layout.host().attached().contains(route.lan())) {
+                        Set<String> devices = layout.devicesTo(route);
+                        rules.add(toLan + (devices.isEmpty() ? "" : " oifname != " + quoted(devices))
+                                + " reject with icmpx type host-unreachable");
+                    }
+                    rules.add(toLan + " accept");
+                });
+    }
+
+    /** Sends every question for a server outside the mesh to the exit's resolver. */
+    private void redirectDns(List<InetAddress> exit) {
+        List<String> rules = new ArrayList<>(List.of("fib daddr type local accept"));
+        rules.addAll(byFamily(
+                "%s daddr %s accept", join(topology.mesh(), layout.carriers().keySet())));
+        exit.forEach(address -> rules.add(DNS + toResolver(address)));
+        chain("own_dns", "nat hook output priority -100", join(agentsOwn(layout), rules));
+        chain(
+                "containers_dns",
+                "nat hook prerouting priority dstnat + 1",
+                join(List.of("iifname " + inside + " accept"), rules));
+        chain(
+                "dns_source",
+                "nat hook postrouting priority srcnat - 1",
+                List.of("oifname \"" + names.meshInterface() + "\" iifname != " + inside
+                        + " ct status dnat masquerade"));
+    }
+
+    private static List<String> agentsOwn(RoutingLayout layout) {
+        int user = layout.inputs().settings().user();
+        return user == UnderlayUser.NONE ? List.of() : List.of("meta skuid " + user + " accept");
+    }
+
+    /** Accepts what enters a tunnel, what carries the tunnels, and what the agent needs in order to recover. */
+    static List<String> exemptions(RoutingLayout layout) {
+        Footprint names = layout.names();
+        return join(List.of(
+                "oifname " + quoted(List.of("lo", names.meshInterface(), names.guestInterface())) + " accept",
+                "udp sport { " + layout.ownPorts().stream().map(String::valueOf).collect(Collectors.joining(", "))
+                        + " } accept"),
+                agentsOwn(layout));
+    }
+
+    private void confine() {
+        chain(
+                "replies",
+                "filter hook prerouting priority dstnat - 10",
+                List.of(
+                        "iifname " + inside + " accept",
+                        "ct direction reply " + PASS_EXIT,
+                        // For a container's published port, a strict rp_filter must find the route that the reply
+                        // takes.
+                        "fib daddr type local " + PASS_EXIT));
+        chains.append(confinement(layout));
+    }
+
+    /** The chain that lets nothing leave beside the tunnel but the tunnel itself, replies, and local traffic. */
+    static String confinement(RoutingLayout layout) {
+        Topology topology = layout.topology();
+        List<String> rules = new ArrayList<>(exemptions(layout));
+        rules.addAll(byFamily("%s daddr %s drop", topology.mesh()));
+        rules.addAll(List.of(
+                "ct direction reply accept",
+                // The kernel does not know who began a connection that is older than this table, such as an SSH
+                // session.
+                "tcp flags & (syn | ack) != syn tcp sport < 32768 accept",
+                TCP_OR_UDP + "dport { 53, 853 } drop"));
+        List<IpPrefix> local = layout.host().onLink().stream()
+                .filter(lan -> Ranges.isPrivate(lan)
+                        || lan.prefixLength() >= (lan.isIpv4() ? WIDEST_PUBLIC_LAN_IPV4 : WIDEST_PUBLIC_LAN_IPV6))
+                .toList();
+        rules.addAll(byFamily("%s daddr %s accept", join(local, Ranges.UNROUTABLE, topology.ownRoutes().stream().map(Offer::lan).toList())));
+        rules.add("counter drop");
+        return NftText.chain("confine", "filter hook postrouting priority filter", rules);
+    }
+
+    @SafeVarargs
+    private static <T> List<T> join(Collection<T>... parts) {
+        List<T> all = new ArrayList<>();
+        for (Collection<T> part : parts) {
+            all.addAll(part);
+        }
+        return all;
+    }
+
+    private void chain(String name, String hook, List<String> rules) {
+        chains.append(NftText.chain(name, hook, rules));
+    }
+}

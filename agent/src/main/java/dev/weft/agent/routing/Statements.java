@@ -1,0 +1,31 @@
+package dev.weft.agent.routing;
+
+import java.util.concurrent.CompletionException;
+import dev.weft.controlplane.ControlPlane;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
+import dev.weft.controlplane.Topic;
+
+/** Writes facts into the ledger. */
+public final class Statements {
+    private static final long SIGN_WITHIN_SECONDS = 15;
+
+    private Statements() {}
+
+    /**
+     * Returns once the entry is stored.
+     *
+     * @param value null to withdraw the fact
+     */
+    public static <T> void state(ControlPlane controlPlane, Topic<T> topic, String key, @Nullable T value) {
+        try {
+            controlPlane
+                    .governance()
+                    .state(topic, key, value)
+                    .orTimeout(SIGN_WITHIN_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+}

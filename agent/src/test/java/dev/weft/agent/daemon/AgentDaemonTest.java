@@ -1,0 +1,361 @@
+package dev.weft.agent.daemon;
+
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import java.util.concurrent.CopyOnWriteArrayList;
+import dev.weft.controlplane.identity.Entropy;
+import dev.weft.agent.reconcile.Eventually;
+import dev.weft.agent.testing.FakeKernel;
+import java.nio.file.Files;
+import dev.weft.agent.finding.Health;
+import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.reconcile.LocalSettings;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.MachineException;
+import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.agent.reconcile.Reconciler;
+import java.util.Set;
+import dev.weft.controlplane.View;
+import dev.weft.agent.reconcile.Worlds;
+
+import dev.weft.agent.announcement.FactsSource;
+import dev.weft.agent.endpoint.EndpointHints;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.weft.agent.cli.CommandText;
+import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.config.AgentConfigReader;
+import dev.weft.agent.diagnosis.RouteWatch;
+import dev.weft.agent.dns.NameService;
+import dev.weft.agent.hosts.HostKeyPublisher;
+import dev.weft.agent.hosts.HostsKeeper;
+import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.connection.ListenAddresses;
+import dev.weft.agent.http.connection.SocketException;
+import dev.weft.agent.http.json.RotationJson;
+import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.os.netlink.Netlink;
+import dev.weft.agent.testing.FakeControlPlane;
+import dev.weft.agent.testing.FakePlanes;
+import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.LocalFacts;
+import dev.weft.controlplane.Service;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.nodeplane.Enrolment;
+import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.nodeplane.NodePlaneConfig;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+class AgentDaemonTest {
+    private final FakeControlPlane controlPlane = new FakeControlPlane();
+    private final FakeKernel kernel = new FakeKernel();
+    private final List<String> events = new CopyOnWriteArrayList<>();
+    private final Path folder;
+    private final Path socket;
+
+    AgentDaemonTest(@TempDir Path folder) {
+        this.folder = folder;
+        this.socket = folder.resolve("run/weft.sock");
+        kernel.plugIn("eth0", "198.18.0.1/24");
+    }
+
+    private AgentDaemon start() {
+        AgentConfig config = AgentConfigReader.read(folder.resolve("weft.toml"), "node1");
+        Path keyFile = folder.resolve("wireguard.key");
+        if (Files.notExists(keyFile)) {
+            IdentityKeys.write(keyFile, PrivateKey32.random(Entropy.secure()));
+        }
+        PublicKey32 key = new BouncyCastleCrypto().agreementPublicKey(IdentityKeys.read(keyFile));
+        Machine machine = kernel.machine();
+        Health health = new Health();
+        LocalSettings settings = Worlds.settings(new InterfaceConfig("wg0", 51_820, keyFile, 1_420, key, 25, false));
+        return AgentDaemon.start(
+                new AgentDaemon.Parts(
+                        controlPlane,
+                        facts -> {
+                            events.add("control plane started with " + peers().size() + " peers");
+                            controlPlane.announced.add(facts);
+                        },
+                        machine,
+                        new Reconciler(machine, settings, health, Clock.system(), Reconciler.DEFAULT_POLL_MILLIS),
+                        health,
+                        new FactsSource(config, Samples.key(1)),
+                        this::drawKey,
+                        new FakePlanes(),
+                        new NameService(
+                                new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
+                                null,
+                                new HostKeyPublisher(null, controlPlane::governance),
+                                Optional::empty),
+                        new EndpointHints(
+                                List::of,
+                                (stored, resolved) -> CompletableFuture.completedFuture(stored),
+                                host -> new InetAddress[0]),
+                        new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
+                        Path.of("no-such-phrase"),
+                        text -> {}),
+                "1.2.3",
+                new CommandText(),
+                "wg0",
+                ListenAddresses.on(socket));
+    }
+
+    private Set<PublicKey32> peers() {
+        return kernel.machine().wireguard("wg0").read().peers().keySet();
+    }
+
+    private NodePlane.KeyChange drawKey() {
+        events.add("file has key 9");
+        return new NodePlane.KeyChange(
+                Samples.key(1), Samples.key(9), () -> events.add("file has key 1 again"));
+    }
+
+    @Test
+    void aNewKeyIsInItsFileBeforeItIsAnnouncedAndStays() {
+        try (AgentDaemon daemon = start()) {
+            events.clear();
+
+            RotationJson told = daemon.rotateKey().join();
+
+            assertThat(told.wireguardKey()).isEqualTo(Samples.key(9).toString());
+            assertThat(told.previousKey()).isEqualTo(Samples.key(1).toString());
+            assertThat(events).containsExactly("file has key 9");
+            daemon.announceServices(List.of()).join();
+            assertThat(controlPlane.announced.stream().map(LocalFacts::wireguardKey))
+                    .containsExactly(Samples.key(1), Samples.key(9), Samples.key(9));
+        }
+    }
+
+    @Test
+    void aKeyThatCannotBeAnnouncedIsGivenUp() {
+        try (AgentDaemon daemon = start()) {
+            events.clear();
+            controlPlane.announceFailure = new ControlPlaneException("the disk is full");
+
+            assertThat(daemon.rotateKey()).isCompletedExceptionally();
+
+            assertThat(events)
+                    .containsExactly(
+                            "file has key 9", "file has key 1 again");
+            controlPlane.announceFailure = null;
+            daemon.announceServices(List.of()).join();
+            assertThat(controlPlane
+                            .announced
+                            .get(controlPlane.announced.size() - 1)
+                            .wireguardKey())
+                    .isEqualTo(Samples.key(1));
+            assertThat(daemon.rotateKey().join().wireguardKey())
+                    .isEqualTo(Samples.key(9).toString());
+        }
+    }
+
+    @Test
+    void whoIsNoMemberChangesNoKey() {
+        try (AgentDaemon daemon = start()) {
+            Snapshot now = daemon.controlPlane().snapshot();
+            for (Snapshot.Standing standing : List.of(Snapshot.Standing.JOINING, Snapshot.Standing.REVOKED)) {
+                controlPlane.change(new Snapshot(now.version() + 1, now.self(), standing, now.view()), List.of());
+
+                assertThat(daemon.rotateKey()).isCompletedExceptionally();
+            }
+            assertThat(events).doesNotContain("file has key 9");
+        }
+    }
+
+    @Test
+    void theLastKnownPeersAreThereBeforeAnybodyIsHeard() {
+        try (AgentDaemon daemon = start()) {
+            assertThat(daemon.version()).isEqualTo("1.2.3");
+            assertThat(events).containsExactly("control plane started with 2 peers");
+        }
+    }
+
+    @Test
+    void itAnnouncesNameKeyAddressesAndTheServicesOfItsFormerLife() {
+        start().close();
+
+        assertThat(controlPlane.announced)
+                .containsExactly(new LocalFacts(
+                        "node1",
+                        Samples.key(1),
+                        List.of(Endpoint.parse("198.18.0.1:51820")),
+                        List.of(Endpoint.parse("198.18.0.1:51821")),
+                        List.of(new Service("chat", 51900, Map.of("key", "value")))));
+    }
+
+    @Test
+    void servicesAreAnnouncedWithAllElse() {
+        Service web = new Service("web", 80, Map.of());
+        try (AgentDaemon daemon = start()) {
+            daemon.announceServices(List.of(web)).join();
+
+            assertThat(daemon.services()).containsExactly(web);
+            assertThat(controlPlane.announced.get(1).services()).containsExactly(web);
+            assertThat(controlPlane.announced.get(1).name()).isEqualTo("node1");
+        }
+    }
+
+    @Test
+    void whenServicesCannotBeAnnouncedThoseBeforeStay() {
+        try (AgentDaemon daemon = start()) {
+            List<Service> before = daemon.services();
+            controlPlane.announceFailure = new ControlPlaneException("too large");
+
+            assertThat(daemon.announceServices(List.of())).isCompletedExceptionally();
+            assertThat(daemon.services()).isEqualTo(before).isNotEmpty();
+        }
+    }
+
+    @Test
+    @Timeout(20)
+    void namesComeWithTheViewAndGoWithDown() throws java.io.IOException {
+        Path hosts = folder.resolve("hosts");
+        Files.writeString(hosts, "127.0.0.1 localhost\n");
+        try (AgentDaemon daemon = start()) {
+            while (!Files.readString(hosts).contains(" node2.weft ")) {
+                Thread.onSpinWait();
+            }
+            daemon.down();
+            assertThat(hosts).hasContent("127.0.0.1 localhost\n");
+        }
+    }
+
+    @Test
+    void everyChangeReachesTheInterface() {
+        try (AgentDaemon daemon = start()) {
+            Snapshot now = daemon.controlPlane().snapshot();
+            View alone = now.view().withMembers(now.view().members().subList(0, 1));
+            controlPlane.change(new Snapshot(6, now.self(), now.standing(), alone), List.of());
+
+            Eventually.within(10_000, "the peers are gone", () -> peers().isEmpty());
+        }
+    }
+
+    @Test
+    @Timeout(20)
+    void newAddressesAreAnnouncedWhenTheNetworkChanges() {
+        try (AgentDaemon daemon = start()) {
+            // One change of a machine's network comes as several messages.
+            kernel.type("ip addr del 198.18.0.1/24 dev eth0");
+            kernel.type("ip addr add 198.18.0.2/24 dev eth0");
+
+            Endpoint wanted = Endpoint.parse("198.18.0.2:51820");
+            while (controlPlane.announced.size() < 2) {
+                Thread.onSpinWait();
+            }
+            assertThat(controlPlane.announced.get(1).endpoints()).containsExactly(wanted);
+            assertThat(controlPlane.announced).hasSize(2);
+            assertThat(daemon.failures()).isEmpty();
+        }
+    }
+
+    /** What a service manager is told waits for the interface. */
+    @Test
+    @Timeout(20)
+    void itIsReadyOnlyWhenItsInterfaceIs() {
+        AtomicInteger told = new AtomicInteger();
+        kernel.takenPorts.add(51_820);
+        try (AgentDaemon daemon = start()) {
+            daemon.onInterfaceUp(told::incrementAndGet);
+            assertThat(told).hasValue(0);
+            kernel.takenPorts.clear();
+            while (told.get() == 0) {
+                Thread.onSpinWait();
+            }
+            daemon.onInterfaceUp(told::incrementAndGet);
+            assertThat(told).hasValue(2);
+        }
+    }
+
+    @Test
+    @Timeout(20)
+    void downTakesTheInterfaceAwayAndEnds() throws InterruptedException {
+        AgentDaemon daemon = start();
+
+        new AgentClient(socket).post("/v1/down", Map.of(), StatusJson.class);
+        daemon.awaitStop();
+        daemon.close();
+
+        assertThat(kernel.link("wg0")).isEmpty();
+        assertThat(controlPlane.closed).isTrue();
+        assertThat(controlPlane.left).isFalse();
+    }
+
+    @Test
+    @Timeout(20)
+    void leavingSpreadsFirst() throws InterruptedException {
+        AgentDaemon daemon = start();
+
+        new AgentClient(socket).post("/v1/leave", Map.of(), StatusJson.class);
+        daemon.awaitStop();
+        daemon.close();
+
+        assertThat(controlPlane.left).isTrue();
+        assertThat(kernel.link("wg0")).isEmpty();
+    }
+
+    @Test
+    void aCleanEndLeavesTheInterfaceAndRemovesTheSocket() {
+        AgentDaemon daemon = start();
+        assertThat(socket).exists();
+
+        daemon.close();
+        daemon.close();
+
+        assertThat(socket).doesNotExist();
+        assertThat(peers()).hasSize(2);
+    }
+
+    @Test
+    void whenAPartDoesNotStartTheOthersAreStopped() {
+        kernel.plugIn("eth1", "10.86.0.1/24");
+
+        assertThatExceptionOfType(MachineException.class).isThrownBy(this::start).withMessageContaining("overlaps");
+        assertThat(controlPlane.closed).isTrue();
+        assertThat(controlPlane.announced).isEmpty();
+        assertThat(socket).doesNotExist();
+    }
+
+    @Test
+    void aSecondAgentOnTheSocketIsRefusedAndTheFirstGoesOn() {
+        try (AgentDaemon first = start()) {
+            assertThatExceptionOfType(SocketException.class)
+                    .isThrownBy(this::start)
+                    .withMessageContaining("already listens");
+            assertThat(new AgentClient(socket)
+                            .get("/v1/status", StatusJson.class)
+                            .version())
+                    .isEqualTo(first.version());
+        }
+    }
+
+    @Test
+    void aSecondAgentOnTheStateFolderIsRefused() {
+        Path state = folder.resolve("state");
+        Enrolment.found(state, "office", Ipv4Range.DEFAULT);
+        NodePlaneConfig config = NodePlaneConfig.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        try (NodePlane first = NodePlane.open(state, config)) {
+            assertThatExceptionOfType(ControlPlaneException.class)
+                    .isThrownBy(() -> NodePlane.open(state, config))
+                    .withMessageContaining("only one agent");
+            assertThat(first.snapshot().view().members()).hasSize(1);
+        }
+    }
+}
