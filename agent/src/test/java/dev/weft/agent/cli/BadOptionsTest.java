@@ -54,7 +54,7 @@ class BadOptionsTest {
                     continue;
                 }
                 for (String nonsense : NONSENSE) {
-                    check(command, List.of(option.longestName(), nonsense));
+                    check(command, List.of(option.longestName(), value(option, nonsense)));
                     tried++;
                 }
             }
@@ -75,6 +75,11 @@ class BadOptionsTest {
                 }
             }
         }
+    }
+
+    /** Most nonsense is a valid name for a file, which a command would write into the working directory. */
+    private String value(OptionSpec option, String nonsense) {
+        return option.type().equals(Path.class) && !nonsense.isEmpty() ? folder + "/" + nonsense : nonsense;
     }
 
     private void check(List<String> command, List<String> more) {
