@@ -24,7 +24,6 @@ public final class LibC {
     static final int FD_CLOEXEC = 1;
     static final int SIG_SETMASK = 2;
     static final int CLONE_FILES = 0x400;
-    static final int MADV_DONTNEED = 4;
 
     public static final int EPERM = 1;
     public static final int EINTR = 4;
@@ -71,8 +70,6 @@ public final class LibC {
 
     /** @param time a {@code struct timespec}: seconds, nanoseconds */
     static native int clock_gettime(int clock, byte[] time);
-
-    static native int madvise(Pointer address, NativeLong length, int advice);
 
     /** Does not return on success. */
     static native int execvpe(String program, Pointer arguments, Pointer environment);

@@ -46,10 +46,6 @@ final class BenchNode implements AutoCloseable {
                 List.of());
     }
 
-    String name() {
-        return name;
-    }
-
     void start() {
         say(Kind.STARTED, "", 0);
         plane.start(facts(name, address, plane));

@@ -4,16 +4,12 @@ package dev.weft.controlplane.rules;
 public final class RuleException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
+    /** The 1-based line number; 0 for an error in the file as a whole. */
     private final int line;
 
     RuleException(int line, String reason) {
         super(reason);
         this.line = line;
-    }
-
-    /** The 1-based line number; 0 for an error in the file as a whole. */
-    public int line() {
-        return line;
     }
 
     /**

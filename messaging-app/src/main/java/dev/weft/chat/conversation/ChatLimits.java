@@ -5,9 +5,6 @@ public final class ChatLimits {
     /** Includes the frame's type but not its length prefix. */
     public static final int MAX_FRAME_BYTES = 128 * 1024;
 
-    /** Frames of lower types belong to the connection (hello, proof, ping); the core never sees them. */
-    public static final int FIRST_CORE_TYPE = 16;
-
     /** The text of one message, in UTF-8. */
     public static final int MAX_TEXT_BYTES = 4_000;
 

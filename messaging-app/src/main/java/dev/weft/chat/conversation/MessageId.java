@@ -1,6 +1,5 @@
 package dev.weft.chat.conversation;
 
-import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -19,10 +18,6 @@ public sealed interface MessageId {
      * @param sequence from 1
      */
     record Group(NodeId author, long sequence) implements MessageId {
-        public EntryRef ref() {
-            return new EntryRef(author, sequence);
-        }
-
         @Override
         public String shortText() {
             return author.shortText() + "/" + sequence;

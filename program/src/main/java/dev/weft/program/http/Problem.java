@@ -26,10 +26,6 @@ public final class Problem extends RuntimeException {
         return new Problem(field, detail);
     }
 
-    int status() {
-        return status;
-    }
-
     public ProblemJson json() {
         return ProblemJson.of(status, String.valueOf(getMessage()), field);
     }

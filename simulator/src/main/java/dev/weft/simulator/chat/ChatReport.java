@@ -39,10 +39,6 @@ public final class ChatReport implements RunReport<ChatReport> {
         counted.forEach((name, count) -> counters.merge(name, count, Long::sum));
     }
 
-    long counted(String name) {
-        return counters.getOrDefault(name, 0L);
-    }
-
     @Override
     public void add(ChatReport other) {
         runs += other.runs;

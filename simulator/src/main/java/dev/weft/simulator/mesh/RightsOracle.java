@@ -57,10 +57,6 @@ final class RightsOracle {
         return holders(Role.OWNER, grants).contains(node);
     }
 
-    boolean mayBeAdmin(NodeId node) {
-        return holders(Role.ADMIN, grants).contains(node);
-    }
-
     void check(SimulatedNode node, View view) {
         check(node, view, grants);
     }

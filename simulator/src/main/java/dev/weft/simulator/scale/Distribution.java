@@ -25,13 +25,6 @@ public final class Distribution {
         never++;
     }
 
-    void addAll(Distribution other) {
-        for (int i = 0; i < other.count; i++) {
-            add(other.values[i]);
-        }
-        never += other.never;
-    }
-
     public long count() {
         return count + never;
     }

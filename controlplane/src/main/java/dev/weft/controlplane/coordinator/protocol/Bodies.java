@@ -10,12 +10,6 @@ public final class Bodies {
     /** The maximum number of entries per upload. The coordinator verifies each signature while other machines wait. */
     public static final int MAX_BROUGHT = 250;
 
-    /**
-     * The number of parts into which the entries are split for comparison:
-     * {@link dev.weft.controlplane.feed.Bucket#CHILDREN}.
-     */
-    public static final int MAX_PARTS = 64;
-
     /** The maximum number of feeds compared or requested at a time. */
     public static final int MAX_FEEDS = 20_000;
 

@@ -13,7 +13,6 @@ public final class Tally {
     private final Set<Long> falselySuspected = new HashSet<>();
     private final Set<Long> falselyDead = new HashSet<>();
     private final int[] notShownAlive;
-    private final int[] shownDead;
     private long wireBytes;
     private long datagrams;
     private long falseDeadShown;
@@ -36,7 +35,6 @@ public final class Tally {
         this.nodes = nodes;
         this.mesh = mesh;
         this.notShownAlive = new int[nodes];
-        this.shownDead = new int[nodes];
     }
 
     void sent(Datagram datagram) {
@@ -71,13 +69,9 @@ public final class Tally {
 
     public void shows(int by, int target, Shown before, Shown after) {
         notShownAlive[target] += (after == Shown.ALIVE ? 0 : 1) - (before == Shown.ALIVE ? 0 : 1);
-        if (before == Shown.DEAD) {
-            shownDead[target]--;
-        }
         if (after != Shown.DEAD) {
             return;
         }
-        shownDead[target]++;
         if (mesh.isUp(target)) {
             falseDeadShown++;
         } else {
@@ -97,11 +91,6 @@ public final class Tally {
     /** How many nodes show the target as anything but alive. */
     public int notShownAlive(int target) {
         return notShownAlive[target];
-    }
-
-    /** How many nodes show the target as dead. */
-    int shownDead(int target) {
-        return shownDead[target];
     }
 
     public long wireBytes() {
