@@ -7,6 +7,7 @@ import dev.weft.agent.portmap.MappingProtocol.Request;
 import dev.weft.agent.portmap.PortMapping.Guests;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Backoff;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -64,9 +65,9 @@ final class PortMapper {
     private long askAt = Long.MIN_VALUE;
     private long askedAt = Long.MIN_VALUE;
     private long confirmAt;
-    private long retryMillis = FIRST_WAIT_MILLIS;
+    private final Backoff retries = new Backoff(FIRST_WAIT_MILLIS, MAX_WAIT_MILLIS);
     private long doubtedSince = NEVER;
-    private long doubtMillis = FIRST_WAIT_MILLIS;
+    private final Backoff doubts = new Backoff(FIRST_WAIT_MILLIS, MAX_WAIT_MILLIS);
 
     /** The last grant, with WireGuard's lease standing for all. */
     private record Held(MappingProtocol protocol, Lease lease, long sinceMillis, long untilMillis) {}
@@ -103,11 +104,11 @@ final class PortMapper {
      */
     PortMapping step(boolean isDoubted, long nowMillis) {
         doubtedSince = isDoubted && held != null ? Math.min(doubtedSince, nowMillis) : NEVER;
-        if (doubtedSince != NEVER && nowMillis - doubtedSince >= doubtMillis) {
+        if (doubtedSince != NEVER && nowMillis - doubtedSince >= doubts.peek()) {
             // Some routers renew a mapping that forwards nothing, until it is deleted.
             release();
             doubtedSince = NEVER;
-            doubtMillis = Math.min(MAX_WAIT_MILLIS, 2 * doubtMillis);
+            doubts.next();
             askAt = nowMillis;
         }
         // An announcement means a restart or a new outer address, even if the epoch is the router's unbroken uptime.
@@ -184,8 +185,7 @@ final class PortMapper {
         held = null;
         guests = null;
         mapping = failure;
-        askAt = nowMillis + retryMillis;
-        retryMillis = Math.min(MAX_WAIT_MILLIS, 2 * retryMillis);
+        askAt = nowMillis + retries.next();
     }
 
     /** Maps a port, and takes the outer one back if it still leads to a former address of this machine. */
@@ -223,7 +223,7 @@ final class PortMapper {
             giveUp(report().privateOutside(wireguard.outer().address()), nowMillis);
             return;
         }
-        retryMillis = FIRST_WAIT_MILLIS;
+        retries.reset();
         askAt = nowMillis + renewalMillis(leaseMillis);
         Guests forGuests = guestPort == 0 ? Guests.NOT_ASKED : mapGuests(protocol, nowMillis);
         mapping = report().mapped(protocol, wireguard.outer(), control.outer(), forGuests);

@@ -5,6 +5,7 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Backoff;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -134,7 +135,7 @@ final class Fallback {
         int rounds = failures / offers;
         dialAt = failures % offers != 0
                 ? now
-                : now + Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(rounds - 1, Short.SIZE));
+                : now + Backoff.delayMillis(FIRST_PAUSE_MILLIS, MAX_PAUSE_MILLIS, rounds - 1);
     }
 
     private void rest(long now) {

@@ -5,6 +5,7 @@ import dev.weft.chat.core.Announcement;
 import dev.weft.chat.core.Roster;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Backoff;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,6 +17,7 @@ final class ChatAgents {
     private static final long TICK_MILLIS = 1_000;
     private static final long SUSPECT_MILLIS = 4_000;
     private static final long DEAD_MILLIS = 8_000;
+    private static final long FIRST_BACKOFF_MILLIS = 1_000;
     private static final long MAX_BACKOFF_MILLIS = 30_000;
 
     private final ChatWorld world;
@@ -98,9 +100,9 @@ final class ChatAgents {
                             .noneMatch(end -> end.isOpen && end.other().chatId.equals(there))
                     && world.now() >= machine.dialAt.getOrDefault(other.index, 0L);
             if (isWanted) {
-                long backoff = machine.dialBackoff.getOrDefault(other.index, 1_000L);
-                machine.dialBackoff.put(other.index, Math.min(MAX_BACKOFF_MILLIS, 2 * backoff));
-                machine.dialAt.put(other.index, world.now() + backoff);
+                Backoff backoff = machine.dialBackoff.computeIfAbsent(
+                        other.index, index -> new Backoff(FIRST_BACKOFF_MILLIS, MAX_BACKOFF_MILLIS));
+                machine.dialAt.put(other.index, world.now() + backoff.next());
                 machines.cables.dial(machine, other);
             }
         }

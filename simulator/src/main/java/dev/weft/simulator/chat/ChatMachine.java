@@ -7,6 +7,7 @@ import dev.weft.chat.store.MemoryChatStore;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.time.Backoff;
 import dev.weft.controlplane.time.Moment;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,7 +64,7 @@ final class ChatMachine {
 
     final Map<Integer, ChatIdentity> announced = new HashMap<>();
     final Map<Integer, Long> dialAt = new HashMap<>();
-    final Map<Integer, Long> dialBackoff = new HashMap<>();
+    final Map<Integer, Backoff> dialBackoff = new HashMap<>();
 
     /** Frames that a malicious machine has seen and may replay. */
     final List<byte[]> overheard = new ArrayList<>();

@@ -144,7 +144,7 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "who waits for an answer that was lost waits for ever",
                         "nodeplane/replication/Pull.java",
-                        ": askedAt + timeout;",
+                        ": askedAt + timeout.peek();",
                         ": Long.MAX_VALUE;"),
                 bug(
                         "of an accusation the accused hears nothing",

@@ -81,7 +81,7 @@ class PlantedChatBugsTest extends PlantedBugs {
                         """
                         byte[] wire = found.message.wire();
                         StoreWrite.PeerKnown to = peers.get(found.message.to()).orElseThrow();
-                        if (!found.message.reason().isEmpty() || found.factor > 2) {
+                        if (!found.message.reason().isEmpty() || found.retries.peek() > 2 * context.config.retryMillis()) {
                             MessageId.Direct other = new MessageId.Direct(context.random.nextLong(), context.random.nextLong());
                             wire = DirectMessage.sign(context.crypto, context.identity.signing(), context.config.network(), other,
                                     context.self, to.chatId(), found.message.time(), 1, sealing.seal(found.message.text(),

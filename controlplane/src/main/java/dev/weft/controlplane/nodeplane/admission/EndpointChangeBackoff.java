@@ -1,5 +1,7 @@
 package dev.weft.controlplane.nodeplane.admission;
 
+import dev.weft.controlplane.time.Backoff;
+
 /**
  * Limits how often a node announces new endpoints. The first change is announced immediately. A machine with flapping
  * addresses waits longer each time, so that it does not fill every ledger; meanwhile peers learn its address from its
@@ -12,6 +14,7 @@ public final class EndpointChangeBackoff {
     /** The delay resets after this long without a change. */
     public static final long CALM_MILLIS = 180_000;
 
+    private final Backoff gaps = new Backoff(FIRST_GAP_MILLIS, MAX_GAP_MILLIS);
     private long changedAt = Long.MIN_VALUE / 2;
     private long gapMillis;
 
@@ -22,8 +25,10 @@ public final class EndpointChangeBackoff {
 
     /** A change was announced. */
     void announced(long now) {
-        boolean wasCalm = now - changedAt >= CALM_MILLIS;
-        gapMillis = wasCalm ? FIRST_GAP_MILLIS : Math.min(MAX_GAP_MILLIS, 2 * gapMillis);
+        if (now - changedAt >= CALM_MILLIS) {
+            gaps.reset();
+        }
+        gapMillis = gaps.next();
         changedAt = now;
     }
 }

@@ -11,6 +11,7 @@ import dev.weft.controlplane.nodeplane.step.CoreClock;
 import dev.weft.controlplane.nodeplane.step.CoreConfig;
 import dev.weft.controlplane.nodeplane.step.Outbox;
 import dev.weft.controlplane.nodeplane.step.ThrottledLog;
+import dev.weft.controlplane.time.Backoff;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,7 +50,7 @@ public final class Joining {
     private final ThrottledLog refusals;
     private long nextAt = Long.MAX_VALUE;
     private long startedAt;
-    private long gapMillis;
+    private Backoff gaps;
     private long strangersAt;
     /** Whether {@link #nextWakeMillis} has skipped checks. */
     private boolean passesOver;
@@ -84,6 +85,7 @@ public final class Joining {
         this.transmitter = transmitter;
         this.outbox = outbox;
         this.refusals = new ThrottledLog(clock);
+        this.gaps = new Backoff(FIRST_MILLIS, config.introductionMillis());
         this.isNewcomer = !ledger.isFounded();
     }
 
@@ -93,9 +95,9 @@ public final class Joining {
         }
         startedAt = clock.millis();
         boolean founded = ledger.isFounded();
-        gapMillis = founded ? config.introductionMillis() : FIRST_MILLIS;
+        gaps = new Backoff(founded ? config.introductionMillis() : FIRST_MILLIS, config.introductionMillis());
         // A newcomer that has already received a few entries still lacks nearly everything.
-        nextAt = clock.millis() + (founded && !isNewcomer ? gapMillis : 0);
+        nextAt = clock.millis() + (founded && !isNewcomer ? gaps.peek() : 0);
     }
 
     public void stop() {
@@ -114,7 +116,7 @@ public final class Joining {
      * due.
      */
     private boolean isSettled() {
-        return gapMillis == config.introductionMillis()
+        return gaps.peek() == config.introductionMillis()
                 && activeRole.isTaken()
                 && ledger.isFounded()
                 && transmitter.isKnown()
@@ -130,7 +132,7 @@ public final class Joining {
 
     /** The time of the first check at or after {@code millis}. */
     private long lookFrom(long millis) {
-        return nextAt - Math.floorDiv(nextAt - millis, gapMillis) * gapMillis;
+        return nextAt - Math.floorDiv(nextAt - millis, gaps.peek()) * gaps.peek();
     }
 
     public void wake(long now) {
@@ -146,8 +148,7 @@ public final class Joining {
             nextAt = Long.MAX_VALUE;
             return;
         }
-        nextAt = now + gapMillis;
-        gapMillis = Math.min(config.introductionMillis(), 2 * gapMillis);
+        nextAt = now + gaps.next();
         if (ledger.isFounded() && transmitter.isKnown()) {
             seek(now);
             return;
@@ -200,7 +201,7 @@ public final class Joining {
     public boolean asksAtOnce() {
         boolean asks = isNewcomer || !ledger.isFounded();
         if (isNewcomer && ledger.isFounded()) {
-            nextAt = clock.millis() + gapMillis;
+            nextAt = clock.millis() + gaps.peek();
         }
         isNewcomer = false;
         return asks;

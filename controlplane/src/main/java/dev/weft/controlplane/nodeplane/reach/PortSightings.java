@@ -2,6 +2,7 @@ package dev.weft.controlplane.nodeplane.reach;
 
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.time.Backoff;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ final class PortSightings {
     static final long MAX_HOLD_MILLIS = 600_000;
 
     private final Map<NodeId, Endpoint> votes = new LinkedHashMap<>(16, 0.75f, true);
+    private final Backoff holds = new Backoff(FIRST_HOLD_MILLIS, MAX_HOLD_MILLIS);
     private @Nullable Endpoint elected;
     private long changedAt = Long.MIN_VALUE / 2;
     private long holdMillis = FIRST_HOLD_MILLIS;
@@ -80,8 +82,10 @@ final class PortSightings {
             return false;
         }
         elected = endpoint.orElse(null);
-        holdMillis =
-                now - changedAt > 2 * MAX_HOLD_MILLIS ? FIRST_HOLD_MILLIS : Math.min(MAX_HOLD_MILLIS, 2 * holdMillis);
+        if (now - changedAt > 2 * MAX_HOLD_MILLIS) {
+            holds.reset();
+        }
+        holdMillis = holds.next();
         changedAt = now;
         return true;
     }

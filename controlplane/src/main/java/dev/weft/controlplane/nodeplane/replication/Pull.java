@@ -7,6 +7,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.Head;
 import dev.weft.controlplane.nodeplane.wire.Message.Range;
 import dev.weft.controlplane.nodeplane.wire.Message.SyncEntries;
 import dev.weft.controlplane.nodeplane.wire.Message.Want;
+import dev.weft.controlplane.time.Backoff;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -140,7 +141,7 @@ public final class Pull {
         long heardAt;
         long nextAskAt;
         long roundTrip;
-        long timeout = FIRST_TIMEOUT_MILLIS;
+        Backoff timeout = new Backoff(FIRST_TIMEOUT_MILLIS, MAX_TIMEOUT_MILLIS);
         long receivedNumbers;
         boolean gained;
         int tries;
@@ -163,7 +164,9 @@ public final class Pull {
             if (!isAsked()) {
                 return nextAskAt;
             }
-            return hasBegun() ? heardAt + Math.min(MAX_GRACE_MILLIS, GRACE_MILLIS + roundTrip / 2) : askedAt + timeout;
+            return hasBegun()
+                    ? heardAt + Math.min(MAX_GRACE_MILLIS, GRACE_MILLIS + roundTrip / 2)
+                    : askedAt + timeout.peek();
         }
     }
 
@@ -248,7 +251,8 @@ public final class Pull {
         }
         if (!helper.hasBegun()) {
             helper.roundTrip = now - helper.askedAt;
-            helper.timeout = Math.min(MAX_TIMEOUT_MILLIS, Math.max(MIN_TIMEOUT_MILLIS, 3 * helper.roundTrip));
+            long timeoutMillis = Math.min(MAX_TIMEOUT_MILLIS, Math.max(MIN_TIMEOUT_MILLIS, 3 * helper.roundTrip));
+            helper.timeout = new Backoff(timeoutMillis, MAX_TIMEOUT_MILLIS);
         }
         helper.receivedNumbers |= 1L << entries.number();
         helper.heardAt = now;
@@ -385,7 +389,7 @@ public final class Pull {
             if (helper.isAsked()) {
                 helper.tries += helper.hasBegun() ? 0 : 1;
                 if (helper.tries > QUICK_TRIES) {
-                    helper.timeout = Math.min(MAX_TIMEOUT_MILLIS, 2 * helper.timeout);
+                    helper.timeout.next();
                 }
                 close(helper, false);
             }

@@ -22,6 +22,7 @@ import dev.weft.chat.store.StoredState;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.time.Backoff;
 import dev.weft.controlplane.time.Moment;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -57,10 +58,11 @@ public final class DirectOutbox {
         StoredDirect message;
         long connection;
         long retryAtMillis = Long.MAX_VALUE;
-        int factor = 1;
+        final Backoff retries;
 
-        Open(StoredDirect message) {
+        Open(StoredDirect message, long retryMillis) {
             this.message = message;
+            this.retries = new Backoff(retryMillis, MAX_RETRY_FACTOR * retryMillis);
         }
     }
 
@@ -71,7 +73,7 @@ public final class DirectOutbox {
         this.sealing = new Sealing(context.crypto);
         state.askable().forEach(message -> expired.put(message.id(), message));
         for (StoredDirect stored : state.open()) {
-            Open found = new Open(stored);
+            Open found = new Open(stored, context.config.retryMillis());
             open.put(stored.id(), found);
             if (stored.state() == DirectState.SENT) {
                 move(found, DirectState.UNKNOWN, "this chat was restarted before a receipt came", null);
@@ -122,7 +124,7 @@ public final class DirectOutbox {
                 null,
                 0);
         ConversationItem.Direct item = new ConversationItem.Direct(context.nextArrival(), stored, false);
-        open.put(id, new Open(stored));
+        open.put(id, new Open(stored, context.config.retryMillis()));
         context.counters.count("directs.written");
         context.outbox.write(new StoreWrite.ItemAdded(item));
         context.outbox.notice(new Notice.ItemAdded(item));
@@ -163,7 +165,7 @@ public final class DirectOutbox {
             if (isNext) {
                 underWay++;
                 found.connection = connection.id;
-                found.factor = 1;
+                found.retries.reset();
                 move(found, DirectState.SENT, "", null);
                 transmit(found, connection, now);
             }
@@ -171,8 +173,7 @@ public final class DirectOutbox {
     }
 
     private void transmit(Open found, Connection connection, Moment now) {
-        found.retryAtMillis = now.millis() + found.factor * context.config.retryMillis();
-        found.factor = Math.min(MAX_RETRY_FACTOR, 2 * found.factor);
+        found.retryAtMillis = now.millis() + found.retries.next();
         context.counters.count("directs.sent");
         context.send(connection, new Frame.Direct(found.message.wire()));
         context.evidence(found.message.id(), Evidence.What.SENT, now, connection.peer, connection.id, "");
