@@ -158,12 +158,7 @@
         <skipTests>false</skipTests>
       </properties>
       <dependencies>
-        <!-- The chat's own libraries. -->
-        <dependency>
-          <groupId>org.eclipse.jetty</groupId>
-          <artifactId>jetty-client</artifactId>
-          <scope>test</scope>
-        </dependency>
+        <!-- The chat's own library. -->
         <dependency>
           <groupId>org.jline</groupId>
           <artifactId>jline-reader</artifactId>

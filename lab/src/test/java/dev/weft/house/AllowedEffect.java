@@ -34,9 +34,9 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.SOCKET, "agent.http.connection.OpenSocketConnector", "the same, on its Unix socket"),
             allow(Effect.SOCKET, "agent.http.connection.TcpListeners", "listens on its TCP ports"),
             allow(Effect.CLOCK, "agent.http.connection.SocketActivation", "waits before it tries again to serve"),
-            allow(Effect.SOCKET, "agent.http.client.SocketExchange", "how a command talks to the daemon"),
+            allow(Effect.SOCKET, "program.client.SocketExchange", "how the commands and the chat talk to the agent"),
             allow(Effect.SOCKET, "agent.http.connection.SocketFile", "listens on the daemon's Unix socket"),
-            allow(Effect.CLOCK, "agent.http.client.SocketExchange", "gives up on a daemon that does not answer"),
+            allow(Effect.CLOCK, "program.client.SocketExchange", "gives up on a daemon that does not answer"),
             allow(Effect.CLOCK, "agent.cli.RepairDialog", "waits for the agent to see a repair"),
             allow(Effect.CLOCK, "agent.cli.command.Watch", "shows a page again after a pause"),
             allow(Effect.CLOCK, "agent.cli.command.Startup", "waits for a service that it started"),
@@ -79,7 +79,6 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.SOCKET, "program.http.LoopbackJetty", "interfaces for browsers on this machine"),
             allow(Effect.CLOCK, "chat.ChatLoop", "the edge of the chat: pauses while nobody watches"),
             allow(Effect.SOCKET, "chat.web.WebServer", "the chat's interface on loopback"),
-            allow(Effect.SOCKET, "chat.agent.AgentHttp", "asks the agent over its Unix socket"),
             allow(Effect.SOCKET, "chat.net.MeshListeners", "listens on the mesh addresses"),
             allow(Effect.SOCKET, "chat.net.ChatNetwork", "dials other chats"));
 

@@ -73,6 +73,7 @@ final class PackageArrows {
                 "controlplane",
                 "controlplane.identity",
                 "controlplane.time",
+                "program.client",
                 "program.json");
         arrows.mayKnowOnly(
                 "chat.terminal",

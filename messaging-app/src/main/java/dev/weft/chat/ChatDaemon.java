@@ -1,6 +1,5 @@
 package dev.weft.chat;
 
-import dev.weft.chat.agent.AgentException;
 import dev.weft.chat.agent.AgentLink;
 import dev.weft.chat.agent.AgentListener;
 import dev.weft.chat.agent.AgentView;
@@ -48,9 +47,6 @@ public final class ChatDaemon implements AutoCloseable {
             loop.start();
             link.start();
             return new ChatDaemon(folder, identity, loop, link);
-        } catch (AgentException e) {
-            folder.close();
-            throw new ChatException(String.valueOf(e.getMessage()), e);
         } catch (RuntimeException e) {
             folder.close();
             throw e;

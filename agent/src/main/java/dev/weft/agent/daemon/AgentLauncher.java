@@ -2,8 +2,8 @@ package dev.weft.agent.daemon;
 
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.finding.Health;
-import dev.weft.agent.metrics.Histogram;
-import dev.weft.agent.metrics.Labels;
+import dev.weft.controlplane.metrics.Histogram;
+import dev.weft.controlplane.metrics.Labels;
 import dev.weft.agent.reconcile.LocalSettings;
 import dev.weft.agent.reconcile.ReconcilePass;
 import dev.weft.agent.reconcile.Reconciler;

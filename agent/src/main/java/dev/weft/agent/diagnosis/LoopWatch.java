@@ -1,9 +1,9 @@
 package dev.weft.agent.diagnosis;
 
-import dev.weft.agent.metrics.Histogram;
-import dev.weft.agent.metrics.Labels;
-import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.metrics.Histogram;
+import dev.weft.controlplane.metrics.Labels;
+import dev.weft.controlplane.metrics.MetricsText;
 import java.util.List;
 import java.util.Map;
 

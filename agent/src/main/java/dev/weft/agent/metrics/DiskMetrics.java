@@ -1,5 +1,6 @@
 package dev.weft.agent.metrics;
 
+import dev.weft.controlplane.metrics.MetricsText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package dev.weft.agent.metrics;
 
+import dev.weft.controlplane.metrics.Labels;
+import dev.weft.controlplane.metrics.MetricsText;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;

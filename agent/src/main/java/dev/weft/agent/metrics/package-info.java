@@ -1,4 +1,4 @@
-/** Collects metrics and writes them in Prometheus' text format, independently of what is measured. */
+/** Metrics of the agent's own process and disk. */
 @NullMarked
 package dev.weft.agent.metrics;
 

@@ -1,8 +1,8 @@
 package dev.weft.agent.os;
 
-import dev.weft.agent.metrics.Histogram;
-import dev.weft.agent.metrics.Labels;
-import dev.weft.agent.metrics.MetricsText;
+import dev.weft.controlplane.metrics.Histogram;
+import dev.weft.controlplane.metrics.Labels;
+import dev.weft.controlplane.metrics.MetricsText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

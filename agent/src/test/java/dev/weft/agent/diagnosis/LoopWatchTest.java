@@ -2,9 +2,9 @@ package dev.weft.agent.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.testing.FakeClock;
-import dev.weft.agent.testing.PrometheusText;
+import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.metrics.PrometheusText;
 import org.junit.jupiter.api.Test;
 
 class LoopWatchTest {

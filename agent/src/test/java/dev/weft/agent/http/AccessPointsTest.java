@@ -2,13 +2,13 @@ package dev.weft.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.client.HttpReply;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.program.client.HttpReply;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -43,7 +43,7 @@ class AccessPointsTest {
         try (Socket client = new Socket(address.getAddress(), address.getPort())) {
             client.setSoTimeout(10_000);
             client.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
-            return HttpReply.parse(client.getInputStream().readAllBytes());
+            return HttpReply.read(client.getInputStream());
         }
     }
 

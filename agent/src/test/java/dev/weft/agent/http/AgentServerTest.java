@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.http.client.AgentClient;
-import dev.weft.agent.http.client.HttpReply;
 import dev.weft.agent.http.client.RefusedException;
-import dev.weft.agent.http.client.SocketExchange;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.PlanJson;
@@ -18,6 +16,7 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Fork;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.program.client.HttpReply;
 import dev.weft.program.http.ProblemJson;
 import dev.weft.program.json.Json;
 import java.io.IOException;
@@ -35,8 +34,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentServerTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
     private final FakeAgentNode agent = new FakeAgentNode();
     private final Path socket;
 
@@ -49,7 +46,7 @@ class AgentServerTest {
     }
 
     private HttpReply send(String request) {
-        return SocketExchange.run(socket, request.getBytes(StandardCharsets.ISO_8859_1), TIMEOUT);
+        return new TestHttp(socket).send(request);
     }
 
     private HttpReply get(String path) {
@@ -335,9 +332,7 @@ class AgentServerTest {
         for (int round = 0; round < 3; round++) {
             Path own = folder.resolve(round + "/weft.sock");
             AgentServer ending = AgentServer.start(agent, own);
-            byte[] request = "GET /healthz HTTP/1.1\r\nHost: weft\r\nConnection: close\r\n\r\n"
-                    .getBytes(StandardCharsets.ISO_8859_1);
-            assertThat(SocketExchange.run(own, request, TIMEOUT).status()).isEqualTo(200);
+            assertThat(new TestHttp(own).get("/healthz").status()).isEqualTo(200);
             long began = System.nanoTime();
             ending.close();
             shortestMillis = Math.min(shortestMillis, (System.nanoTime() - began) / 1_000_000);

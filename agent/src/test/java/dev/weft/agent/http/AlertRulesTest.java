@@ -3,7 +3,7 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.testing.FakeAgentNode;
-import dev.weft.agent.testing.PrometheusText;
+import dev.weft.controlplane.metrics.PrometheusText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package dev.weft.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weft.agent.http.client.HttpReply;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.SampleLedger;
+import dev.weft.program.client.HttpReply;
 import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -2,10 +2,10 @@ package dev.weft.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.client.HttpReply;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.program.client.HttpReply;
 import dev.weft.program.http.ProblemJson;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -90,7 +90,7 @@ class ClientsTest {
             client.setSoTimeout(10_000);
             client.getOutputStream().write("GET /healthz HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
-            HttpReply reply = HttpReply.parse(client.getInputStream().readAllBytes());
+            HttpReply reply = HttpReply.read(client.getInputStream());
 
             assertThat(reply.status()).isEqualTo(200);
         }

@@ -3,7 +3,7 @@ package dev.weft.agent.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.OfferOfVersion01;
-import dev.weft.agent.testing.PrometheusText;
+import dev.weft.controlplane.metrics.PrometheusText;
 import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package dev.weft.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.client.HttpReply;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Service;
+import dev.weft.program.client.HttpReply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,11 +2,12 @@ package dev.weft.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.http.client.HttpReply;
-import dev.weft.agent.http.client.SocketExchange;
+import dev.weft.program.client.HttpReply;
+import dev.weft.program.client.SocketExchange;
 import dev.weft.program.http.ProblemJson;
 import dev.weft.program.json.Json;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +17,11 @@ public record TestHttp(Path socket) {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     HttpReply send(String request) {
-        return SocketExchange.run(socket, request.getBytes(StandardCharsets.ISO_8859_1), TIMEOUT);
+        try {
+            return SocketExchange.run(socket, request.getBytes(StandardCharsets.ISO_8859_1), TIMEOUT);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public HttpReply get(String path) {

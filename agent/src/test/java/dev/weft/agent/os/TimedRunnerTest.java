@@ -3,9 +3,9 @@ package dev.weft.agent.os;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import dev.weft.agent.metrics.MetricsText;
 import dev.weft.agent.testing.FakeClock;
-import dev.weft.agent.testing.PrometheusText;
+import dev.weft.controlplane.metrics.MetricsText;
+import dev.weft.controlplane.metrics.PrometheusText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -49,7 +49,7 @@ public final class AgentLink implements AutoCloseable {
      *
      * @param offer the service to announce
      */
-    public AgentLink(Path socket, ServiceOffer offer, AgentListener listener) throws AgentException {
+    public AgentLink(Path socket, ServiceOffer offer, AgentListener listener) {
         this.http = new AgentHttp(socket);
         this.offer = offer;
         this.listener = listener;
@@ -92,7 +92,7 @@ public final class AgentLink implements AutoCloseable {
             }
             EventReader events = new EventReader(stream);
             Optional<AgentEvent> next = events.next();
-            while (next.isPresent()) {
+            while (next.isPresent() && closing.getCount() > 0) {
                 heard(next.get());
                 next = events.next();
             }
@@ -209,7 +209,6 @@ public final class AgentLink implements AutoCloseable {
     public void close() {
         closing.countDown();
         thread.interrupt();
-        http.close();
         try {
             thread.join(CLOSE_MILLIS);
         } catch (InterruptedException e) {

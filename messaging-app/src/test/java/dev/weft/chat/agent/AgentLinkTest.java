@@ -35,7 +35,7 @@ class AgentLinkTest {
     private final Heard heard = new Heard();
 
     @BeforeEach
-    void start() throws IOException, AgentException {
+    void start() throws IOException {
         agent = fakeAgent();
         link = new AgentLink(folder.resolve("sock"), view -> Optional.of(CHAT), heard);
     }

@@ -1,6 +1,9 @@
 package dev.weft.agent.http.client;
 
 import dev.weft.agent.http.connection.SocketException;
+import dev.weft.program.client.HttpReply;
+import dev.weft.program.client.SocketExchange;
+import dev.weft.program.client.SocketFailure;
 import dev.weft.program.http.ProblemJson;
 import dev.weft.program.json.Json;
 import java.io.IOException;
@@ -8,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** An HTTP client for the agent on this machine. */
+/** The commands' requests to the agent on this machine, with JSON as records and failures as exceptions. */
 public final class AgentClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -52,7 +55,7 @@ public final class AgentClient {
 
     private HttpReply call(String method, String path, @org.jspecify.annotations.Nullable Object body) {
         byte[] content = body == null ? new byte[0] : Json.bytes(body);
-        HttpReply reply = SocketExchange.run(socket, request(method, path, content), timeout);
+        HttpReply reply = exchange(SocketExchange.request(method, path, content, "Connection: close"));
         if (reply.status() == 200) {
             return reply;
         }
@@ -70,13 +73,15 @@ public final class AgentClient {
                 cause);
     }
 
-    private static byte[] request(String method, String path, byte[] content) {
-        String head = method + " " + path + " HTTP/1.1\r\nHost: weft\r\nConnection: close\r\n"
-                + "Content-Type: application/json\r\nContent-Length: " + content.length + "\r\n\r\n";
-        byte[] headBytes = head.getBytes(StandardCharsets.US_ASCII);
-        byte[] request = new byte[headBytes.length + content.length];
-        System.arraycopy(headBytes, 0, request, 0, headBytes.length);
-        System.arraycopy(content, 0, request, headBytes.length, content.length);
-        return request;
+    private HttpReply exchange(byte[] request) {
+        try {
+            return SocketExchange.run(socket, request, timeout);
+        } catch (IOException e) {
+            throw switch (SocketFailure.of(socket, e)) {
+                case NO_PERMISSION -> new NoPermissionException(socket, e);
+                case NO_AGENT -> new AgentNotRunningException(socket, e);
+                case OTHER -> new SocketException(SocketFailure.describe(socket, e), e);
+            };
+        }
     }
 }

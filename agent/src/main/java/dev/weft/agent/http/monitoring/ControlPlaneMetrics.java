@@ -1,10 +1,10 @@
 package dev.weft.agent.http.monitoring;
 
-import dev.weft.agent.metrics.Labels;
-import dev.weft.agent.metrics.MetricsText;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.metrics.Labels;
+import dev.weft.controlplane.metrics.MetricsText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

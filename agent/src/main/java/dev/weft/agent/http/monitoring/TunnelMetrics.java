@@ -2,11 +2,11 @@ package dev.weft.agent.http.monitoring;
 
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.Views;
-import dev.weft.agent.metrics.Labels;
-import dev.weft.agent.metrics.MetricsText;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.metrics.Labels;
+import dev.weft.controlplane.metrics.MetricsText;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -11,6 +11,7 @@ import dev.weft.controlplane.coordinator.service.core.CoordinatorCore;
 import dev.weft.controlplane.coordinator.service.core.HeartbeatTimes;
 import dev.weft.controlplane.coordinator.service.core.RefusedException;
 import dev.weft.controlplane.encoding.MalformedException;
+import dev.weft.controlplane.metrics.MetricsText;
 import dev.weft.controlplane.time.Moment;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class Routes {
         }
         return switch (request.method() + " " + request.path()) {
             case "GET /healthz" -> health();
-            case "GET /metrics" -> Reply.text(MetricsPage.CONTENT_TYPE, MetricsPage.of(core));
+            case "GET /metrics" -> Reply.text(MetricsText.CONTENT_TYPE, MetricsPage.of(core));
             case "GET /v1/network" ->
                 Reply.pretty(
                         200,

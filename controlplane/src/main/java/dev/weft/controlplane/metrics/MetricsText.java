@@ -1,4 +1,4 @@
-package dev.weft.agent.metrics;
+package dev.weft.controlplane.metrics;
 
 import java.util.HashSet;
 import java.util.Locale;

@@ -1,8 +1,9 @@
-package dev.weft.agent.http.client;
+package dev.weft.program.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpReplyTest {
     private static HttpReply parse(String text) throws IOException {
-        return HttpReply.parse(text.getBytes(StandardCharsets.ISO_8859_1));
+        return HttpReply.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
     private static String body(HttpReply reply) {
@@ -62,7 +63,7 @@ class HttpReplyTest {
                 changed[random.nextInt(changed.length)] = (byte) random.nextInt(256);
             }
             try {
-                assertThat(HttpReply.parse(changed)).isNotNull();
+                assertThat(HttpReply.read(new ByteArrayInputStream(changed))).isNotNull();
             } catch (IOException e) {
                 assertThat(e).hasMessageMatching("(?s).+");
             }
