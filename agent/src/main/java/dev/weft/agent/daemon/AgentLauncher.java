@@ -1,5 +1,7 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.agent.dns.Uplink;
+
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.finding.Health;
 import dev.weft.controlplane.metrics.Histogram;
@@ -52,7 +54,6 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.planes.PlaneSwitch;
 import java.net.BindException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -205,8 +206,9 @@ public final class AgentLauncher {
         Reconciler reconciler = new Reconciler(machine, settings, health, clock, Reconciler.DEFAULT_POLL_MILLIS);
         Histogram passes = new Histogram(0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5);
         reconciler.onPass(millis -> passes.add(millis / 1e3));
+        Uplink uplink = new Uplink(() -> settings.exit().get() != null, () -> plane.snapshot().view(), clock);
         PlaneKeeper keeper = new PlaneKeeper(
-                plane, config.planes(), paths.stateFolder(), () -> Instant.ofEpochSecond(clock.epochSeconds()));
+                plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
         return new AgentDaemon.Parts(
                 keeper.planes(),
                 facts -> start(keeper.planes(), config, facts),
@@ -226,8 +228,8 @@ public final class AgentLauncher {
                 new EndpointHints(
                                 () -> Enrolment.contacts(paths.stateFolder()),
                                 plane::setContacts,
-                                InetAddress::getAllByName)
-                        .with(new TcpTransport(plane, keeper.planes()::snapshot, config, clock)),
+                                uplink::resolve)
+                        .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, clock)),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
                 paths.recoveryPhraseFile(),
                 text -> {

@@ -29,7 +29,7 @@ import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Answers one DNS message. Only this class uses dnsjava, which is therefore not loaded before the first question. */
+/** Answers one DNS message. Only this class and {@link AddressQuery} use dnsjava, so it is loaded on demand. */
 final class Responder {
     /** Short, so that a cache hides no change of the membership. */
     static final int TTL_SECONDS = 5;

@@ -186,8 +186,7 @@ public final class EndpointHints implements AutoCloseable {
                 answer.filter(last -> isSilent && !last.failure().isEmpty())
                         .ifPresent(last ->
                                 failures.add(view.member(id).map(Member::name).orElse("a member in the token")
-                                        + " is to be found at " + name.host() + ", but that name " + last.failure()
-                                        + ": check its DNS record, and the DNS server of this machine"));
+                                        + " is to be found at " + name.host() + ", but that name " + last.failure()));
             }
         });
         lookups.forgetAllBut(hosts);

@@ -1,5 +1,6 @@
 package dev.weft.agent.endpoint;
 
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
@@ -24,6 +25,7 @@ public final class NameLookups implements AutoCloseable {
 
     private static final int MAX_THREADS = 4;
     private static final int IDLE_SECONDS = 30;
+    private static final String CHECK_RECORD = ": check its DNS record, and the DNS server of this machine";
     private static final Logger LOG = LoggerFactory.getLogger(NameLookups.class);
 
     private final Resolver resolver;
@@ -38,12 +40,12 @@ public final class NameLookups implements AutoCloseable {
                 return thread;
             });
 
-    /** Looks a name up; may block. The JVM caches answers for 30 s, which spares the DNS server. */
+    /** Looks a name up; may block. Answers are cached for up to 30 s, which spares the DNS server. */
     public interface Resolver {
         InetAddress[] resolve(String host) throws UnknownHostException;
     }
 
-    /** @param failure why the last lookup gave no address; empty if it did */
+    /** @param failure why the last lookup gave no address, and the remedy; empty if it did */
     record Answer(List<InetAddress> addresses, String failure) {}
 
     NameLookups(Resolver resolver) {
@@ -86,14 +88,16 @@ public final class NameLookups implements AutoCloseable {
                             && !address.isAnyLocalAddress()
                             && !address.isMulticastAddress())
                     .toList();
+        } catch (Underlay.NoNameServerException e) {
+            return new Answer(before, "cannot be looked up: " + e.getMessage());
         } catch (UnknownHostException e) {
-            return new Answer(before, "does not resolve");
+            return new Answer(before, "does not resolve" + CHECK_RECORD);
         }
         List<InetAddress> chosen = Stream.of(Inet4Address.class, Inet6Address.class)
                 .flatMap(family -> usable.stream().filter(family::isInstance).limit(MAX_PER_FAMILY))
                 .toList();
         return chosen.isEmpty()
-                ? new Answer(before, "resolves to no address of another machine")
+                ? new Answer(before, "resolves to no address of another machine" + CHECK_RECORD)
                 : new Answer(chosen, "");
     }
 

@@ -329,8 +329,8 @@ public enum Code {
             Symptom.NAMES,
             Severity.WARNING,
             "A silent member announces a DNS name as its public address, and that name does not resolve.",
-            "Check the DNS record and this machine's resolver, or correct the setting 'publicEndpoint' on that"
-                    + " member."),
+            "If no name server answers, check this machine's connection and resolver. Otherwise check the DNS record,"
+                    + " or correct the setting 'publicEndpoint' on that member."),
 
     ENFORCEMENT_FAILED(
             Symptom.RULES,

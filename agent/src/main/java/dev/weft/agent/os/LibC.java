@@ -59,6 +59,9 @@ public final class LibC {
 
     public static native int geteuid();
 
+    /** Returns the id that the calling thread had before, whether or not it succeeds. */
+    static native int setfsuid(int user);
+
     public static native int close(int descriptor);
 
     static native int fcntl(int descriptor, int command, int argument);

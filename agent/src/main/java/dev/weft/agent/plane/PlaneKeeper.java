@@ -6,6 +6,7 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.nodeplane.NodePlane;
@@ -41,13 +42,14 @@ public final class PlaneKeeper implements PlaneControl {
      *
      * @param settings the default when no plane has been chosen
      */
-    public PlaneKeeper(NodePlane node, PlaneSettings settings, Path stateFolder, InstantSource clock) {
+    public PlaneKeeper(
+            NodePlane node, PlaneSettings settings, Path stateFolder, Underlay underlay, InstantSource clock) {
         this.node = node;
         this.settings = settings;
         this.stateFolder = stateFolder;
         this.clock = clock;
         this.note = StoredPlaneChoice.read(stateFolder, settings);
-        this.planes = PlaneSwitch.of(node, note.choice(), clock);
+        this.planes = PlaneSwitch.of(node, note.choice(), underlay, clock);
     }
 
     @Override

@@ -1,12 +1,10 @@
 package dev.weft.agent.portmap;
 
+import dev.weft.agent.os.DefaultGateway;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.invite.Contact;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -17,12 +15,6 @@ import java.util.function.Function;
  * @param own this machine's address towards it
  */
 record Gateway(InetAddress address, InetAddress own) {
-    private static final int DESTINATION = 1;
-    private static final int NEXT_HOP = 2;
-    private static final int METRIC = 6;
-    private static final int MASK = 7;
-    private static final String NONE = "00000000";
-
     /**
      * Finds the default gateway, if both it and this machine have private addresses. Otherwise it is no home router.
      *
@@ -30,14 +22,7 @@ record Gateway(InetAddress address, InetAddress own) {
      * @param sourceTo this machine's address towards another
      */
     static Optional<Gateway> in(String routes, Function<InetAddress, Optional<InetAddress>> sourceTo) {
-        return routes.lines()
-                .map(line -> line.split("\\s+", -1))
-                .filter(fields -> fields.length > MASK && fields[DESTINATION].equals(NONE) && fields[MASK].equals(NONE))
-                .min(Comparator.comparing(fields -> Integer.parseUnsignedInt(fields[METRIC]), Integer::compareUnsigned))
-                .map(fields -> ipv4(ByteBuffer.allocate(Integer.BYTES)
-                        .order(ByteOrder.nativeOrder())
-                        .putInt(Integer.parseUnsignedInt(fields[NEXT_HOP], 16))
-                        .array()))
+        return DefaultGateway.in(routes)
                 .filter(Gateway::isPrivate)
                 .flatMap(address ->
                         sourceTo.apply(address).filter(Gateway::isPrivate).map(own -> new Gateway(address, own)));

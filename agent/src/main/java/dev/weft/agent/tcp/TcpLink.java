@@ -1,5 +1,6 @@
 package dev.weft.agent.tcp;
 
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.TcpUrl;
@@ -8,7 +9,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -45,6 +45,7 @@ final class TcpLink implements Link {
     record Setup(
             Handshake handshake,
             Bridge.Ports ports,
+            Underlay underlay,
             Map<String, String> environment,
             Predicate<InetAddress> mayDial,
             Runnable listener) {}
@@ -114,7 +115,7 @@ final class TcpLink implements Link {
 
     private Socket connect(String host, int port, Predicate<InetAddress> mayDial) throws IOException {
         IOException last = new IOException("its host has no address of another machine");
-        for (InetAddress address : Stream.of(InetAddress.getAllByName(host))
+        for (InetAddress address : Stream.of(setup.underlay().resolve(host))
                 .filter(mayDial)
                 .limit(MAX_ADDRESSES)
                 .toList()) {
@@ -132,15 +133,18 @@ final class TcpLink implements Link {
         throw last;
     }
 
-    private synchronized Socket nextSocket() throws SocketException {
+    private synchronized Socket nextSocket() throws IOException {
         if (isClosed) {
             throw new SocketException("the connection was closed");
         }
-        socket = new Socket(Proxy.NO_PROXY);
+        socket = setup.underlay().tcpSocket();
         return socket;
     }
 
     static String reason(Exception e) {
+        if (e instanceof Underlay.NoNameServerException) {
+            return "its name cannot be looked up: " + e.getMessage();
+        }
         if (e instanceof UnknownHostException) {
             return "its name does not resolve";
         }

@@ -7,6 +7,7 @@ import dev.weft.agent.finding.Finding;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.NodeId;
@@ -40,6 +41,7 @@ public final class TcpTransport implements AutoCloseable {
     private final NodePlane plane;
     private final Supplier<Snapshot> snapshot;
     private final AgentConfig config;
+    private final Underlay underlay;
     private final Clock clock;
     private volatile DataPath path = DataPath.NONE;
     private volatile List<Finding> findings = List.of();
@@ -52,10 +54,12 @@ public final class TcpTransport implements AutoCloseable {
      *
      * @param snapshot that of the control plane that leads
      */
-    public TcpTransport(NodePlane plane, Supplier<Snapshot> snapshot, AgentConfig config, Clock clock) {
+    public TcpTransport(
+            NodePlane plane, Supplier<Snapshot> snapshot, AgentConfig config, Underlay underlay, Clock clock) {
         this.snapshot = snapshot;
         this.plane = plane;
         this.config = config;
+        this.underlay = underlay;
         this.clock = clock;
     }
 
@@ -195,7 +199,8 @@ public final class TcpTransport implements AutoCloseable {
                             ledger -> ledger.record(offer.member()).map(NodeRecord::controlKey))
                     .thenApply(known -> known.or(() -> invited).orElseThrow());
             return TcpLink.open(
-                    new TcpLink.Setup(handshake, ports, System.getenv(), TcpLink::isElsewhere, this::lookSoon),
+                    new TcpLink.Setup(
+                            handshake, ports, underlay, System.getenv(), TcpLink::isElsewhere, this::lookSoon),
                     offer.member(),
                     offer.url(),
                     key);

@@ -7,6 +7,7 @@ import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -62,7 +63,8 @@ class DnsServerTest {
         resolvConf = Files.writeString(
                 folder.resolve("resolv.conf"),
                 "nameserver " + own(5).getHostAddress() + "\nnameserver " + UPSTREAM.getHostString() + "\n");
-        upstream = new Upstream(resolvConf, UPSTREAM.getPort(), Clock.system());
+        upstream = new Upstream(
+                () -> ResolverFiles.serversIn(resolvConf), UPSTREAM.getPort(), Underlay.SYSTEM, Clock.system());
         server = new DnsServer(upstream, Clock.system());
         server.serve(directory, List.of(address));
     }
@@ -251,7 +253,7 @@ class DnsServerTest {
                 nameserver 192.0.2.3
                 """);
 
-        assertThat(upstream.servers())
+        assertThat(ResolverFiles.serversIn(resolvConf))
                 .extracting(InetAddress::getHostAddress)
                 .containsExactly("fe80:0:0:0:0:0:0:1%1", "192.0.2.1", "192.0.2.2");
     }

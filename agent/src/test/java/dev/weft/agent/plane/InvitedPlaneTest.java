@@ -10,6 +10,7 @@ import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
 import dev.weft.controlplane.coordinator.service.CoordinatorSettings;
@@ -64,7 +65,8 @@ class InvitedPlaneTest {
         Path state = folder.resolve(name);
         int port = freePort();
         NodePlane node = NodePlane.open(state, NodePlaneConfig.of(new InetSocketAddress(HERE, port)));
-        PlaneKeeper keeper = new PlaneKeeper(node, PlaneSettings.DEFAULT, state, InstantSource.system());
+        PlaneKeeper keeper =
+                new PlaneKeeper(node, PlaneSettings.DEFAULT, state, Underlay.SYSTEM, InstantSource.system());
         running.add(keeper);
         keeper.planes().onChange(kind -> {
             keeper.planes().announce(facts(name, node, port, keeper));

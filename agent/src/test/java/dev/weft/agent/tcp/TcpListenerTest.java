@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
@@ -248,6 +249,7 @@ class TcpListenerTest {
                     new TcpLink.Setup(
                             client,
                             new Bridge.Ports(wireguard.getLocalPort(), control.getLocalPort()),
+                            Underlay.SYSTEM,
                             Map.of(),
                             any -> true,
                             changed::release),
@@ -276,7 +278,7 @@ class TcpListenerTest {
     private TcpLink link(Bridge.Ports ports, Predicate<InetAddress> mayDial) throws InterruptedException {
         Semaphore changed = new Semaphore(0);
         TcpLink link = TcpLink.open(
-                new TcpLink.Setup(client, ports, Map.of(), mayDial, changed::release),
+                new TcpLink.Setup(client, ports, Underlay.SYSTEM, Map.of(), mayDial, changed::release),
                 new NodeId(5, 6),
                 url,
                 CompletableFuture.completedFuture(serverKey));

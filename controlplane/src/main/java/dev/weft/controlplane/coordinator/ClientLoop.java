@@ -1,6 +1,7 @@
 package dev.weft.controlplane.coordinator;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.coordinator.CoordinatorClient.Listener;
 import dev.weft.controlplane.coordinator.Outgoing.Answer;
 import dev.weft.controlplane.coordinator.Outgoing.Ask;
@@ -36,6 +37,7 @@ final class ClientLoop {
     private static final long STOP_MILLIS = 5_000;
 
     private final HttpsLink https;
+    private final Underlay underlay;
     private final ClientCore core;
     private final Listener listener;
     private final Selector selector;
@@ -50,8 +52,9 @@ final class ClientLoop {
     private volatile boolean stopping;
     private volatile CoordinatorState state;
 
-    private ClientLoop(HttpsLink https, ClientCore core, Listener listener, Selector selector) {
+    private ClientLoop(HttpsLink https, Underlay underlay, ClientCore core, Listener listener, Selector selector) {
         this.https = https;
+        this.underlay = underlay;
         this.core = core;
         this.listener = listener;
         this.selector = selector;
@@ -62,9 +65,9 @@ final class ClientLoop {
         asking.setDaemon(true);
     }
 
-    static ClientLoop start(HttpsLink https, ClientCore core, Listener listener) {
+    static ClientLoop start(HttpsLink https, Underlay underlay, ClientCore core, Listener listener) {
         try {
-            ClientLoop loop = new ClientLoop(https, core, listener, Selector.open());
+            ClientLoop loop = new ClientLoop(https, underlay, core, listener, Selector.open());
             loop.thread.start();
             loop.asking.start();
             return loop;
@@ -255,7 +258,7 @@ final class ClientLoop {
         if (channel != null) {
             channel.close();
         }
-        DatagramChannel open = DatagramChannel.open();
+        DatagramChannel open = underlay.udpChannel();
         channel = open;
         open.configureBlocking(false);
         open.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER_BYTES);

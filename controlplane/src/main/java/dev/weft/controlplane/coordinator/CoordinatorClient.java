@@ -1,6 +1,7 @@
 package dev.weft.controlplane.coordinator;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
@@ -55,6 +56,17 @@ public final class CoordinatorClient implements AutoCloseable {
             NetworkId network,
             LocalEntries entries,
             Listener listener) {
+        return start(coordinator, Underlay.SYSTEM, keys, network, entries, listener);
+    }
+
+    /** The same, through the given underlay. */
+    public static CoordinatorClient start(
+            CoordinatorAddress coordinator,
+            Underlay underlay,
+            IdentityKeys keys,
+            NetworkId network,
+            LocalEntries entries,
+            Listener listener) {
         Crypto crypto = new BouncyCastleCrypto();
         ClientCore core = new ClientCore(
                 coordinator,
@@ -65,7 +77,7 @@ public final class CoordinatorClient implements AutoCloseable {
                 new HashMap<>(),
                 Entropy.secure(),
                 SystemTime.now());
-        return new CoordinatorClient(ClientLoop.start(new HttpsLink(coordinator), core, listener));
+        return new CoordinatorClient(ClientLoop.start(new HttpsLink(coordinator, underlay), underlay, core, listener));
     }
 
     /**
@@ -76,9 +88,20 @@ public final class CoordinatorClient implements AutoCloseable {
     public static Preview preview(
             CoordinatorAddress coordinator, IdentityKeys keys, NetworkId network, LocalEntries entries)
             throws CoordinatorException {
+        return preview(coordinator, Underlay.SYSTEM, keys, network, entries);
+    }
+
+    /** The same, through the given underlay. */
+    public static Preview preview(
+            CoordinatorAddress coordinator,
+            Underlay underlay,
+            IdentityKeys keys,
+            NetworkId network,
+            LocalEntries entries)
+            throws CoordinatorException {
         RegistrationClient registrationClient =
                 new RegistrationClient(coordinator, keys, network, new BouncyCastleCrypto(), entries);
-        HttpsLink link = new HttpsLink(coordinator);
+        HttpsLink link = new HttpsLink(coordinator, underlay);
         return new Previewer(coordinator, network, entries, link::ask).look(registrationClient, SystemTime.now());
     }
 

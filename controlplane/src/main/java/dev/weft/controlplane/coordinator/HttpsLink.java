@@ -1,5 +1,6 @@
 package dev.weft.controlplane.coordinator;
 
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.coordinator.Outgoing.Answer;
 import dev.weft.controlplane.coordinator.Outgoing.Ask;
 import dev.weft.controlplane.coordinator.Outgoing.Failure;
@@ -25,12 +26,14 @@ final class HttpsLink {
     private static final int MAX_BODY_BYTES = 4 << 20;
 
     private final CoordinatorAddress coordinator;
+    private final Underlay underlay;
     private final SSLSocketFactory sockets;
     private volatile @Nullable InetSocketAddress reached;
 
-    HttpsLink(CoordinatorAddress coordinator) {
+    HttpsLink(CoordinatorAddress coordinator, Underlay underlay) {
         this.coordinator = coordinator;
-        this.sockets = PinnedKey.sockets(coordinator.key());
+        this.underlay = underlay;
+        this.sockets = new UnderlayTls(underlay, PinnedKey.sockets(coordinator.key()));
     }
 
     /** The address at which the coordinator last responded; null until it has. */
@@ -42,7 +45,9 @@ final class HttpsLink {
     Answer ask(Ask ask) {
         InetAddress[] addresses;
         try {
-            addresses = InetAddress.getAllByName(coordinator.host());
+            addresses = underlay.resolve(coordinator.host());
+        } catch (Underlay.NoNameServerException e) {
+            return Answer.none(Failure.UNREACHABLE, coordinator.host() + " cannot be looked up: " + e.getMessage());
         } catch (UnknownHostException e) {
             return Answer.none(Failure.UNREACHABLE, "no address is known for " + coordinator.host() + " (DNS)");
         }

@@ -4,6 +4,7 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.CoordinatorClient;
@@ -27,9 +28,11 @@ import java.util.stream.Collectors;
 /** Compares another control plane's data with this machine's ledger, without changing anything. */
 final class Comparer {
     private final NodePlane node;
+    private final Underlay underlay;
 
-    Comparer(NodePlane node) {
+    Comparer(NodePlane node, Underlay underlay) {
         this.node = node;
+        this.underlay = underlay;
     }
 
     /**
@@ -61,7 +64,7 @@ final class Comparer {
         Preview preview;
         try {
             preview = CoordinatorClient.preview(
-                    coordinator, node.keys(), held.view().network(), new NodeEntries(node));
+                    coordinator, underlay, node.keys(), held.view().network(), new NodeEntries(node));
         } catch (CoordinatorException e) {
             throw new ControlPlaneException(String.valueOf(e.getMessage()), e);
         }

@@ -4,6 +4,7 @@ import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.CoordinatorClient;
 import dev.weft.controlplane.coordinator.CoordinatorState;
@@ -29,15 +30,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class CoordinatorPlane extends LedPlane {
     private final CoordinatorAddress address;
+    private final Underlay underlay;
     private final Subscription following;
     private final CompletableFuture<Void> inStep = new CompletableFuture<>();
     private volatile @Nullable CoordinatorClient client;
     private volatile @Nullable Subscription pushing;
     private volatile Map<NodeId, MemberStatus> statuses = Map.of();
 
-    CoordinatorPlane(NodePlane node, CoordinatorAddress address) {
+    CoordinatorPlane(NodePlane node, CoordinatorAddress address, Underlay underlay) {
         super(node, PlaneKind.COORDINATOR);
         this.address = address;
+        this.underlay = underlay;
         this.following = follow();
     }
 
@@ -76,7 +79,7 @@ final class CoordinatorPlane extends LedPlane {
     @Override
     CompletableFuture<Void> begin() {
         CoordinatorClient started = CoordinatorClient.start(
-                address, node.keys(), node.snapshot().view().network(), new NodeEntries(node), new Hearing());
+                address, underlay, node.keys(), node.snapshot().view().network(), new NodeEntries(node), new Hearing());
         client = started;
         pushing = node.subscribe((snapshot, events) -> started.entriesChanged());
         return inStep;

@@ -12,6 +12,7 @@ import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.nodeplane.NodePlane;
@@ -59,6 +60,7 @@ public final class PlaneSwitch implements ControlPlane {
     private static final Logger LOG = LoggerFactory.getLogger(PlaneSwitch.class);
 
     private final NodePlane node;
+    private final Underlay underlay;
     private final InstantSource clock;
     private final Duration readyLimit;
     private final Comparer comparer;
@@ -74,14 +76,16 @@ public final class PlaneSwitch implements ControlPlane {
     private PlaneSwitch(
             NodePlane node,
             PlaneChoice first,
+            Underlay underlay,
             InstantSource clock,
             Duration readyLimit,
             ScheduledExecutorService worker) {
         this.worker = worker;
         this.node = node;
+        this.underlay = underlay;
         this.clock = clock;
         this.readyLimit = readyLimit;
-        this.comparer = new Comparer(node);
+        this.comparer = new Comparer(node, underlay);
         ControlPlane plane = make(first);
         this.relay = new SnapshotForwarder(plane.snapshot());
         this.leader = lead(first, plane);
@@ -93,7 +97,12 @@ public final class PlaneSwitch implements ControlPlane {
      * @param clock for times shown to the user
      */
     public static PlaneSwitch of(NodePlane node, PlaneChoice first, InstantSource clock) {
-        return of(node, first, clock, READY_LIMIT, new ScheduledThreadPoolExecutor(1, task -> {
+        return of(node, first, Underlay.SYSTEM, clock);
+    }
+
+    /** The same, for a node that reaches a coordinator through the given underlay. */
+    public static PlaneSwitch of(NodePlane node, PlaneChoice first, Underlay underlay, InstantSource clock) {
+        return of(node, first, underlay, clock, READY_LIMIT, new ScheduledThreadPoolExecutor(1, task -> {
             Thread thread = new Thread(task, "weft-planes");
             thread.setDaemon(true);
             return thread;
@@ -104,18 +113,19 @@ public final class PlaneSwitch implements ControlPlane {
     static PlaneSwitch of(
             NodePlane node,
             PlaneChoice first,
+            Underlay underlay,
             InstantSource clock,
             Duration readyLimit,
             ScheduledExecutorService worker) {
         node.setPassive(first.kind() != PlaneKind.GOSSIP);
-        return new PlaneSwitch(node, first, clock, readyLimit, worker);
+        return new PlaneSwitch(node, first, underlay, clock, readyLimit, worker);
     }
 
     private ControlPlane make(PlaneChoice choice) {
         CoordinatorAddress coordinator = choice.coordinator();
         Path file = choice.membersFile();
         if (coordinator != null) {
-            return new CoordinatorPlane(node, coordinator);
+            return new CoordinatorPlane(node, coordinator, underlay);
         }
         return file != null ? new StaticPlane(node, file, worker) : node;
     }

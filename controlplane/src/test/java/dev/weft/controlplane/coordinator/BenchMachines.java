@@ -1,6 +1,7 @@
 package dev.weft.controlplane.coordinator;
 
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.coordinator.Outgoing.Answer;
 import dev.weft.controlplane.coordinator.protocol.Datagram;
 import dev.weft.controlplane.identity.NodeId;
@@ -59,7 +60,7 @@ public final class BenchMachines implements AutoCloseable {
     public BenchMachines(BenchNetwork network, CoordinatorAddress address, InetSocketAddress coordinator)
             throws IOException {
         this.network = network;
-        this.https = new HttpsLink(address);
+        this.https = new HttpsLink(address, Underlay.SYSTEM);
         this.selector = Selector.open();
         Map<NodeId, Integer> indexes = new HashMap<>();
         network.authors.forEach(author -> indexes.put(author.id, indexes.size()));

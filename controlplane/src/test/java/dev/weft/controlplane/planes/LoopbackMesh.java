@@ -7,6 +7,7 @@ import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Ipv4Range;
@@ -80,7 +81,7 @@ public final class LoopbackMesh implements AutoCloseable {
         NodePlane node = NodePlane.open(
                 state, NodePlaneConfig.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
         ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1);
-        PlaneSwitch plane = PlaneSwitch.of(node, choice, InstantSource.system(), readyLimit, timers);
+        PlaneSwitch plane = PlaneSwitch.of(node, choice, Underlay.SYSTEM, InstantSource.system(), readyLimit, timers);
         planes.add(plane);
         Machine machine = new Machine(name, state, node, plane, port, timers);
         plane.onChange(machine::announcePlane);

@@ -17,8 +17,6 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.invite.NamedEndpoint;
-import dev.weft.controlplane.invite.TcpUrl;
 import dev.weft.controlplane.metrics.MetricsText;
 import java.nio.file.Path;
 import java.util.List;
