@@ -7,12 +7,13 @@ reports=target/test-reports
 all_tests='*Test'
 
 # The lab tests that take longest, in the order in which they start. A class that is not named here starts after them.
-longest=(HostMatrixLabTest LostMachineLabTest AccessWalkLabTest HomeRouterLabTest OrdinaryHostsLabTest RoutesLabTest FailClosedLabTest
-    NestedRelayLabTest PortMappingLabTest PublicEndpointLabTest ChatLabTest RulesLabTest ChatFailuresLabTest ExitLabTest GuestsLabTest
-    MovedExitLabTest TcpLabTest NatLabTest ChatDayLabTest AlertsLabTest PlaneSwapLabTest ChatPageLabTest AgentDownLabTest PacketSizeLabTest
-    FullDiskLabTest RelayedPairLabTest MixedVersionsLabTest MixedTrustLabTest ResolverLabTest PrometheusLabTest LabPageLabTest
-    AgentPageTest FloatingAddressLabTest GuestFileLabTest RelayChangeLabTest OnDemandNamespaceTest ReconcilerNamespaceTest
-    CopiedDiskLabTest OwnNetworkLabTest OtherRoutesLabTest)
+longest=(HostMatrixLabTest LostMachineLabTest AccessWalkLabTest HomeRouterLabTest OrdinaryHostsLabTest RoutesLabTest RoutePathsLabTest
+    SecondVpnLabTest MixedVersionsUpgradeLabTest FailClosedLabTest NestedRelayLabTest PortMappingLabTest PublicEndpointLabTest ChatLabTest
+    RulesLabTest ChatFailuresLabTest ExitLabTest GuestsLabTest BrokenFeatureLabTest RenamedInterfaceLabTest TcpLabTest NatLabTest
+    ChatDayLabTest AlertsLabTest PlaneSwapLabTest ChatPageLabTest AgentDownLabTest PacketSizeLabTest FullDiskLabTest RelayedPairLabTest
+    MixedVersionsLabTest MixedTrustLabTest ResolverLabTest PrometheusLabTest LabPageLabTest AgentPageTest FloatingAddressLabTest
+    GuestFileLabTest RelayChangeLabTest OnDemandNamespaceTest ReconcilerNamespaceTest CopiedDiskLabTest OwnNetworkLabTest
+    OtherRoutesLabTest MovedExitLabTest)
 
 lab_folders() {
     local place

@@ -29,4 +29,5 @@ versions() {
     flock 8
     build_version 0.1 6020012cc5490542cb2f9fc4c319af81fb8dab04
     build_version 0.2 50f948f67dd5d26ff3ffb1969d34dcd7219aae76
+    build_version 0.3 dafcdcd40cea65dde1479381d901d3b8165dbd37
 }

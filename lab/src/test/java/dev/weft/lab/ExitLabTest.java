@@ -2,10 +2,12 @@ package dev.weft.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.lab.demo.RunningPing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,7 +123,48 @@ class ExitLabTest {
             assertThat(sites.sh(1, "ip rule; ip -6 rule"))
                     .isEqualTo(before.substring(0, before.indexOf("default via")));
             page.assertAllRun();
+
+            List.of(2, 1).forEach(network::start);
+            confinesFromBootUntilTheAgentTakesOver(network, sites);
+            commandsLiftTheGuardWithoutAnAgent(network, sites);
         }
+    }
+
+    private static void confinesFromBootUntilTheAgentTakesOver(LivingNetwork network, Sites sites) {
+        new LabRouting(network).useExit(1, 2);
+        sites.awaitPage(1, SITE + ":443", "site sees 198.18.0.2");
+        network.settle(List.of(1, 2));
+
+        Reboot.withoutAgent(network, sites, 1);
+        sites.sh(INTERNET, "nft reset counters");
+        assertNothingGetsOut(sites, "after a reboot, before the agent");
+        assertThat(sites.sh(1, "stat -c %a " + Reboot.GUARD_FILE)).isEqualTo("600\n");
+
+        List<RunningPing> senders = Stream.of(
+                        SITE, Objects.requireNonNull(network.identity(2).meshIp4()))
+                .map(address -> RunningPing.start(network.lab, 1, address, 20))
+                .toList();
+        network.start(1);
+        sites.awaitPage(1, SITE + ":443", "site sees 198.18.0.2");
+        network.await(1, "the agent removes the guard", () -> !Reboot.isGuarded(sites, 1));
+        senders.forEach(RunningPing::stop);
+        assertThat(sites.sh(INTERNET, "nft list counters"))
+                .as("for the internet and the mesh's range, while the agent starts")
+                .contains("packets 0 ");
+    }
+
+    private static void commandsLiftTheGuardWithoutAnAgent(LivingNetwork network, Sites sites) {
+        Reboot.withoutAgent(network, sites, 1);
+        assertThat(Reboot.isGuarded(sites, 1)).isTrue();
+        String guard = sites.sh(1, "cat " + Reboot.GUARD_FILE);
+        network.weft(1, "down");
+        assertThat(sites.fetch(1, SITE)).as("after 'weft down'").isEqualTo("site sees 198.18.0.1");
+
+        sites.sh(1, "nft -f " + network.file(guard));
+        network.weft(1, "exit", "off");
+        assertThat(sites.fetch(1, SITE)).as("after 'weft exit off'").isEqualTo("site sees 198.18.0.1");
+        Reboot.withoutAgent(network, sites, 1);
+        assertThat(sites.fetch(1, SITE)).as("and after the next reboot").isEqualTo("site sees 198.18.0.1");
     }
 
     private static void buildInternet(Sites sites) throws IOException {

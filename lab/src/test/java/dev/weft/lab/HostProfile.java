@@ -16,6 +16,7 @@ enum HostProfile {
     RESOLVED("systemd-resolved"),
     RADVD("router advertisements"),
     WG_QUICK("wg-quick with the default route"),
+    WG_QUICK_LATER("wg-quick, started later"),
     OPENVPN("OpenVPN with the default route");
 
     /** Its row in the manual's table. */

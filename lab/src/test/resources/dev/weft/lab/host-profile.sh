@@ -148,7 +148,14 @@ radvd_provide() {
 radvd_start() { ip -6 route delete default && ip -6 address delete 2001:db8:1::2/64 dev eth0 && radvd_reset; }
 radvd_reset() { sysctl -qw net.ipv6.conf.eth0.accept_ra=1 && await has_default_route -6; }
 
-wg_quick_provide() {
+# Probes that leave past the machine's VPN get no answer.
+ignore_own_address() {
+    nft 'add table ip past_vpn; add chain ip past_vpn in { type filter hook input priority 0; }'
+    nft 'add rule ip past_vpn in ip saddr 198.18.0.2 ip daddr 203.0.113.9 meta l4proto { tcp, udp } th dport 7100 drop'
+}
+
+wg_quick_provide() { ignore_own_address && wg_quick_serve; }
+wg_quick_serve() {
     for side in server client; do (umask 077 && wg genkey >"$shared/$side.key"); done
     wg_quick_up server client 'Address = 10.99.0.1/24\nListenPort = 51999' 'AllowedIPs = 10.99.0.2'
 }
@@ -159,8 +166,14 @@ wg_quick_up() { # this side, the other, more of the interface, more of the peer
     wg-quick up /run/vpn.conf </dev/null >>/run/profile.log 2>&1
 }
 
+# Its rules get priorities before all that exist, so the order matters. Here each role is there first.
+wg_quick_later_provide() { wg_quick_serve; }
+wg_quick_later_reload() { wg_quick_start; }
+wg_quick_later_reset() { ! ip link show vpn >/dev/null 2>&1 || wg-quick down /run/vpn.conf </dev/null >>/run/profile.log 2>&1; }
+
 openvpn_provide() {
     unpack
+    ignore_own_address
     openvpn --genkey secret "$shared/openvpn.key"
     openvpn_up --ifconfig 10.99.0.1 10.99.0.2
 }

@@ -1,0 +1,179 @@
+package dev.weft.lab;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.rules.RulesJson;
+import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.lab.demo.RunningPing;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.Launcher;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Machines of version 0.3 are upgraded in every role. node1 is a relay, a router and an exit. node2 is a gateway, and
+ * enforces an access rule. node3 uses the exit, and reaches node2 only through the relay.
+ */
+@Tag("lab")
+@Timeout(400)
+class MixedVersionsUpgradeLabTest {
+    private static final List<Integer> MEMBERS = List.of(1, 2, 3);
+    private static final int INTERNET = 4;
+    private static final int NAS = 5;
+    private static final int PHONE = 6;
+    private static final String SITE = "203.0.113.9";
+    private static final int PING_MILLIS = 50;
+
+    private record Traffic(String role, int from, String address) {}
+
+    @Test
+    void upgradeLosesNoPingAndLeavesNothingBehind(@TempDir Path scratch) throws IOException {
+        assumeTrue(
+                Files.isExecutable(TestLabs.VERSION_03),
+                "version 0.3 is not built: './run test' does that, except in a clone without its history");
+        try (LivingNetwork network = new LivingNetwork("upgrade", PHONE, scratch, new Launcher(TestLabs.VERSION_03));
+                Sites sites = new Sites(network)) {
+            takeDown(network, 1);
+            buildSurroundings(sites);
+            List<String> untouched = kernelStates(sites);
+            List<Traffic> traffic = assumeRoles(network, sites);
+
+            upgradeUnderPing(network, sites, traffic);
+            network.awaitOpen(1, 2, "7001/tcp", "7001/udp");
+            List<String> upgraded = kernelStates(sites);
+
+            MEMBERS.forEach(node -> takeDown(network, node));
+            assertKernelStates(sites, untouched, "after 'weft down', and before Weft");
+            network.lab.start(MEMBERS);
+            awaitRelayed(network, sites);
+            Eventually.holds(() -> assertKernelStates(sites, upgraded, "after a fresh start, and after the upgrade"));
+        }
+    }
+
+    private static void buildSurroundings(Sites sites) {
+        sites.lan(NAS, "192.168.1.20/24");
+        sites.plug(1, NAS, "192.168.1.1/24");
+        sites.address(INTERNET, "lo", SITE + "/32");
+        MEMBERS.forEach(node -> sites.sh(node, "ip route replace default via 198.18.0.4"));
+        // Version 0.3 forwards no replies on a machine that checks their source.
+        MEMBERS.forEach(node -> sites.sh(node, "echo 0 | tee /proc/sys/net/ipv4/conf/*/rp_filter"));
+        // The site answers only the exit.
+        sites.sh(INTERNET, "ip route add blackhole 198.18.0.3");
+        sites.sh(3, """
+                nft 'add table ip cut; add chain ip cut in { type filter hook prerouting priority raw; }'
+                nft 'add chain ip cut out { type filter hook output priority raw; }'
+                nft 'add rule ip cut in ip saddr 198.18.0.2 drop; add rule ip cut out ip daddr 198.18.0.2 drop'
+                """);
+    }
+
+    private static List<Traffic> assumeRoles(LivingNetwork network, Sites sites) throws IOException {
+        Files.writeString(network.folder(1).config().resolve("weft.toml"), "relay = true\n");
+        network.start(1);
+        List.of(2, 3).forEach(node -> network.install(node, 1, false));
+        LabRouting routing = new LabRouting(network);
+        routing.offer(1, "192.168.1.0/24", true);
+        routing.offer(1, Offer.EXIT_KEY, true);
+        routing.useExit(3, 1);
+        network.agent(1)
+                .post("/v1/rules", new RulesRequestJson("deny node1 to node2 port 7002", null, null), RulesJson.class);
+        String configuration = sites.sh(1, "weft guest add phone --via node2 --endpoint 198.18.0.2 --output -");
+        sites.sh(PHONE, """
+                umask 077; grep -v ^DNS '%s' >/run/weft.conf
+                wg-quick up /run/weft.conf >/run/wg-quick.log 2>&1 </dev/null || { cat /run/wg-quick.log >&2; exit 1; }
+                """.formatted(network.file(configuration)));
+        network.awaitOpen(1, 2, "7001/tcp", "7001/udp");
+        awaitRelayed(network, sites);
+
+        String node1 = Objects.requireNonNull(network.identity(1).meshIp4());
+        String node2 = Objects.requireNonNull(network.identity(2).meshIp4());
+        return List.of(
+                new Traffic("member with access rules", 1, node2),
+                new Traffic("relay", 3, node2),
+                new Traffic("router", 2, "192.168.1.20"),
+                new Traffic("exit and its user", 3, SITE),
+                new Traffic("gateway", PHONE, node1));
+    }
+
+    private static void awaitRelayed(LivingNetwork network, Sites sites) {
+        network.await(3, "node2 and node3 are relayed", () -> network.mesh.pings(3, 2) && network.mesh.pings(2, 3));
+        // An agent that has just started learns of the relay later than the packets do.
+        Deadline tmp = Deadline.unlimited();
+        network.await(
+                3,
+                "the route to node2's guest is as narrow as the relayed tunnel",
+                () -> sites.sh(3, "ip route show root 10.254.0.0/16").contains("mtu 1280"));
+        System.out.println("TMP " + tmp.elapsedMillis() + sites.sh(2, "ip route") + sites.sh(3, "ip route"));
+        network.settle(MEMBERS);
+    }
+
+    private static void upgradeUnderPing(LivingNetwork network, Sites sites, List<Traffic> traffic) throws IOException {
+        Map<String, RunningPing> pings = new LinkedHashMap<>();
+        for (Traffic each : traffic) {
+            network.await(each.from(), each.role() + " carries", () -> network.mesh.pings(each.from(), each.address()));
+            pings.put(each.role(), RunningPing.start(network.lab, each.from(), each.address(), PING_MILLIS));
+        }
+        network.runFromNowOn(Launcher.find());
+        for (int node : MEMBERS) {
+            network.stop(node);
+            network.start(node);
+            network.settle(MEMBERS);
+        }
+        network.await(1, "all are alive", () -> network.mesh.allAlive(MEMBERS));
+        awaitRelayed(network, sites);
+        // A running ping counts a loss only once a later request is answered.
+        traffic.forEach(each -> sites.sh(each.from(), "ping -c 4 -i 0.1 -w 10 " + each.address()));
+
+        Map<String, RunningPing.Result> results = new LinkedHashMap<>();
+        pings.forEach((role, ping) -> results.put(role, ping.stop()));
+        System.out.println("TMP end " + Deadline.now() + sites.sh(3, "cp /dev/null /run/x")); sites.sh(3, "rm -rf /tmp/w/labs/target/dump; mkdir /tmp/w/labs/target/dump"); for (int n : MEMBERS) { Files.writeString(Path.of("/tmp/w/labs/target/dump/n" + n), network.log(n)); } Files.copy(network.folder(3).path().resolve("ping-" + network.identity(2).meshIp4() + ".log"), Path.of("/tmp/w/labs/target/dump/ping"));
+        Figures.tell("an upgrade from version 0.3: " + results);
+        assertThat(results).allSatisfy((role, result) -> {
+            assertThat(result.answered()).as(role).isPositive();
+            assertThat(result.lost()).as("pings lost: " + role).isZero();
+        });
+    }
+
+    /** What {@code weft down} asks of a running agent. */
+    private static void takeDown(LivingNetwork network, int node) {
+        network.agent(node).post("/v1/down", Map.of(), StatusJson.class);
+        network.await(node, "the agent ends", () -> !network.runs(node));
+    }
+
+    private static List<String> kernelStates(Sites sites) {
+        return MEMBERS.stream().map(node -> kernelState(sites, node)).toList();
+    }
+
+    /**
+     * Rules, routes, links, sysctls and the content of the tables, whatever the order in which they were made. The sets
+     * of untracked ports are left out, since they record which sockets were open when their table was written.
+     */
+    private static String kernelState(Sites sites, int node) {
+        return sites.settings(node).lines().sorted().collect(Collectors.joining("\n", "", "\n")) + sites.sh(node, """
+                nft list tables | sort | while read -r table; do nft --stateless list $table; done | sed '/set untracked_/,/^\\t}/d'
+                """);
+    }
+
+    private static void assertKernelStates(Sites sites, List<String> expected, String when) {
+        for (int node : MEMBERS) {
+            // A failure lists only the lines that differ.
+            assertThat(new ByteArrayInputStream(kernelState(sites, node).getBytes(UTF_8)))
+                    .as("node%d %s", node, when)
+                    .hasContent(expected.get(node - 1));
+        }
+    }
+}
