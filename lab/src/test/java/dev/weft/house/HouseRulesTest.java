@@ -65,6 +65,11 @@ class HouseRulesTest {
     }
 
     @Test
+    void onlyTheApplierChangesTheKernel() {
+        KernelRule.below(ROOT).check(CLASSES);
+    }
+
+    @Test
     void packagesAreNullMarked() {
         TypeRules.packagesAreNullMarked(ROOT).check(CLASSES);
     }

@@ -62,7 +62,7 @@ class PlantedOffendersTest {
                         "controlplane.detector",
                         "controlplane.nodeplane",
                         "program.json",
-                        "agent",
+                        "agent.daemon",
                         "agent.os",
                         "agent.instance",
                         "agent.wireguard",
@@ -75,6 +75,13 @@ class PlantedOffendersTest {
                         "chat.net",
                         "chat.store",
                         "chat.web");
+    }
+
+    @Test
+    void changeOfTheKernelOutsideTheApplierIsFound() {
+        assertThat(violations(KernelRule.below(ROOT)))
+                .extracting(violation -> violation.replaceFirst(".*?SecondApplier\\.(\\w+).*", "$1"))
+                .containsExactlyInAnyOrder("throughMachine", "throughProgram");
     }
 
     @Test

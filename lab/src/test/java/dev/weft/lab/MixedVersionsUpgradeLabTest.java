@@ -9,7 +9,6 @@ import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.lab.demo.RunningPing;
-import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.Launcher;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -112,12 +111,10 @@ class MixedVersionsUpgradeLabTest {
     private static void awaitRelayed(LivingNetwork network, Sites sites) {
         network.await(3, "node2 and node3 are relayed", () -> network.mesh.pings(3, 2) && network.mesh.pings(2, 3));
         // An agent that has just started learns of the relay later than the packets do.
-        Deadline tmp = Deadline.unlimited();
         network.await(
                 3,
                 "the route to node2's guest is as narrow as the relayed tunnel",
                 () -> sites.sh(3, "ip route show root 10.254.0.0/16").contains("mtu 1280"));
-        System.out.println("TMP " + tmp.elapsedMillis() + sites.sh(2, "ip route") + sites.sh(3, "ip route"));
         network.settle(MEMBERS);
     }
 
@@ -140,7 +137,6 @@ class MixedVersionsUpgradeLabTest {
 
         Map<String, RunningPing.Result> results = new LinkedHashMap<>();
         pings.forEach((role, ping) -> results.put(role, ping.stop()));
-        System.out.println("TMP end " + Deadline.now() + sites.sh(3, "cp /dev/null /run/x")); sites.sh(3, "rm -rf /tmp/w/labs/target/dump; mkdir /tmp/w/labs/target/dump"); for (int n : MEMBERS) { Files.writeString(Path.of("/tmp/w/labs/target/dump/n" + n), network.log(n)); } Files.copy(network.folder(3).path().resolve("ping-" + network.identity(2).meshIp4() + ".log"), Path.of("/tmp/w/labs/target/dump/ping"));
         Figures.tell("an upgrade from version 0.3: " + results);
         assertThat(results).allSatisfy((role, result) -> {
             assertThat(result.answered()).as(role).isPositive();

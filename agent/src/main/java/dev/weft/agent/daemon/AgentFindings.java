@@ -32,8 +32,7 @@ final class AgentFindings {
         ControlPlane controlPlane = parts.controlPlane();
         InterfaceStatus status = parts.reconciler().status();
         diagnosis.add(parts.health().findings());
-        diagnosis.add(Code.ENDPOINT_UNRESOLVED, parts.hints().warnings());
-        diagnosis.add(parts.hints().tcpFindings());
+        
         diagnosis.tunnels(
                 Views.tunnelFacts(tunnels),
                 unreached,
@@ -56,7 +55,7 @@ final class AgentFindings {
                             + " 'relay = false' declines");
         }
         diagnosis.hostsFile(parts.names().trouble());
-        diagnosis.add(parts.names().findings());
+        
         diagnosis.add(RoutingFindings.ofOffers(controlPlane.snapshot()));
         diagnosis.add(RoutingFindings.ofExit(
                 controlPlane.snapshot().view(),

@@ -156,8 +156,9 @@ public final class AgentLauncher {
         machine.requireReady();
         try (NodePlane plane = open(paths, config)) {
             LocalSettings settings = settings(plane, paths, config, new SettingsRules(config.rules(), null));
-            names(paths, config, plane).remove(plane.snapshot());
-            return new ReconcilePass(machine, settings, new Health(), new SteadyTime(Clock.system()))
+            Health health = new Health();
+ names(paths, config, plane, health).remove(plane.snapshot());
+            return new ReconcilePass(machine, settings, health, new SteadyTime(Clock.system()))
                     .tearDown(plane.snapshot());
         }
     }
@@ -168,7 +169,7 @@ public final class AgentLauncher {
                 paths.socket(), local == null ? null : local.toSocketAddress(), config.metricsPort());
     }
 
-    private static NameService names(AgentPaths paths, AgentConfig config, ControlPlane plane) {
+    private static NameService names(AgentPaths paths, AgentConfig config, ControlPlane plane, Health health) {
         // The names are written by another JVM, which takes as long to start as this one did.
         long startMillis = ProcessAge.millis();
         Path hosts = config.hostsFile();
@@ -184,7 +185,7 @@ public final class AgentLauncher {
                 new HostKeyPublisher(config.sshHostKey(), plane::governance),
                 () -> network.links().stream()
                         .filter(link -> link.name().equals(config.interfaceName()))
-                        .findFirst());
+                        .findFirst(), health);
     }
 
     private static NodePlane open(AgentPaths paths, AgentConfig config) {
@@ -224,12 +225,12 @@ public final class AgentLauncher {
                 }),
                 plane::changeWireguardKey,
                 keeper,
-                names(paths, config, keeper.planes()),
+                names(paths, config, keeper.planes(), health),
                 new EndpointHints(
                                 () -> Enrolment.contacts(paths.stateFolder()),
                                 plane::setContacts,
-                                uplink::resolve)
-                        .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, clock)),
+                                uplink::resolve, health)
+                        .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, health, clock)),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
                 paths.recoveryPhraseFile(),
                 text -> {

@@ -1,5 +1,8 @@
 package dev.weft.agent.dns;
 
+import java.util.ArrayList;
+import dev.weft.agent.finding.Health;
+
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.hosts.HostKeyPublisher;
@@ -14,9 +17,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -36,7 +37,8 @@ public final class NameService implements AutoCloseable {
     private final HostKeyPublisher hostKey;
     private final Supplier<Optional<Link>> meshInterface;
     private final DnsServer server = new DnsServer(Upstream.ofThisMachine(Clock.system()), Clock.system());
-    private boolean gone;
+    private final Health.Part findings;
+ private boolean gone;
 
     /**
      * Starts nothing yet.
@@ -47,7 +49,8 @@ public final class NameService implements AutoCloseable {
             HostsKeeper hosts,
             @Nullable MachineNames machine,
             HostKeyPublisher hostKey,
-            Supplier<Optional<Link>> meshInterface) {
+            Supplier<Optional<Link>> meshInterface, Health health) {
+ this.findings = health.register();
         this.hosts = hosts;
         this.machine = machine;
         this.hostKey = hostKey;
@@ -67,8 +70,8 @@ public final class NameService implements AutoCloseable {
         try {
             serve(snapshot, duties, meshInterface.get().orElse(null));
         } catch (MachineException e) {
-            LOG.debug("cannot look at the mesh interface", e);
-        }
+            LOG.debug("cannot look at the mesh interface", e); }
+        findings.set(currentFindings());
     }
 
     private void serve(Snapshot snapshot, NameDuties duties, @Nullable Link link) {
@@ -100,19 +103,15 @@ public final class NameService implements AutoCloseable {
     }
 
     /** What keeps the resolver from answering this machine's programs, and SSH from knowing the members. */
-    public List<Finding> findings() {
-        Map<Code, String> troubles = new EnumMap<>(Code.class);
-        troubles.put(Code.RESOLVER_PORT_TAKEN, server.trouble());
-        troubles.put(Code.SSH_KEY_UNUSABLE, hostKey.trouble());
+    private List<Finding> currentFindings() {
+        List<Finding> found = new ArrayList<>(List.of(
+                Code.RESOLVER_PORT_TAKEN.found(server.trouble()), Code.SSH_KEY_UNUSABLE.found(hostKey.trouble())));
         if (machine != null) {
-            troubles.put(Code.RESOLVER_UNREGISTERED, machine.resolved().trouble());
-            troubles.put(Code.DNS_OVER_TLS_SUSPENDED, machine.resolved().lostTls());
-            troubles.put(Code.KNOWN_HOSTS_FAILED, machine.knownHosts().trouble());
+            found.add(Code.RESOLVER_UNREGISTERED.found(machine.resolved().trouble()));
+            found.add(Code.DNS_OVER_TLS_SUSPENDED.found(machine.resolved().lostTls()));
+            found.add(Code.KNOWN_HOSTS_FAILED.found(machine.knownHosts().trouble()));
         }
-        return troubles.entrySet().stream()
-                .filter(trouble -> !trouble.getValue().isEmpty())
-                .map(trouble -> trouble.getKey().found(trouble.getValue()))
-                .toList();
+        return found;
     }
 
     /** Removes the names; later updates are ignored. systemd-resolved forgets the resolver with the interface. */

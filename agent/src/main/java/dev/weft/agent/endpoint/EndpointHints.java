@@ -1,6 +1,8 @@
 package dev.weft.agent.endpoint;
 
-import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Health;
+
 import dev.weft.agent.tcp.TcpEndpoints;
 import dev.weft.agent.tcp.TcpTransport;
 import dev.weft.controlplane.DataPath;
@@ -54,7 +56,7 @@ public final class EndpointHints implements AutoCloseable {
         return thread;
     });
     private volatile Known known = new Known(List.of(), Map.of(), Map.of(), Optional.empty());
-    private volatile List<String> warnings = List.of();
+    private final Health.Part findings;
 
     /** Is told where else to look for the members' agents. */
     public interface Receiver {
@@ -79,7 +81,8 @@ public final class EndpointHints implements AutoCloseable {
     }
 
     /** @param stored reads the contacts from the state folder */
-    public EndpointHints(Supplier<List<Contact>> stored, Receiver controlPlane, NameLookups.Resolver resolver) {
+    public EndpointHints(Supplier<List<Contact>> stored, Receiver controlPlane, NameLookups.Resolver resolver, Health health) {
+ this.findings = health.register();
         this.stored = stored;
         this.controlPlane = controlPlane;
         this.lookups = new NameLookups(resolver);
@@ -117,14 +120,7 @@ public final class EndpointHints implements AutoCloseable {
                 TimeUnit.SECONDS);
     }
 
-    /** The names of silent members that do not resolve. */
-    public List<String> warnings() {
-        return warnings;
-    }
-
-    public List<Finding> tcpFindings() {
-        return tcp == null ? List.of() : tcp.findings();
-    }
+    
 
     /** @param answered is called after a lookup with a new answer, and when TCP has changed; null to start neither */
     private void refresh(Snapshot snapshot, Set<NodeId> unreached, Runnable listener, @Nullable Runnable answered) {
@@ -190,7 +186,7 @@ public final class EndpointHints implements AutoCloseable {
             }
         });
         lookups.forgetAllBut(hosts);
-        warnings = failures.stream().limit(MAX_WARNINGS).toList();
+        findings.set(failures.stream().limit(MAX_WARNINGS).map(Code.ENDPOINT_UNRESOLVED::found).toList());
         return new Known(contacts, control, wireguard, tcp == null ? Optional.empty() : tcp.endpoints());
     }
 

@@ -34,7 +34,7 @@ public record Ownership(List<Footprint> footprints, List<IpPrefix> mesh, List<Ip
     }
 
     /** The nftables tables by name. */
-    Map<String, Feature> tables() {
+    public Map<String, Feature> tables() {
         Map<String, Feature> tables = new LinkedHashMap<>();
         footprints.forEach(own -> tables.put(own.accessTable(), Feature.ACCESS));
         footprints.forEach(own -> tables.put(own.routingTable(), Feature.ROUTING));

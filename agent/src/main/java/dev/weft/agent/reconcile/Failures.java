@@ -1,11 +1,12 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.kernel.Ownership;
+
 import dev.weft.agent.kernel.Action;
 import dev.weft.agent.kernel.ActualKernel;
 import dev.weft.agent.reconcile.desired.DesiredState;
 import java.util.EnumMap;
 import dev.weft.agent.kernel.Feature;
-import dev.weft.agent.kernel.Footprint;
 import java.util.Map;
 import java.util.Optional;
 import dev.weft.agent.kernel.Plan;
@@ -21,13 +22,13 @@ final class Failures {
      * @param errors what failed during the pass
      */
     static Map<Feature, String> of(
-            DesiredState desired,
+            Ownership own, DesiredState desired,
             ActualKernel actual,
             Plan remaining,
             Map<Feature, String> withoutTable,
             Map<Feature, String> errors) {
         Map<Feature, String> failures = new EnumMap<>(Feature.class);
-        Footprint names = desired.routing().names();
+        
         for (Action action : remaining.actions()) {
             // A step without an error of its own was held back by another feature's.
             failures.computeIfAbsent(action.feature(), feature -> Optional.ofNullable(errors.get(feature))
@@ -35,14 +36,13 @@ final class Failures {
                     .orElseGet(() -> "the kernel does not keep these changes: "
                             + String.join("; ", remaining.of(feature).describe())));
         }
-        Map.of(Feature.ACCESS, names.accessTable(), Feature.ROUTING, names.routingTable(), Feature.RELAY, names.relayTable())
-                .forEach((feature, table) -> {
-                    boolean matters = desired.kernel().tables().containsKey(table) || actual.tables().containsKey(table);
-                    if (matters && withoutTable.containsKey(feature)) {
-                        failures.put(feature, withoutTable.get(feature));
-                    }
-                });
-        String unreadable = actual.of(names.meshInterface()).failure();
+        own.tables().forEach((table, feature) -> {
+            boolean matters = desired.kernel().tables().containsKey(table) || actual.tables().containsKey(table);
+            if (matters && withoutTable.containsKey(feature)) {
+                failures.put(feature, withoutTable.get(feature));
+            }
+        });
+        String unreadable = actual.of(own.current().meshInterface()).failure();
         if (!unreadable.isEmpty()) {
             failures.put(Feature.MESH, unreadable);
         }

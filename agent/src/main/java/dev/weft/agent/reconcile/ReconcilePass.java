@@ -134,7 +134,9 @@ public final class ReconcilePass {
     }
 
     private ActualKernel read(Snapshot snapshot) {
-        return reader.read(guard.ownership(snapshot.view()));
+        Ownership own = guard.ownership(snapshot.view());
+        underlay.exclude(own.interfaces().keySet());
+        return reader.read(own);
     }
 
     private ActualKernel readWhole(Snapshot snapshot) {
@@ -176,8 +178,9 @@ public final class ReconcilePass {
         if (Derivation.isUnknown(snapshot)) {
             return Plan.EMPTY;
         }
+        ActualKernel actual = readWhole(snapshot);
         inputs.follow(snapshot);
-        return round(snapshot, readWhole(snapshot), true).plan();
+        return round(snapshot, actual, true).plan();
     }
 
     /** Whether a new snapshot asks for anything that was not applied yet. */
@@ -238,6 +241,10 @@ public final class ReconcilePass {
         last = result;
         settledLink = result.mesh();
         bootFile.save(result.desired().bootTable());
+        // The boot file's table bears the interface's name too.
+        if (result.failures().isEmpty() && bootFile.failure().isEmpty()) {
+            guard.forgetFormer().forEach(log::renamed);
+        }
         status.update(result, enforcement, tunnels.wish(), List.of(notes.failure(), bootFile.failure()));
         boolean mayBeOpen = enforcement.switchedOff().isEmpty()
                 && !result.remaining().where(Action::enforces).isEmpty();
@@ -280,9 +287,7 @@ public final class ReconcilePass {
         if (result.isInPlace(Feature.MESH)) {
             applied = result.desired().mesh();
         }
-        if (result.failures().isEmpty()) {
-            guard.forgetFormer().forEach(log::renamed);
-        }
+        
         log.end(view);
         return result;
     }
@@ -306,8 +311,7 @@ public final class ReconcilePass {
             errors.putAll(apply(snapshot.view(), round));
             round = round(snapshot, tried.isOnlyOfPeers() ? read(snapshot) : readWhole(snapshot), false);
         }
-        Map<Feature, String> failures = Failures.of(
-                round.desired(),
+        Map<Feature, String> failures = Failures.of(guard.ownership(snapshot.view()), round.desired(),
                 round.actual(),
                 round.plan(),
                 round.withoutTable(),
@@ -386,7 +390,9 @@ public final class ReconcilePass {
             throw new MachineException(
                     "interface " + interfaceName + " is left alone: it does not belong to this agent");
         }
-        if (settings.exit().get() == null || lastKnown.standing() == Snapshot.Standing.LEFT) {
+        // The exit stays chosen, and is used again from the next start on.
+        boolean keepsBootFile = settings.exit().get() != null && lastKnown.standing() != Snapshot.Standing.LEFT;
+        if (!keepsBootFile) {
             bootFile.save("");
         }
         Set<String> errors = new LinkedHashSet<>();
@@ -400,7 +406,7 @@ public final class ReconcilePass {
             errors.remove("");
             throw new MachineException("not everything could be removed: " + String.join("; ", errors));
         }
-        guard.forgetFormer();
+        if (!keepsBootFile) { guard.forgetFormer(); }
         return own.footprints().stream().anyMatch(names -> found.of(names.meshInterface()).exists());
     }
 

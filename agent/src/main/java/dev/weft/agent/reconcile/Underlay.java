@@ -1,5 +1,7 @@
 package dev.weft.agent.reconcile;
 
+import java.util.Set;
+
 
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
@@ -47,6 +49,7 @@ final class Underlay {
     private boolean waysAreOld;
 
     private long askedMillis = Long.MIN_VALUE / 2;
+    private Set<String> ownInterfaces = Set.of();
     private List<IpPrefix> onLink = List.of();
     private List<Route> routes = List.of();
     private List<IpPrefix> widestRoutes = List.of();
@@ -55,6 +58,14 @@ final class Underlay {
         this.machine = machine;
         this.interfaceName = interfaceName;
         this.clock = clock;
+    }
+
+    /** Takes the agent's own interfaces, among them those of a former name. They are no part of the underlay. */
+    void exclude(Set<String> interfaces) {
+        if (!interfaces.equals(ownInterfaces)) {
+            ownInterfaces = interfaces;
+            refresh();
+        }
     }
 
     void changed() {
@@ -128,8 +139,8 @@ final class Underlay {
 
     private void look() {
         try {
-            List<Link> links = machine.links();
-            List<Route> all = machine.routes();
+            List<Link> links = machine.links().stream().filter(link -> !ownInterfaces.contains(link.name())).toList();
+            List<Route> all = machine.routes().stream().filter(route -> !ownInterfaces.contains(route.device())).toList();
             routes = UnderlayRoutes.without(interfaceName, all);
             widestRoutes = all.stream()
                     .filter(route -> !route.device().equals(interfaceName))

@@ -1,9 +1,10 @@
 package dev.weft.agent.tcp;
 
+import dev.weft.agent.finding.Health;
+
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.TcpSettings;
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.finding.Finding;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Snapshot;
@@ -24,7 +25,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,7 +44,7 @@ public final class TcpTransport implements AutoCloseable {
     private final Underlay underlay;
     private final Clock clock;
     private volatile DataPath path = DataPath.NONE;
-    private volatile List<Finding> findings = List.of();
+    private final Health.Part findings;
     private List<Contact> contacts = List.of();
     private @Nullable Running running;
     private boolean isClosed;
@@ -55,7 +55,8 @@ public final class TcpTransport implements AutoCloseable {
      * @param snapshot that of the control plane that leads
      */
     public TcpTransport(
-            NodePlane plane, Supplier<Snapshot> snapshot, AgentConfig config, Underlay underlay, Clock clock) {
+            NodePlane plane, Supplier<Snapshot> snapshot, AgentConfig config, Underlay underlay, Health health, Clock clock) {
+ this.findings = health.register();
         this.snapshot = snapshot;
         this.plane = plane;
         this.config = config;
@@ -90,10 +91,7 @@ public final class TcpTransport implements AutoCloseable {
         return running == null ? Optional.empty() : running.fallback.endpoints();
     }
 
-    /** What the user should know of the listener and the connection. */
-    public List<Finding> findings() {
-        return findings;
-    }
+    
 
     @Override
     public synchronized void close() {
@@ -106,9 +104,7 @@ public final class TcpTransport implements AutoCloseable {
         }
     }
 
-    private static Stream<Finding> found(Code code, String text) {
-        return text.isEmpty() ? Stream.empty() : Stream.of(code.found(text));
-    }
+    
 
     private final class Running {
         private final ScheduledExecutorService worker;
@@ -150,8 +146,7 @@ public final class TcpTransport implements AutoCloseable {
                 Snapshot now = snapshot.get();
                 fallback.look(Offer.all(now, contacts), now, path, clock.monotonicMillis());
                 Code ofLink = fallback.endpoints().isPresent() ? Code.OVER_TCP : Code.TCP_FAILED;
-                findings = Stream.concat(found(Code.TCP_NOT_ACCEPTING, serverTrouble), found(ofLink, fallback.report()))
-                        .toList();
+                findings.set(List.of(Code.TCP_NOT_ACCEPTING.found(serverTrouble), ofLink.found(fallback.report())));
                 return !fallback.endpoints().equals(before);
             }
         }

@@ -103,11 +103,11 @@ class AgentDaemonTest {
                                 new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, controlPlane::governance),
-                                Optional::empty),
+                                Optional::empty, health),
                         new EndpointHints(
                                 List::of,
                                 (stored, resolved) -> CompletableFuture.completedFuture(stored),
-                                host -> new InetAddress[0]),
+                                host -> new InetAddress[0], health),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         Path.of("no-such-phrase"),
                         text -> {}),

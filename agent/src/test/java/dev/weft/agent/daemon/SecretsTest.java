@@ -95,11 +95,11 @@ class SecretsTest {
                                 new HostsKeeper(null, state, Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, plane::governance),
-                                Optional::empty),
+                                Optional::empty, health),
                         new EndpointHints(
                                 List::of,
                                 (stored, resolved) -> CompletableFuture.completedFuture(stored),
-                                host -> new InetAddress[0]),
+                                host -> new InetAddress[0], health),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         Path.of("no-such-phrase"),
                         text -> {}),
@@ -111,7 +111,7 @@ class SecretsTest {
 
     private List<String> privateKeys() throws IOException {
         try (Stream<Path> files = Files.list(state.resolve(IdentityKeys.FOLDER))) {
-            return files.map(SecretsTest::text).toList();
+            return files.filter(file -> file.toString().endsWith(".key")).map(SecretsTest::text).toList();
         }
     }
 

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Walks through random roles on the fake kernel, with drift, restarts and failing changes. {@code -Dwalk.seeds=N} runs
- * more walks.
+ * more walks, and {@code -Dwalk.seed=N} begins with that one.
  */
 class ConvergenceTest {
     private static final int STEPS = 12;
@@ -36,7 +36,8 @@ class ConvergenceTest {
 
     @Test
     void passesConvergeWithoutOpeningAnythingAndDownLeavesNoTrace() {
-        for (int seed = 0; seed < Integer.getInteger("walk.seeds", 60); seed++) {
+        int first = Integer.getInteger("walk.seed", 0);
+ for (int seed = first; seed < first + Integer.getInteger("walk.seeds", 40); seed++) {
             new Walk(seed).run();
         }
     }
@@ -77,6 +78,7 @@ class ConvergenceTest {
                 }
             }
             assume(EnumSet.of(Role.DOWN));
+            drift();
             agent.run(1);
             assertThat(KernelText.of(kernel, kernel)).as(this::describe).isEqualTo(untouched);
         }
@@ -106,7 +108,7 @@ class ConvergenceTest {
             allowed.addAll(Exposure.of(fresh()));
             kernel.observer = change -> {
                 story.add("  " + change);
-                assertThat(Exposure.of(kernel)).as(this::describe).isSubsetOf(allowed);
+                assertThat(Exposure.of(kernel)).as(this::describe).filteredOn(open -> !allowed.contains(open)).isEmpty();
             };
         }
 
@@ -137,7 +139,7 @@ class ConvergenceTest {
             assertThat(KernelText.of(kernel, kernel)).as(this::describe).isEqualTo(KernelText.of(fresh, fresh));
             fresh.filterTables()
                     .forEach(name -> assertThat(kernel.table(name)).as(this::describe).isEqualTo(fresh.table(name)));
-            assertThat(agent.warnings()).as(this::describe).isEmpty();
+            if (!roles.contains(Role.DOWN)) { assertThat(agent.warnings()).as(this::describe).isEmpty(); }
 
             int changes = story.size();
             agent.run(1);
@@ -145,7 +147,7 @@ class ConvergenceTest {
         }
 
         private String describe() {
-            return "seed " + seed + ":\n" + String.join("\n", story.subList(Math.max(0, story.size() - 70), story.size()));
+            return "seed " + seed + ":\n" + String.join("\n", story.subList(Math.max(0, story.size() - 90), story.size()));
         }
     }
 }

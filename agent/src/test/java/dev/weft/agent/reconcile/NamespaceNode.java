@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -79,7 +80,7 @@ final class NamespaceNode implements AutoCloseable {
         key = PublicKey32.parse(
                 ProcessRunner.local().run(List.of("wg", "pubkey"), privateKey).strip());
         keyFile = Files.createFile(
-                Files.createDirectories(folder.resolve("node" + number)).resolve(IdentityKeys.WIREGUARD_FILE),
+                Files.createDirectories(folder.resolve("node" + number), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))).resolve(IdentityKeys.WIREGUARD_FILE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(keyFile, privateKey + "\n", StandardCharsets.US_ASCII);
         run("ip", "link", "set", "lo", "up");

@@ -1,5 +1,7 @@
 package dev.weft.agent.testing;
 
+import java.util.HashMap;
+
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.weft.controlplane.identity.IpPrefix;
@@ -67,7 +69,8 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     private final Map<String, String> tables = new TreeMap<>();
     private int generation;
     private int lastIndex;
-    private boolean forwardsEverywhere;
+    private final Map<TableRoute, InetAddress> sources = new HashMap<>();
+ private boolean forwardsEverywhere;
     private Consumer<NetworkChange> watcher = change -> {};
 
     private final class Device {
@@ -222,6 +225,8 @@ public final class FakeKernel implements NetworkState, CommandRunner {
             case "route add", "route replace", "route del" -> route(words, name);
             default -> throw new AssertionError("the fake has no ip " + line);
         }
+        // An IPv4 route of the main table goes with the address that it sends from.
+        routes.removeIf(route -> route.table() == TableRoute.MAIN && route.destination().isIpv4() && !mayBeSource(sources.get(route)));
         report(name);
     }
 
@@ -303,15 +308,15 @@ public final class FakeKernel implements NetworkState, CommandRunner {
         InetAddress source =
                 after(words, "src").map(text -> IpPrefix.parse(text).address()).orElse(null);
         require(name.isEmpty() || device(name).isUp, "Device for nexthop is not up");
-        require(
-                source == null
-                        || devices.values().stream()
-                                .flatMap(device -> device.addresses.stream())
-                                .anyMatch(own -> own.address().equals(source)),
-                "Invalid prefsrc address");
+        require(mayBeSource(source), "Invalid prefsrc address");
         require(words.get(1).equals("replace") || routes.stream().noneMatch(same), "File exists");
         routes.removeIf(same);
         routes.add(route);
+        sources.compute(route, (key, before) -> source);
+    }
+
+    private boolean mayBeSource(@Nullable InetAddress source) {
+        return source == null || devices.values().stream().flatMap(device -> device.addresses.stream()).anyMatch(own -> own.address().equals(source));
     }
 
     private void rule(String line, boolean ipv4) {

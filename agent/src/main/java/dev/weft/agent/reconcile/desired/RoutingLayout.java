@@ -126,6 +126,11 @@ public record RoutingLayout(
         return inputs.settings().guests() != null && !topology.ownGuests().isEmpty();
     }
 
+    /** Whether its roles include forwarding, even if it cannot take part. The host may forward of its own accord. */
+    boolean wouldForward() {
+        return !addresses.isEmpty() && inputs.topology().forwards();
+    }
+
     /** Without its table, a machine that should forward refuses everything instead. */
     boolean forwards() {
         return topology.forwards() && inputs.canWrite(Feature.ROUTING);

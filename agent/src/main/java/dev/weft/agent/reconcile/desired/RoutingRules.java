@@ -76,6 +76,9 @@ final class RoutingRules {
             input(3, names.meshInterface(), mesh, MAIN);
             input(4, names.meshInterface(), null, Rule.PROHIBIT);
         }
+        if (layout.wouldForward()) {
+            input(4, names.meshInterface(), null, Rule.PROHIBIT);
+        }
         for (String input : layout.forwardingInputs()) {
             input(4, input, null, Rule.PROHIBIT);
             if (layout.forwards()) {

@@ -6,6 +6,6 @@ public final class Offender {
     private Offender() {}
 
     public static Class<?>[] known() {
-        return new Class<?>[] {dev.weft.house.planted.agent.Offender.class};
+        return new Class<?>[] {dev.weft.house.planted.agent.daemon.Offender.class};
     }
 }

@@ -1,4 +1,4 @@
-package dev.weft.house.planted.agent;
+package dev.weft.house.planted.agent.daemon;
 
 /** Planted: knows what its place must not know. */
 public final class Offender {
