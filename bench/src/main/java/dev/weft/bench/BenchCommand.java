@@ -46,6 +46,6 @@ public abstract class BenchCommand implements Callable<Integer> {
         if (json != null) {
             figures.writeJson(json, about);
         }
-        return figures.areKept() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+        return figures.areWithinLimits() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
 }

@@ -60,7 +60,7 @@ public final class Figures {
             return "";
         }
         String number = limit % 1 == 0 ? String.valueOf(limit.longValue()) : limit.toString();
-        return number + (isKept(row) ? "" : "  MISSED");
+        return number + (isWithinLimit(row) ? "" : "  MISSED");
     }
 
     /** Describes a figure's percentiles and how many of its values exceed the limit. */
@@ -82,11 +82,11 @@ public final class Figures {
     }
 
     /** Whether no figure was over its limit. */
-    public boolean areKept() {
-        return rows.values().stream().allMatch(Figures::isKept);
+    public boolean areWithinLimits() {
+        return rows.values().stream().allMatch(Figures::isWithinLimit);
     }
 
-    private static boolean isKept(Row row) {
+    private static boolean isWithinLimit(Row row) {
         Double limit = row.limit();
         return limit == null || row.series().worst().orElse(Double.POSITIVE_INFINITY) <= limit;
     }
@@ -102,7 +102,7 @@ public final class Figures {
             row.series().worst().ifPresent(value -> one.put("worst", value));
             if (row.limit() != null) {
                 one.put("limit", row.limit());
-                one.put("kept", isKept(row));
+                one.put("kept", isWithinLimit(row));
             }
             one.set("values", MAPPER.valueToTree(row.series().values()));
         });

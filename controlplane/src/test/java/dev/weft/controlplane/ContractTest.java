@@ -15,9 +15,9 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Control planes and programs of others, written for version 0.1, go on working. {@code types.txt} is what
- * {@link PublicType} said there of all types of this package, and of those that they name; {@code elsewhere.jar} was
- * compiled there from the sources beside it. Neither is ever changed.
+ * Third-party control planes and programs written for version 0.1 keep working. {@code types.txt} is the output of
+ * {@link PublicType} in that version, for all types of this package and those that they name; {@code elsewhere.jar} was
+ * compiled against it from the sources beside it. Neither is ever changed.
  */
 class ContractTest {
     private static final Path VERSION_01 = Path.of("src/test/resources/dev/weft/controlplane/contract-0.1");
@@ -36,7 +36,7 @@ class ContractTest {
     }
 
     @Test
-    void allThatCallersUsedIsThere() {
+    void promisedApiIsStillPresent() {
         SortedSet<String> gone = new TreeSet<>(before);
         gone.removeIf(line -> line.startsWith(PublicType.TO_IMPLEMENT));
         assertThat(gone).hasSizeGreaterThan(250);
@@ -46,7 +46,7 @@ class ContractTest {
     }
 
     @Test
-    void whoeverImplementsATypeNeedsNothingMore() {
+    void implementersNeedNoNewMethods() {
         SortedSet<String> more = new TreeSet<>(now);
         more.removeIf(line -> !line.startsWith(PublicType.TO_IMPLEMENT));
         assertThat(more).isNotEmpty();
@@ -57,7 +57,7 @@ class ContractTest {
 
     @Test
     @SuppressWarnings("unchecked")
-    void programsCompiledBeforeRun() throws Exception {
+    void programCompiledAgainstVersion01StillRuns() throws Exception {
         URL[] program = {VERSION_01.resolve("elsewhere.jar").toUri().toURL()};
         try (URLClassLoader loader = new URLClassLoader(program, ContractTest.class.getClassLoader())) {
             Object caller =

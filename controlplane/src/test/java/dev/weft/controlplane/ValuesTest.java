@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The values at the control plane's face: what they take, and what they say when they do not. */
+/** The value types of the control plane's API: what they accept, and their error messages. */
 class ValuesTest {
     private static final PublicKey32 KEY = PublicKey32.fromBytes(new byte[32]);
     private static final Endpoint ENDPOINT = Endpoint.parse("192.0.2.1:1");
@@ -57,7 +57,7 @@ class ValuesTest {
                 "localhost:1",
                 "example.org:1"
             })
-    void otherTextsAreNoEndpoints(String text) {
+    void malformedEndpointsAreRefused(String text) {
         assertThatThrownBy(() -> Endpoint.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .message()
@@ -65,7 +65,7 @@ class ValuesTest {
     }
 
     @Test
-    void anEndpointHasNoName() throws Exception {
+    void endpointDropsTheHostName() throws Exception {
         InetAddress named = InetAddress.getByAddress("host.example.org", new byte[] {(byte) 192, 0, 2, 1});
         assertThat(new Endpoint(named, 1)).hasToString("192.0.2.1:1").isEqualTo(ENDPOINT);
         assertThat(new Endpoint(named, 1).address().toString()).doesNotContain("example");

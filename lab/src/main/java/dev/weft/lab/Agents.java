@@ -33,7 +33,7 @@ public final class Agents {
     private static final Duration SHARED_START = Duration.ofSeconds(3);
     private static final Duration FAILING_LIMIT = Duration.ofSeconds(2);
     private static final Duration INVITE_LIMIT = Duration.ofHours(1);
-    private static final Duration GLANCE_LIMIT = Duration.ofSeconds(2);
+    private static final Duration POLL_LIMIT = Duration.ofSeconds(2);
     private static final Duration END_LIMIT = Duration.ofSeconds(15);
 
     private final LabFolder folder;
@@ -143,9 +143,9 @@ public final class Agents {
     }
 
     /** Like {@link #members}, but with a short timeout, for frequent polling. */
-    public Optional<MembersJson> glance(LabState.Node node) {
+    public Optional<MembersJson> pollMembers(LabState.Node node) {
         try {
-            return Optional.of(new AgentClient(folder.node(node.name()).socket(), GLANCE_LIMIT)
+            return Optional.of(new AgentClient(folder.node(node.name()).socket(), POLL_LIMIT)
                     .get("/v1/members", MembersJson.class));
         } catch (SocketException | RefusedException e) {
             return Optional.empty();

@@ -205,7 +205,7 @@ public final class Lab {
     }
 
     /** Replaces the injected faults. */
-    public void breakUp(UnaryOperator<Faults> wanted) {
+    public void changeFaults(UnaryOperator<Faults> wanted) {
         change("", () -> {
             LabState state = state();
             Faults faults = wanted.apply(state.faults());
@@ -322,14 +322,14 @@ public final class Lab {
     /**
      * Runs the action under the lab's lock.
      *
-     * @param deed a human-readable sentence to log; empty if the action logs its own
+     * @param description a human-readable sentence to log; empty if the action logs its own
      */
-    private void change(String deed, Runnable action) {
+    private void change(String description, Runnable action) {
         state();
         try (LabLock lock = LabLock.take(folder)) {
             lock.hold(() -> {
-                if (!deed.isEmpty()) {
-                    LabActionLog.add(folder, deed);
+                if (!description.isEmpty()) {
+                    LabActionLog.add(folder, description);
                 }
                 action.run();
             });

@@ -92,7 +92,7 @@ public final class LabUp {
         Requirements.checkNeighbourTable(nodes).ifPresent(progress);
         LabUp up = new LabUp(folder, progress);
         up.makeFolder();
-        Thread cleaner = new Thread(up::clearAway, "lab-cleaner");
+        Thread cleaner = new Thread(up::cleanUp, "lab-cleaner");
         Runtime.getRuntime().addShutdownHook(cleaner);
         try (LabLock lock = LabLock.take(folder)) {
             lock.hold(() -> up.build(nodes, inside, withCoordinator));
@@ -110,7 +110,7 @@ public final class LabUp {
      * Shutdown hook for an interrupted build. The builder keeps running until it notices the cancellation, so removal
      * is repeated until the builder has stopped.
      */
-    private void clearAway() {
+    private void cleanUp() {
         cancelled = true;
         Deadline.of(CLEAR_LIMIT).until(() -> {
             boolean builderIsDone = finished;
@@ -124,7 +124,7 @@ public final class LabUp {
         });
     }
 
-    private void goOn() {
+    private void throwIfCancelled() {
         if (cancelled) {
             throw new LabException("the lab was taken down meanwhile");
         }
@@ -166,13 +166,13 @@ public final class LabUp {
 
     private void makeChats(int count, Deadline clock) {
         for (LabState.Node node : current().nodes()) {
-            goOn();
+            throwIfCancelled();
             ProcessMark chat = lab.chats().start(node);
             store.save(current().with(node.number(), changed -> changed.withChat(chat)));
         }
         current().nodes().forEach(lab.chats()::awaitReady);
         if (!Deadline.of(CONVERGE_LIMIT).until(() -> {
-            goOn();
+            throwIfCancelled();
             return current().nodes().stream().allMatch(node -> lab.chats().reachesOthers(node, count - 1));
         })) {
             throw new LabException("after %d s not every chat is connected to the %d others"
@@ -196,7 +196,7 @@ public final class LabUp {
     }
 
     private LabState current() {
-        goOn();
+        throwIfCancelled();
         return store.load().orElseThrow(() -> new LabException("the lab was taken down meanwhile"));
     }
 }

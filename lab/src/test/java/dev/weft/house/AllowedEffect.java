@@ -66,7 +66,10 @@ record AllowedEffect(Effect effect, String type, String reason) {
             allow(Effect.SOCKET, "controlplane.coordinator.service.HttpsPort", "the coordinator's HTTPS port"),
             allow(Effect.THREAD, "controlplane.coordinator.service.HttpsPort", "slow clients wait beside the core"),
             allow(Effect.SOCKET, "controlplane.coordinator.HttpsLink", "a machine's requests to its coordinator"),
-            allow(Effect.SOCKET, "controlplane.underlay.Underlay", "the way to name servers, TCP listeners and a coordinator"),
+            allow(
+                    Effect.SOCKET,
+                    "controlplane.underlay.Underlay",
+                    "the way to name servers, TCP listeners and a coordinator"),
             allow(Effect.THREAD, "controlplane.coordinator.ClientLoop", "drives the client's core"),
             allow(Effect.FILE, "controlplane.planes.MembersFileReader", "the signed file of a static plane"),
             allow(Effect.THREAD, "controlplane.planes.PlaneSwitch", "looks for a newer file now and then"),

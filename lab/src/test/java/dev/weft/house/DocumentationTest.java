@@ -35,7 +35,7 @@ class DocumentationTest {
     Path folder;
 
     @Test
-    void linksLeadSomewhere() throws IOException {
+    void allLinksResolve() throws IOException {
         List<Path> pages = pages();
 
         assertThat(pages).hasSizeGreaterThan(20);
@@ -45,7 +45,7 @@ class DocumentationTest {
     }
 
     @Test
-    void linksThatLeadNowhereAreFound() throws IOException {
+    void brokenLinksAreDetected() throws IOException {
         Path page = Files.writeString(
                 folder.resolve("page.md"),
                 "# A page\n## Its `own` part\n[here](#its-own-part) [gone](#gone) [file](other.md) [web](https://weft.dev/a)\n");

@@ -55,7 +55,7 @@ class DocumentedCommandsTest {
     }
 
     @Test
-    void whatDoesNotExistIsFound() {
+    void unknownCommandsAndOptionsAreDetected() {
         List<String> commands = commands(
                 "Use `sudo weft statsu`, or `weft\nmembers --wach`.\n```\n./run tests | weft invite --uses N # comment\n```\n");
 
@@ -92,9 +92,9 @@ class DocumentedCommandsTest {
         String program = words.get(0);
         List<String> arguments = words.subList(1, words.size());
         if (program.equals("./run")) {
-            boolean isThere = run.contains("\n  " + arguments.get(0) + " ")
+            boolean exists = run.contains("\n  " + arguments.get(0) + " ")
                     && arguments.stream().filter(word -> word.startsWith("--")).allMatch(run::contains);
-            return isThere ? "" : "./run does not know that";
+            return exists ? "" : "./run does not know that";
         }
         Map<String, String> environment = Map.of();
         CommandLine commandLine = program.equals("weft")

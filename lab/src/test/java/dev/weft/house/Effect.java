@@ -100,20 +100,20 @@ enum Effect {
     CONSOLE("writes to the console", "", "java.lang.System.out", "java.lang.System.err", "java.lang.System.console"),
     UTIL_LOGGING("uses java.util.logging instead of SLF4J", "", "java.util.logging.*");
 
-    private final String saying;
+    private final String description;
     private final String scope;
 
     @SuppressWarnings("ImmutableEnumChecker") // made by List.of
     private final List<String> calls;
 
-    Effect(String saying, String scope, String... calls) {
-        this.saying = saying;
+    Effect(String description, String scope, String... calls) {
+        this.description = description;
         this.scope = scope;
         this.calls = List.of(calls);
     }
 
-    String saying() {
-        return saying;
+    String description() {
+        return description;
     }
 
     /** The package that the rule applies to, relative to the root; empty for all packages. */

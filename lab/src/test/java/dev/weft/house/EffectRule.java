@@ -20,7 +20,7 @@ final class EffectRule {
         return classes()
                 .that()
                 .resideInAPackage(scope)
-                .should(new ArchCondition<JavaClass>("be named in AllowedEffect where it " + effect.saying()) {
+                .should(new ArchCondition<JavaClass>("be named in AllowedEffect where it " + effect.description()) {
                     @Override
                     public void check(JavaClass javaClass, ConditionEvents events) {
                         if (table.stream().noneMatch(allowed -> allowed.covers(effect, root, javaClass))) {
@@ -36,7 +36,7 @@ final class EffectRule {
         for (JavaAccess<?> access : javaClass.getAccessesFromSelf()) {
             if (effect.isDoneBy(access)) {
                 events.add(SimpleConditionEvent.violated(
-                        javaClass, javaClass.getName() + " " + effect.saying() + ": " + access.getDescription()));
+                        javaClass, javaClass.getName() + " " + effect.description() + ": " + access.getDescription()));
             }
         }
     }

@@ -27,7 +27,7 @@ class HouseRulesTest {
             .importPackages(ROOT);
 
     @TestFactory
-    Stream<DynamicTest> packagesKnowOnlyWhatTheyMay() {
+    Stream<DynamicTest> packagesHaveOnlyAllowedDependencies() {
         return PackageArrows.below(ROOT).entrySet().stream()
                 .map(rule -> DynamicTest.dynamicTest(
                         rule.getKey(), () -> rule.getValue().check(CLASSES)));
@@ -37,7 +37,7 @@ class HouseRulesTest {
     Stream<DynamicTest> onlyNamedClassesHaveEffects() {
         return Stream.of(Effect.values())
                 .map(effect -> DynamicTest.dynamicTest(
-                        effect.saying(),
+                        effect.description(),
                         () -> EffectRule.of(effect, ROOT, AllowedEffect.TABLE).check(CLASSES)));
     }
 
@@ -75,7 +75,7 @@ class HouseRulesTest {
     }
 
     @Test
-    void sourcesHideNothing() throws IOException {
+    void sourcesContainNoForbiddenPatterns() throws IOException {
         List<String> offences = new ArrayList<>();
         for (Path folder : sourceFolders()) {
             offences.addAll(SourceText.offences(folder));

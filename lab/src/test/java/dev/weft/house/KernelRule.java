@@ -12,7 +12,9 @@ import dev.weft.agent.os.ChangesKernel;
 import dev.weft.agent.os.CommandRunner;
 import java.util.stream.Stream;
 
-/** Only the applier changes the kernel's network. The adapters beneath it mark their writes with {@link ChangesKernel}. */
+/**
+ * Only the applier changes the kernel's network. The adapters beneath it mark their writes with {@link ChangesKernel}.
+ */
 final class KernelRule {
     private KernelRule() {}
 

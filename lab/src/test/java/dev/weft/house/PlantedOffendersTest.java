@@ -43,14 +43,14 @@ class PlantedOffendersTest {
         "chat.agent, chat.agent.Offender",
         "chat.terminal, chat.terminal.Offender"
     })
-    void aTurnedArrowIsFound(String rule, String offender) {
+    void reversedDependencyIsDetected(String rule, String offender) {
         assertThat(violations(Objects.requireNonNull(PackageArrows.below(ROOT).get(rule))))
                 .isNotEmpty()
                 .allMatch(violation -> violation.contains(ROOT + "." + offender));
     }
 
     @Test
-    void whoKnowsAPackageBelowItsOwnIsFound() {
+    void dependencyAgainstThePackageOrderIsDetected() {
         assertThat(violations(PackageOrder.below(ROOT)))
                 .extracting(violation -> violation.replaceFirst(".*?<" + ROOT + "\\.([a-z.]+)\\.Offender.*", "$1"))
                 .containsOnly(
@@ -85,7 +85,7 @@ class PlantedOffendersTest {
     }
 
     @Test
-    void aPackageWithoutAPlaceIsFound() {
+    void packageMissingFromTheOrderIsDetected() {
         assertThat(violations(PackageOrder.below("dev.weft.house")))
                 .anyMatch(violation -> violation.contains("has no place in PackageOrder"));
     }
@@ -110,7 +110,7 @@ class PlantedOffendersTest {
         "NATIVE, CallsNativeCode",
         "UTIL_LOGGING, LogsByTheJdk"
     })
-    void anEffectIsFoundInEveryClassButTheNamed(Effect effect, String offenders) {
+    void effectIsDetectedInEveryClassButTheAllowedOnes(Effect effect, String offenders) {
         assertThat(violations(EffectRule.of(effect, ROOT, TABLE)))
                 .extracting(violation -> violation.substring(violation.indexOf('$') + 1, violation.indexOf(' ')))
                 .containsOnly(offenders.split(" "));
@@ -120,7 +120,7 @@ class PlantedOffendersTest {
     void everyEffectHasItsOffender() {
         for (Effect effect : Effect.values()) {
             assertThat(violations(EffectRule.of(effect, ROOT, List.of())))
-                    .as(effect.saying())
+                    .as(effect.description())
                     .isNotEmpty();
         }
     }
@@ -145,13 +145,14 @@ class PlantedOffendersTest {
         "test, 'TimeUnit.SECONDS.sleep(1);', sleeps",
         "test, 'import static org.mockito.Mockito.mock;', a mock"
     })
-    void textIsFound(String kind, String line, String offence, @TempDir Path folder) throws IOException {
+    void forbiddenSourceTextIsDetected(String kind, String line, String offence, @TempDir Path folder)
+            throws IOException {
         write(folder, kind, List.of("class A {", line, "}"));
         assertThat(SourceText.offences(folder)).singleElement().asString().contains(offence);
     }
 
     @Test
-    void aCatchThatSaysWhyIsNoOffence(@TempDir Path folder) throws IOException {
+    void commentedEmptyCatchIsAllowed(@TempDir Path folder) throws IOException {
         write(folder, "main", List.of("catch (IOException gone) {", "    // it was to be closed anyway", "}"));
         assertThat(SourceText.offences(folder)).isEmpty();
     }

@@ -34,7 +34,7 @@ class ReferencePagesTest {
     private static final Pattern SETTING = Pattern.compile("^#?(\\w+) = .*", Pattern.MULTILINE);
 
     @Test
-    void theCommandsAreThoseOfThePrograms() throws IOException {
+    void commandReferenceMatchesThePrograms() throws IOException {
         StringBuilder text = new StringBuilder();
         describe(Weft.commandLine(InputStream.nullInputStream(), Map.of()), Set.of(), text);
         describe(WeftChat.commandLine(InputStream.nullInputStream(), Map.of()), Set.of(), text);
@@ -43,7 +43,7 @@ class ReferencePagesTest {
     }
 
     @Test
-    void theSettingsAreThoseOfTheSampleFile() throws IOException {
+    void settingsReferenceMatchesTheSampleFile() throws IOException {
         StringBuilder text = new StringBuilder();
         List<String> described = new ArrayList<>();
         for (String paragraph :

@@ -9,7 +9,7 @@ import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
-import dev.weft.lab.LivingNetwork.Door;
+import dev.weft.lab.LivingNetwork.PortProbe;
 import dev.weft.lab.process.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +82,7 @@ class AccessWalkLabTest {
     /** What each receiver allowed when its agent last ran, by the sender's id. */
     private final Map<Integer, Set<String>> accepted = new HashMap<>();
 
-    private Set<Door> announced = Set.of();
+    private Set<PortProbe> announced = Set.of();
     private int isolated;
     private int names;
     private long probes;
@@ -99,7 +99,7 @@ class AccessWalkLabTest {
 
     @Test
     void noPacketPassesThatExplainForbidsAndNothingOpensUnannounced() {
-        Figures.tell("the walk's seed is " + seed + "; -Dlab.walkSeed=" + seed + " -Dlab.walkSteps=" + steps
+        Figures.report("the walk's seed is " + seed + "; -Dlab.walkSeed=" + seed + " -Dlab.walkSteps=" + steps
                 + " repeats it");
         join();
         join();
@@ -113,7 +113,7 @@ class AccessWalkLabTest {
             }
             check(take(round.remove(0)));
         }
-        Figures.tell(steps + " steps, " + probes + " probes of a port, " + passed + " of which passed");
+        Figures.report(steps + " steps, " + probes + " probes of a port, " + passed + " of which passed");
         assertThat(passed).isBetween(1L, probes - 1);
     }
 
@@ -133,7 +133,7 @@ class AccessWalkLabTest {
                 return rename(node);
             }
             case REVOKE -> {
-                tell("node" + node + " is revoked");
+                logEvent("node" + node + " is revoked");
                 revoke(network.identity(node).id());
                 members.remove(node);
             }
@@ -165,7 +165,7 @@ class AccessWalkLabTest {
     }
 
     private void install(int node, String name) {
-        tell("node" + node + " joins as " + name);
+        logEvent("node" + node + " joins as " + name);
         if (isolated == node) {
             isolate(0);
         }
@@ -178,7 +178,7 @@ class AccessWalkLabTest {
         StatusJson.NodeJson former = network.identity(node);
         install(node, Objects.requireNonNull(former.name()));
         check(false);
-        tell("its former self is revoked");
+        logEvent("its former self is revoked");
         revoke(former.id());
     }
 
@@ -192,14 +192,14 @@ class AccessWalkLabTest {
                 .anyMatch(warning ->
                         warning.text().startsWith(network.identity(node).name() + " has the name of"));
         reconnect(node);
-        tell("node" + node + " is renamed");
+        logEvent("node" + node + " is renamed");
         network.configure(node, "name = \"machine" + ++names + "\"");
         return isKnownByName;
     }
 
     private void leave(int node) {
         reconnect(node);
-        tell("node" + node + " leaves");
+        logEvent("node" + node + " leaves");
         network.agent(node).post("/v1/leave", Map.of(), StatusJson.class);
         network.await(node, "its agent ends", () -> !network.runs(node));
         members.remove(node);
@@ -215,7 +215,7 @@ class AccessWalkLabTest {
                     + pick(parties.subList(line == 0 ? 1 : 0, parties.size())) + " to " + pick(parties)
                     + pick(List.of("", "", " port 7001", " port 7002/tcp", " port 7001-7002/udp")));
         }
-        tell((trialSeconds == 0 ? "rules: " : "trial: ") + lines);
+        logEvent((trialSeconds == 0 ? "rules: " : "trial: ") + lines);
         network.agent(FOUNDER)
                 .post(
                         "/v1/rules",
@@ -241,7 +241,7 @@ class AccessWalkLabTest {
         start(node);
         sign(0);
         check(true);
-        tell("node" + node + " is restored from a backup from before these rules");
+        logEvent("node" + node + " is restored from a backup from before these rules");
         network.powerOff(node);
         backup.restore();
         network.start(node);
@@ -259,14 +259,14 @@ class AccessWalkLabTest {
         start(FOUNDER);
         sign(0);
         check(true);
-        Set<Door> ofLostBranch = announced;
+        Set<PortProbe> ofLostBranch = announced;
         stop(FOUNDER);
         backup.restore();
         isolate(FOUNDER);
-        tell("the founder is restored from a backup from before these rules");
+        logEvent("the founder is restored from a backup from before these rules");
         network.start(FOUNDER);
         sign(0);
-        Set<Door> ofNewBranch = allowed(FOUNDER, false);
+        Set<PortProbe> ofNewBranch = allowed(FOUNDER, false);
         members.forEach(this::start);
         isolate(0);
         network.settle(connected());
@@ -284,7 +284,7 @@ class AccessWalkLabTest {
     /** @param node 0 heals the network */
     private void isolate(int node) {
         isolated = node;
-        tell(node == 0 ? "all links work" : "node" + node + " is cut off");
+        logEvent(node == 0 ? "all links work" : "node" + node + " is cut off");
         if (node == 0) {
             network.heal();
         } else {
@@ -294,14 +294,14 @@ class AccessWalkLabTest {
 
     private void start(int node) {
         if (!network.runs(node)) {
-            tell("the agent of node" + node + " starts");
+            logEvent("the agent of node" + node + " starts");
             network.start(node);
         }
     }
 
     private void stop(int node) {
         if (network.runs(node)) {
-            tell("the agent of node" + node + " stops");
+            logEvent("the agent of node" + node + " stops");
             network.stop(node);
         }
     }
@@ -315,75 +315,80 @@ class AccessWalkLabTest {
     private void check(boolean mayOpen) {
         List<Integer> connected = connected();
         network.settle(connected);
-        Set<Door> allowed = allowed(FOUNDER, false);
+        Set<PortProbe> allowed = allowed(FOUNDER, false);
         if (mayOpen) {
             announced = allowed;
         }
         assertThat(allowed).as("opened unannounced after %s", story()).isSubsetOf(announced);
-        Set<Door> notRuledOut = allowed(FOUNDER, true);
+        Set<PortProbe> notRuledOut = allowed(FOUNDER, true);
         members.stream().filter(network::runs).forEach(node -> accepted.put(node, acceptedBy(node)));
 
-        Set<Door> expected = new HashSet<>(allowed);
-        expected.removeIf(door -> !connected.contains(door.from()) || !connected.contains(door.to()));
+        Set<PortProbe> expected = new HashSet<>(allowed);
+        expected.removeIf(portProbe -> !connected.contains(portProbe.from()) || !connected.contains(portProbe.to()));
         Deadline.of(LabWait.SOON).until(() -> {
-            Set<Door> passing = probe();
-            assertThat(passing).as("forbidden by the founder after %s", story()).isSubsetOf(notRuledOut);
-            assertThat(passing)
+            Set<PortProbe> reachable = probe();
+            assertThat(reachable)
+                    .as("forbidden by the founder after %s", story())
+                    .isSubsetOf(notRuledOut);
+            assertThat(reachable)
                     .as("forbidden by the receiver after %s", story())
-                    .allMatch(door -> accepted.getOrDefault(door.to(), Set.of()).contains(key(door)));
-            expected.removeAll(passing);
+                    .allMatch(portProbe ->
+                            accepted.getOrDefault(portProbe.to(), Set.of()).contains(key(portProbe)));
+            expected.removeAll(reachable);
             return expected.isEmpty();
         });
         assertThat(expected).as("allowed, but not passing after %s", story()).isEmpty();
     }
 
-    private Set<Door> probe() {
-        List<CompletableFuture<Set<Door>>> senders = installed.stream()
+    private Set<PortProbe> probe() {
+        List<CompletableFuture<Set<PortProbe>>> senders = installed.stream()
                 .map(from -> CompletableFuture.supplyAsync(
-                        () -> network.passing(from, members), task -> new Thread(task).start()))
+                        () -> network.reachable(from, members), task -> new Thread(task).start()))
                 .toList();
-        Set<Door> passing =
+        Set<PortProbe> reachable =
                 senders.stream().flatMap(sender -> sender.join().stream()).collect(Collectors.toSet());
-        probes += doors().count();
-        passed += passing.size();
-        return passing;
+        probes += portProbes().count();
+        passed += reachable.size();
+        return reachable;
     }
 
-    private Stream<Door> doors() {
+    private Stream<PortProbe> portProbes() {
         return installed.stream()
                 .flatMap(from -> members.stream()
                         .filter(to -> !to.equals(from))
-                        .flatMap(to -> LivingNetwork.doors(from, to).stream()));
+                        .flatMap(to -> LivingNetwork.portProbes(from, to).stream()));
     }
 
-    /** @param orInDoubt whether to add the doors of machines that have not confirmed the present rules */
-    private Set<Door> allowed(int observer, boolean orInDoubt) {
+    /** @param orInDoubt whether to add the ports of machines that have not confirmed the present rules */
+    private Set<PortProbe> allowed(int observer, boolean orInDoubt) {
         Set<String> inDoubt = network.agent(observer).get("/v1/enforcement", EnforcementJson.class).waiting().stream()
                 .map(EnforcementJson.WaitingJson::id)
                 .filter(id -> orInDoubt)
                 .collect(Collectors.toSet());
-        return doors().filter(
-                        door -> inDoubt.contains(network.identity(door.to()).id()) || explainAllows(observer, door))
+        return portProbes()
+                .filter(portProbe ->
+                        inDoubt.contains(network.identity(portProbe.to()).id()) || explainAllows(observer, portProbe))
                 .collect(Collectors.toSet());
     }
 
     private Set<String> acceptedBy(int node) {
-        return doors().filter(door -> door.to() == node && explainAllows(node, door))
+        return portProbes()
+                .filter(portProbe -> portProbe.to() == node && explainAllows(node, portProbe))
                 .map(this::key)
                 .collect(Collectors.toSet());
     }
 
-    private String key(Door door) {
-        return network.identity(door.from()).id() + " " + door.protocol() + " " + door.port();
+    private String key(PortProbe portProbe) {
+        return network.identity(portProbe.from()).id() + " " + portProbe.protocol() + " " + portProbe.port();
     }
 
-    private boolean explainAllows(int observer, Door door) {
+    private boolean explainAllows(int observer, PortProbe portProbe) {
         String path = "/v1/access?from=%s&to=%s&port=%s&protocol=%s"
                 .formatted(
-                        network.identity(door.from()).id(),
-                        network.identity(door.to()).id(),
-                        door.port(),
-                        door.protocol());
+                        network.identity(portProbe.from()).id(),
+                        network.identity(portProbe.to()).id(),
+                        portProbe.port(),
+                        portProbe.protocol());
         try {
             return network.agent(observer).get(path, AccessJson.class).allowed();
         } catch (RefusedException e) {
@@ -396,9 +401,9 @@ class AccessWalkLabTest {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private void tell(String event) {
+    private void logEvent(String event) {
         story.add(event);
-        Figures.tell(event);
+        Figures.report(event);
     }
 
     private String story() {

@@ -59,7 +59,7 @@ class AgentDownLabTest {
 
     @Test
     @Order(1)
-    void peopleAreToldThatTheAgentIsDownAndTheTunnelUp() {
+    void statusShowsTheAgentDownAndTheTunnelUp() {
         awaitTrue(
                 "the tunnel is up to all others",
                 () -> OTHERS.stream().allMatch(node -> tunnel(node, 4).equals("up")));
@@ -90,7 +90,7 @@ class AgentDownLabTest {
                         .allowedIps()
                         .isEmpty()));
         assertThat(isGivenUp).as("nothing is sent to it any more").isTrue();
-        Figures.tell("power cut: its peer has no addresses on all others after " + clock.elapsedMillis() + " ms");
+        Figures.report("power cut: its peer has no addresses on all others after " + clock.elapsedMillis() + " ms");
         assertThat(clock.elapsedMillis()).isLessThanOrEqualTo(MAX_SILENT_MILLIS);
 
         String address = address(3);
@@ -102,7 +102,7 @@ class AgentDownLabTest {
         }
         lab.start(List.of(3));
         List<Mesh.Ping> pings = mesh.pingPairsOf(3, OTHERS, LIMIT);
-        Figures.tell("power is back: all pairs ping after "
+        Figures.report("power is back: all pairs ping after "
                 + pings.stream().mapToLong(Mesh.Ping::millisUntilAnswer).max().orElseThrow() + " ms");
         assertThat(pings).allMatch(Mesh.Ping::answered);
     }
@@ -112,7 +112,7 @@ class AgentDownLabTest {
     void noPingIsLostHoweverLongTheAgentIsGone() {
         absence.until(absence::isOver);
         List<RunningPing.Result> results = PINGS.stream().map(RunningPing::stop).toList();
-        Figures.tell(
+        Figures.report(
                 "agent down for " + absence.elapsedMillis() / 1_000 + " s, pings to and from its machine: " + results);
         assertThat(results).allSatisfy(result -> {
             assertThat(result.lost()).isZero();

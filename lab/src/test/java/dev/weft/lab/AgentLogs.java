@@ -35,7 +35,7 @@ final class AgentLogs {
     Set<Integer> shown(int node, String change) {
         Set<Integer> found = new TreeSet<>();
         Matcher matcher = Pattern.compile("event=member-" + change + " .*name=node([0-9]+)")
-                .matcher(news(node));
+                .matcher(newText(node));
         while (matcher.find()) {
             found.add(Integer.parseInt(matcher.group(1)));
         }
@@ -43,7 +43,7 @@ final class AgentLogs {
     }
 
     /** Returns the text that the node has logged since {@link #from}. */
-    String news(int node) {
+    String newText(int node) {
         try {
             byte[] log = Files.readAllBytes(path(node));
             int from = lengths.get(nodes.indexOf(node)).intValue();

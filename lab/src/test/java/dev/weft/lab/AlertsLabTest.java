@@ -39,7 +39,7 @@ class AlertsLabTest {
 
     @BeforeAll
     static void up() throws IOException {
-        LabPrometheus.assumeThere();
+        LabPrometheus.assumeInstalled();
         Assumptions.assumeTrue(fakeClock().isPresent(), "no libfaketime here: ./run test fetches it");
         prometheus = LabPrometheus.start(lab, ALL);
     }
@@ -59,7 +59,7 @@ class AlertsLabTest {
     }
 
     @Test
-    void eachComesWithItsCauseAndEndsWithIt() throws IOException {
+    void eachAlertFiresWithItsCauseAndClearsWithIt() throws IOException {
         prometheus.awaitTrue(
                 "all members are read, and nothing is wrong",
                 () -> prometheus.values("up == 1").size() == ALL.size()

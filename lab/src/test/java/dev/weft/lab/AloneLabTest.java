@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** After a power cut of all, the first machine that is back has its interface and its peers, though it hears nobody. */
+/** After all machines lose power, the first one back has its interface and its peers, though it hears nobody. */
 @WithLab(nodes = 3)
 class AloneLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
@@ -25,7 +25,7 @@ class AloneLabTest {
     private static Mesh mesh;
 
     @Test
-    void theLastKnownPeersAreThereBeforeAnybodyIsHeard() throws IOException {
+    void lastKnownPeersAreAppliedBeforeAnyMemberIsHeard() throws IOException {
         assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> mesh.allAlive(ALL) && mesh.sameView(ALL)))
                 .isTrue();
         List<String> addresses = mesh.addresses(1);

@@ -29,7 +29,7 @@ class BareHostsLabTest {
 
     @BeforeEach
     void heal() {
-        lab.breakUp(faults -> Faults.NONE);
+        lab.changeFaults(faults -> Faults.NONE);
     }
 
     @Test
@@ -54,13 +54,13 @@ class BareHostsLabTest {
 
     @Test
     void faultsReallyDropAndHealEndsThem() {
-        lab.breakUp(faults -> faults.withGroups(new NodeNames(4).groups("1,2/3")));
+        lab.changeFaults(faults -> faults.withGroups(new NodeNames(4).groups("1,2/3")));
         reaches(1, 2);
         assertThat(pings(1, 3)).isFalse();
         assertThat(pings(3, 2)).isFalse();
         assertThat(pings(4, 3)).as("node4 is a group of its own").isFalse();
 
-        lab.breakUp(faults -> Faults.NONE.withLoss(2, 100));
+        lab.changeFaults(faults -> Faults.NONE.withLoss(2, 100));
         reaches(1, 3);
         assertThat(pings(1, 2)).isFalse();
 
@@ -129,7 +129,7 @@ class BareHostsLabTest {
     }
 
     private static boolean pings(int from, int to) {
-        // Asks again for a moment: after a partition the neighbour's hardware address has to be found anew.
+        // Asks again for a moment: after a partition the neighbour's hardware address has to be resolved again.
         return run(from, "ping", "-c1", "-w2", "198.18.0." + to).exitCode() == 0;
     }
 }

@@ -95,7 +95,8 @@ class BrokenFeatureLabTest {
     /** Gives node2 a guest and removes it again; returns the port on which node2 received it. */
     private static String receiveAGuestOnce() {
         routing.addGuest("former", 2);
-        Eventually.holds(() -> assertThat(sites.sh(2, "wg show wg0-guests peers")).hasLineCount(1));
+        Eventually.holds(
+                () -> assertThat(sites.sh(2, "wg show wg0-guests peers")).hasLineCount(1));
         String port = sites.sh(2, "wg show wg0-guests listen-port").strip();
         routing.removeGuests();
         network.await(
@@ -118,7 +119,7 @@ class BrokenFeatureLabTest {
     @Test
     void newGuestIsRefusedWhileTheGatewaysPortIsTaken() throws IOException {
         String port = receiveAGuestOnce();
-        Process other = LabDoors.open(network.lab, 2, List.of(), Integer.parseInt(port));
+        Process other = LabPorts.open(network.lab, 2, List.of(), Integer.parseInt(port));
         try {
             network.await(
                     2,

@@ -69,7 +69,7 @@ class ChatDayLabTest {
         open.add(terminal);
         bot = ChatBot.start(lab, BOT, folder.resolve("bot.log"));
         open.add(bot);
-        // It is told of what comes after it was let in, and nothing says when that is.
+        // It receives only events that follow its subscription, and nothing signals when that begins.
         int[] knocks = {0};
         await("the bot listens", () -> {
             posts.post(BOT, List.of(new ChatPosts.Text(0, KNOCK + knocks[0]++)));
@@ -110,13 +110,13 @@ class ChatDayLabTest {
                 judge.take(taken);
             }
         });
-        Figures.tell("%s: %d messages written in %d ms".formatted(mark, share * nodes.size(), clock.elapsedMillis()));
+        Figures.report("%s: %d messages written in %d ms".formatted(mark, share * nodes.size(), clock.elapsedMillis()));
     }
 
     private static void settle(ChatJudge judge, String after) throws IOException {
         long settled = judge.awaitSettled(SOON);
         judge.judge(true);
-        Figures.tell("the same everywhere %d ms after %s".formatted(settled, after));
+        Figures.report("the same everywhere %d ms after %s".formatted(settled, after));
     }
 
     private static void await(String what, BooleanSupplier condition) {
@@ -124,7 +124,7 @@ class ChatDayLabTest {
     }
 
     @Test
-    void everybodyEndsWithTheSameConversation() throws Exception {
+    void allNodesEndWithTheSameConversation() throws Exception {
         ChatJudge judge = new ChatJudge(ALL, posts, folder);
         first.type("@node4 how is the backup?" + Browser.ENTER);
         second.awaitText("#items", ChatBot.ANSWER + "node4");
@@ -137,9 +137,9 @@ class ChatDayLabTest {
         sendFile(recording);
         second.awaitText(".file .state", "not downloaded");
         second.click(".file.offered .choice");
-        lab.breakUp(faults -> faults.withGroups(new NodeNames(ALL.size()).groups("1,3/2,4")));
+        lab.changeFaults(faults -> faults.withGroups(new NodeNames(ALL.size()).groups("1,3/2,4")));
         talk(judge, ALL, MESSAGES / 5, "noon, apart");
-        lab.breakUp(faults -> Faults.NONE);
+        lab.changeFaults(faults -> Faults.NONE);
 
         ChatVictim victim = ChatVictim.of(lab, 2);
         CompletableFuture<Void> killed =
@@ -152,11 +152,11 @@ class ChatDayLabTest {
         await("the file", () -> Files.exists(came));
         assertThat(Files.mismatch(recording, came)).isEqualTo(-1);
         assertThat(bot.listens()).as("the bot's stream goes on").isTrue();
-        List<String> told = texts(BOT, 500);
-        told.removeIf(text -> text.startsWith(KNOCK));
+        List<String> reported = texts(BOT, 500);
+        reported.removeIf(text -> text.startsWith(KNOCK));
         await(
-                "the bot was told of " + told + ", and not only of " + bot.heard(),
-                () -> bot.heard().containsAll(told));
+                "the bot was told of " + reported + ", and not only of " + bot.heard(),
+                () -> bot.heard().containsAll(reported));
 
         lab.leave(BOT);
         ChatJudge last = new ChatJudge(STAYING, posts, folder);

@@ -131,7 +131,7 @@ final class ChatDisk {
             }
             return found;
         } catch (SQLException e) {
-            throw new AssertionError("cannot look into " + file + ": " + e.getMessage(), e);
+            throw new AssertionError("cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Failures that meet, on real daemons while everybody writes to everybody: each several times, killed at random
+ * Overlapping failures, on real daemons while everybody writes to everybody: each several times, killed at random
  * moments, and judged by what is on the disks. How often, and from which seed: {@code -Dlab.chatRepeats=10
  * -Dlab.chatSeed=4711}.
  */
@@ -46,7 +46,7 @@ class ChatFailuresLabTest {
     private static ChatPosts posts;
     private static ChatJudge judge;
 
-    /** One failure; says whether it met what it was to meet. */
+    /** One failure; returns whether it hit the intended moment. */
     private interface Failure {
         boolean happens(SplittableRandom random, String mark) throws Exception;
     }
@@ -60,8 +60,8 @@ class ChatFailuresLabTest {
 
     @AfterEach
     void heal() {
-        lab.breakUp(faults -> Faults.NONE);
-        startWhoIsDown();
+        lab.changeFaults(faults -> Faults.NONE);
+        startStoppedNodes();
     }
 
     private static void repeat(String name, Failure failure) throws Exception {
@@ -80,7 +80,7 @@ class ChatFailuresLabTest {
                     "%s %d: %s, all well after %d ms, %d ms so far%n",
                     name, round, hasMet ? "met" : "not met", settled, whole.elapsedMillis());
         }
-        Figures.tell(
+        Figures.report(
                 "%s: %d times, met %d times; %d messages taken, none lost or doubled; all well %d ms after at worst; %d ms in all; seed %d"
                         .formatted(
                                 name, REPEATS, met, judge.takenCount() - before, worst, whole.elapsedMillis(), SEED));
@@ -98,8 +98,8 @@ class ChatFailuresLabTest {
         Deadline.of(Duration.ofMillis(millis)).until(() -> false);
     }
 
-    /** Looks again and again without a pause: what follows comes right after. */
-    private static boolean atOnceWhen(BooleanSupplier condition) {
+    /** Polls without pausing, so that the next step follows immediately. */
+    private static boolean spinUntil(BooleanSupplier condition) {
         Deadline deadline = Deadline.of(SOON);
         while (!condition.getAsBoolean()) {
             if (deadline.isOver()) {
@@ -113,7 +113,7 @@ class ChatFailuresLabTest {
         return Files.exists(lab.folder().node(lab.node(node).name()).chatState().resolve("daemon.json"));
     }
 
-    private static void startWhoIsDown() {
+    private static void startStoppedNodes() {
         List<Integer> down =
                 ALL.stream().filter(node -> lab.chats().isDown(lab.node(node))).toList();
         if (!down.isEmpty()) {
@@ -135,7 +135,7 @@ class ChatFailuresLabTest {
     }
 
     @Test
-    void aNodeIsKilledWhileItRecovers() throws Exception {
+    void conversationSurvivesAKillDuringRecovery() throws Exception {
         repeat("killed while recovering", (random, mark) -> {
             int node = draw(random);
             ChatVictim victim = ChatVictim.of(lab, node);
@@ -152,19 +152,19 @@ class ChatFailuresLabTest {
                 ChatVictim recovering = successor(victim);
                 // Nobody looks into the store before the daemon has opened it: that would be a recovery of its own.
                 starting.join();
-                assertThat(atOnceWhen(() -> disk.messages() > before))
+                assertThat(spinUntil(() -> disk.messages() > before))
                         .as("recovery begins")
                         .isTrue();
                 recovering.killAfter(random.nextLong(40 * MILLI));
                 traffic.stop();
             }
             long recovered = disk.messages();
-            startWhoIsDown();
+            startStoppedNodes();
             return recovered > before && recovered < everything;
         });
     }
 
-    /** What a node misses that is down. */
+    /** The messages that a stopped node misses. */
     private static void writeMany(int absent, String mark) {
         others(absent).parallelStream().forEach(node -> {
             List<ChatPosts.Text> texts = new ArrayList<>();
@@ -181,14 +181,14 @@ class ChatFailuresLabTest {
     }
 
     @Test
-    void aNodeIsKilledDuringAPartition() throws Exception {
+    void conversationSurvivesAKillDuringAPartition() throws Exception {
         repeat("killed in a partition", (random, mark) -> {
             int alone = draw(random);
             ChatVictim victim = ChatVictim.of(lab, draw(random));
             boolean healsFirst = random.nextInt(3) == 0;
             boolean wasFelt;
             try (ChatTraffic traffic = ChatTraffic.start(posts, judge, ALL, mark)) {
-                lab.breakUp(faults -> faults.withGroups(List.of(List.of(alone))));
+                lab.changeFaults(faults -> faults.withGroups(List.of(List.of(alone))));
                 victim.killAfter(random.nextLong(2_500 * MILLI));
                 pause(random.nextInt(1_500));
                 if (!healsFirst) {
@@ -200,7 +200,7 @@ class ChatFailuresLabTest {
                                 .distinct()
                                 .count()
                         > 1;
-                lab.breakUp(faults -> Faults.NONE);
+                lab.changeFaults(faults -> Faults.NONE);
                 pause(random.nextInt(500));
                 if (healsFirst) {
                     lab.start(List.of(victim.node()));
@@ -212,7 +212,7 @@ class ChatFailuresLabTest {
     }
 
     @Test
-    void nodesAreRestartedWhileOthersRestart() throws Exception {
+    void conversationSurvivesOverlappingRestarts() throws Exception {
         repeat("restarted while others restart", (random, mark) -> {
             long[] moments = random.longs(ALL.size() + 1, 0, 500 * MILLI).toArray();
             long again = random.nextLong(1_500 * MILLI);
@@ -230,7 +230,7 @@ class ChatFailuresLabTest {
                 successor(victims.get(twice - 1)).killAfter(again);
                 hasMet = others(twice).stream().anyMatch(node -> !isReady(node));
                 starting.join();
-                startWhoIsDown();
+                startStoppedNodes();
                 traffic.stop();
             }
             return hasMet;
@@ -242,7 +242,7 @@ class ChatFailuresLabTest {
      * others come at once, or at most 1 ms, after the receiver's store has begun to write one.
      */
     @Test
-    void aReceiverIsKilledBetweenStoringAndTheReceipt() throws Exception {
+    void conversationSurvivesAReceiverKilledBeforeItsReceipt() throws Exception {
         repeat("receiver killed before the receipt", (random, mark) -> {
             int receiver = draw(random);
             ChatVictim victim = ChatVictim.of(lab, receiver);
@@ -251,7 +251,7 @@ class ChatFailuresLabTest {
             List<CompletableFuture<Void>> bursts = others(receiver).stream()
                     .map(sender -> startBurst(sender, receiver, mark))
                     .toList();
-            assertThat(atOnceWhen(() -> there.received().size() > before)).isTrue();
+            assertThat(spinUntil(() -> there.received().size() > before)).isTrue();
             if (random.nextInt(4) > 0) {
                 for (int more = random.nextInt(8); more >= 0; more--) {
                     assertThat(there.awaitWriting(SOON)).isTrue();
@@ -264,7 +264,7 @@ class ChatFailuresLabTest {
             boolean hasMet = false;
             for (int other : others(receiver)) {
                 ChatDisk disk = judge.disk(other);
-                // The receipts that came are taken down by now: that the connection is gone comes after them.
+                // All received receipts are recorded by now, since the disconnect is handled after them.
                 assertThat(Deadline.of(SOON)
                                 .until(() ->
                                         !disk.written(judge.chatId(receiver)).containsValue("sent")))
@@ -275,13 +275,13 @@ class ChatFailuresLabTest {
                         .anyMatch(message -> stored.contains(message.getKey())
                                 && !message.getValue().equals("delivered"));
             }
-            startWhoIsDown();
+            startStoppedNodes();
             return hasMet;
         });
     }
 
     @Test
-    void aSenderIsKilledBetweenSendingAndTheReceipt() throws Exception {
+    void conversationSurvivesASenderKilledBeforeTheReceipt() throws Exception {
         repeat("sender killed before the receipt", (random, mark) -> {
             int sender = draw(random);
             int receiver = others(sender).get(random.nextInt(2));
@@ -290,7 +290,7 @@ class ChatFailuresLabTest {
                 ChatDisk here = judge.disk(sender);
                 int before = here.written().size();
                 CompletableFuture<Void> burst = startBurst(sender, receiver, mark);
-                assertThat(atOnceWhen(() -> here.written().size() > before)).isTrue();
+                assertThat(spinUntil(() -> here.written().size() > before)).isTrue();
                 victim.killAfter(random.nextLong(30 * MILLI));
                 burst.join();
                 traffic.stop();
@@ -304,7 +304,7 @@ class ChatFailuresLabTest {
                         .anyMatch(message -> stored.contains(message.getKey())
                                 && message.getValue().equals("sent"));
             }
-            startWhoIsDown();
+            startStoppedNodes();
             return hasMet;
         });
     }

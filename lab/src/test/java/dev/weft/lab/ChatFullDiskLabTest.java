@@ -147,7 +147,7 @@ class ChatFullDiskLabTest {
 
     @Test
     @Order(1)
-    void whatCannotBeStoredIsRefusedWithTheReasonAndNothingElseIsLost() throws IOException {
+    void fullDiskRefusesMessagesWithTheReasonAndLosesNoOthers() throws IOException {
         sendUntilItWaits();
         judge.delivered(1, 2);
         writeUntilRefused();
@@ -166,7 +166,7 @@ class ChatFullDiskLabTest {
         judge.judge(true);
         JsonNode counters = posts.status(2).path("counters");
         assertThat(counters.path("store.failed").asLong()).isPositive();
-        Figures.tell("full disk: refused, and %d ms after there was room again all was well; store.failed %d"
+        Figures.report("full disk: refused, and %d ms after there was room again all was well; store.failed %d"
                 .formatted(millis, counters.path("store.failed").asLong()));
     }
 
@@ -195,7 +195,7 @@ class ChatFullDiskLabTest {
 
     @Test
     @Order(2)
-    void killedAndStartedOnAFullDiskItLosesNothing() throws Exception {
+    void chatKilledAndRestartedOnAFullDiskLosesNothing() throws Exception {
         writeUntilRefused();
         cramped.kill();
         judge.take(posts.post(1, texts(2, "to who is down")));
@@ -207,7 +207,7 @@ class ChatFullDiskLabTest {
         cramped = startCramped();
         long millis = judge.awaitSettled();
         judge.judge(true);
-        Figures.tell(
+        Figures.report(
                 "full disk: does not start, and %d ms after it was started with room all was well".formatted(millis));
     }
 }

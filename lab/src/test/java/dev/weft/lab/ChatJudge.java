@@ -96,7 +96,7 @@ final class ChatJudge {
     long awaitSettled(Duration limit) {
         Deadline deadline = Deadline.of(limit);
         boolean settled = deadline.until(
-                () -> areStoresSettled() && disks.keySet().stream().allMatch(this::isAtEase));
+                () -> areStoresSettled() && disks.keySet().stream().allMatch(this::isSettled));
         assertThat(settled)
                 .as(() -> "the same everywhere, nothing open, within " + limit.toSeconds() + " s: " + disks
                         + disks.keySet().stream().map(posts::status).toList())
@@ -114,7 +114,7 @@ final class ChatJudge {
                         .allMatch(state -> state.equals("delivered") || state.equals("expired"));
     }
 
-    private boolean isAtEase(int node) {
+    private boolean isSettled(int node) {
         JsonNode status = posts.status(node);
         return status.path("ready").asBoolean()
                 && status.path("members").path("reachable").asInt() == disks.size() - 1

@@ -102,7 +102,7 @@ class ChatLabTest {
 
     @Test
     @Order(1)
-    void runsWithoutPrivileges() throws IOException {
+    void chatRunsWithoutPrivileges() throws IOException {
         ProcessMark chat = Objects.requireNonNull(lab.node(1).chat());
         List<String> status = Files.readAllLines(Path.of("/proc/" + chat.pid() + "/status"));
         assertThat(status)
@@ -126,11 +126,11 @@ class ChatLabTest {
         // Both ends name their connection as their own logs do.
         for (int node : List.of(1, 2)) {
             String peer = node == 1 ? "node2" : "node1";
-            Matcher told = Pattern.compile((node == 1 ? "received " : "sent ") + peer + " over connection (\\d+)")
+            Matcher logged = Pattern.compile((node == 1 ? "received " : "sent ") + peer + " over connection (\\d+)")
                     .matcher(chat(node, "explain", "--verbose", id));
-            assertThat(told.find()).isTrue();
+            assertThat(logged.find()).isTrue();
             assertThat(Files.readString(lab.folder().node("node" + node).chatLog()))
-                    .containsPattern("event=connected connection=" + told.group(1) + " peer=\\S+ name=" + peer + " ");
+                    .containsPattern("event=connected connection=" + logged.group(1) + " peer=\\S+ name=" + peer + " ");
         }
     }
 
@@ -149,7 +149,7 @@ class ChatLabTest {
 
     @Test
     @Order(3)
-    void aRoomIsForThoseWhoAreInIt() {
+    void roomMessagesReachOnlyItsMembers() {
         String room =
                 json(chat(1, "room", "--json", "Küche 1", "node3")).path("id").asText();
         String first = chat(1, "send", "--room", "Küche 1", "before node2 came");
@@ -166,13 +166,13 @@ class ChatLabTest {
 
     @Test
     @Order(4)
-    void whatIsSaidToBeDeliveredIsThereWheneverTheReceiverIsKilled() {
+    void deliveredMessagesSurviveAKillOfTheReceiver() {
         List<String> ids = new ArrayList<>();
         CompletableFuture<Void> killed = new CompletableFuture<>();
         for (int i = 0; i < MESSAGES; i++) {
             ids.add(chat(1, "dm", "node3", "number " + i));
             if (i == MESSAGES / 3) {
-                // At some moment of what follows, whichever.
+                // At an arbitrary moment during the following messages.
                 killed = CompletableFuture.runAsync(() -> lab.endChats(List.of(3), true));
             }
         }
@@ -206,7 +206,7 @@ class ChatLabTest {
 
     @Test
     @Order(5)
-    void aSenderThatIsKilledGoesOnWithTheSameMessages() {
+    void killedSenderResumesWithTheSameMessages() {
         lab.endChats(List.of(2), true);
         String id = chat(1, "dm", "node2", "while you were out");
         assertThat(item(1, id).path("state").asText()).isIn("queued", "sent", "unknown");
@@ -221,7 +221,7 @@ class ChatLabTest {
 
     @Test
     @Order(6)
-    void whoeverWasInstalledAnewIsSomebodyElseAndOldMessagesSaySo() throws IOException {
+    void reinstalledChatIsANewIdentityAndOldMessagesShowIt() throws IOException {
         lab.endChats(List.of(3), true);
         String waiting = chat(1, "dm", "node3", "for the disk that is lost");
         assertThat(item(1, waiting).path("state").asText()).isIn("queued", "unknown");
@@ -251,7 +251,7 @@ class ChatLabTest {
 
     @Test
     @Order(7)
-    void whatIsTypedOrPipedArrivesAsItIs() {
+    void typedOrPipedTextArrivesUnchanged() {
         String typed = chat(1, "send", "hi", "@/etc/hostname", "- milk");
         awaitItem(2, typed);
         assertThat(item(2, typed).path("text").asText()).isEqualTo("hi @/etc/hostname - milk");
@@ -273,7 +273,7 @@ class ChatLabTest {
 
     @Test
     @Order(8)
-    void whatCanNeverArriveIsRefusedAtOnce() {
+    void undeliverableMessageIsRefusedAtOnce() {
         assertThat(lab.attempt(1, List.of("weft", "revoke", "node3")).exitCode())
                 .isZero();
         assertThat(Deadline.of(SOON)

@@ -78,13 +78,13 @@ class ChatPageLabTest {
     @Test
     @Order(1)
     void aMessageGoesEachWayAndItsMarkChanges() throws IOException {
-        lab.breakUp(faults -> faults.withGroups(new NodeNames(3).groups("1/2,3")));
+        lab.changeFaults(faults -> faults.withGroups(new NodeNames(3).groups("1/2,3")));
         first.awaitText("#subtitle", "0 of 2 others online");
         first.type("hello from one" + Browser.ENTER);
         first.awaitText(".own .marks", "Delivered to 0 of 2");
         first.picture("chat-partition");
         assertThat(second.run(TEXTS).asText()).doesNotContain("hello");
-        lab.breakUp(faults -> Faults.NONE);
+        lab.changeFaults(faults -> Faults.NONE);
         second.awaitText("#items", "hello from one");
         first.awaitText(".own .marks.all", "Delivered");
         first.awaitText("#subtitle", "2 of 2 others online");
@@ -94,7 +94,7 @@ class ChatPageLabTest {
 
     @Test
     @Order(2)
-    void whatSomebodyWroteIsTextOnTheOtherMachine() {
+    void markupInAMessageIsShownAsTextToTheReceiver() {
         second.type(SCRIPT + Browser.ENTER);
         first.awaitText("#items", SCRIPT);
         assertThat(first.count("#app script, #app img:not(.mark)")).isZero();
@@ -119,18 +119,18 @@ class ChatPageLabTest {
     void aGapIsShownAndFills() throws IOException {
         first.click("[data-whose=group]");
         second.click("[data-whose=group]");
-        lab.breakUp(faults -> faults.withGroups(new NodeNames(3).groups("1/2,3")));
+        lab.changeFaults(faults -> faults.withGroups(new NodeNames(3).groups("1/2,3")));
         first.awaitText("#subtitle", "0 of 2 others online");
         for (int number = 1; number <= MISSED; number++) {
             thirdChat.run("send", "missed " + number);
         }
         second.awaitText("#items", "missed " + MISSED);
-        lab.breakUp(faults -> faults.withGroups(new NodeNames(3).groups("1,3/2")));
+        lab.changeFaults(faults -> faults.withGroups(new NodeNames(3).groups("1,3/2")));
         first.awaitText("#items", "missed " + MISSED);
         first.awaitText(".gap", (MISSED - KEPT_BY_THIRD) + " missing from node3, 1–" + (MISSED - KEPT_BY_THIRD));
         assertThat(first.run(TEXTS).asText()).doesNotContain("missed 1");
         first.picture("chat-gap");
-        lab.breakUp(faults -> Faults.NONE);
+        lab.changeFaults(faults -> Faults.NONE);
         first.awaitText("#items", "missed 1");
         Await.until("the gap is closed", () -> first.count(".gap") == 0);
         assertThat(first.run(TEXTS).asText())
@@ -144,7 +144,7 @@ class ChatPageLabTest {
         String chat = firstChat.url();
         Browser foreign = Browser.start(folder, lab.environment(), lab.inNode(1, List.of()));
         try {
-            // Another origin on the same machine, and a name that somebody lets lead here.
+            // Another origin on the same machine, and a name that an attacker points here.
             foreign.open("data:text/html,<p>somebody else's page");
             assertThat(foreign.await("return (await fetch(arguments[0] + '/v1/conversation')).status", chat)
                             .asText())

@@ -25,7 +25,7 @@ class CommandsLabTest {
     private static Lab lab;
 
     @Test
-    void initInviteJoinDownAndLeave() {
+    void initInviteJoinDownAndLeaveWorkEndToEnd() {
         Mesh mesh = new Mesh(lab);
         weft(1, "", "init", "--network", "office");
         lab.start(List.of(1));
@@ -51,7 +51,7 @@ class CommandsLabTest {
         assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(BOTH))).isTrue();
         String returned = weft(1, "", "explain", "node2").output();
         assertThat(returned).contains("node1 declared it dead, based on", "it came back online");
-        Figures.tell(returned);
+        Figures.report(returned);
 
         weft(2, "", "down");
         assertThat(interfaceIsThere(2)).isFalse();
@@ -75,7 +75,7 @@ class CommandsLabTest {
     }
 
     @Test
-    void aCommandInANodeIsGivenNothingOfWhatStartedIt() {
+    void commandInANodeInheritsNoFilesOrBlockedSignals() {
         LabTool.Outcome outcome = LabTool.attempt(
                 List.of(
                         Launcher.find().program().toString(),
@@ -97,7 +97,7 @@ class CommandsLabTest {
 
     @Test
     @Timeout(30)
-    void ctrlCIsForTheCommandThatRunsInANode() throws Exception {
+    void ctrlCReachesTheCommandRunningInANode() throws Exception {
         // The shell waits for a program that runs for certain: it may miss a Ctrl-C between two. 'exec': 'script' runs
         // the command by $SHELL or else by sh, and a dash in between ends with 130 itself. And whoever is started in
         // the background is often started deaf to Ctrl-C.
@@ -113,7 +113,7 @@ class CommandsLabTest {
                         "/dev/null")
                 .redirectErrorStream(true)
                 .start();
-        // Else a reader would wait for ever.
+        // Otherwise a reader would wait forever.
         CompletableFuture.delayedExecutor(LIMIT.toSeconds(), TimeUnit.SECONDS).execute(terminal::destroyForcibly);
         try (BufferedReader screen = terminal.inputReader(StandardCharsets.UTF_8)) {
             Writer keys = terminal.outputWriter(StandardCharsets.UTF_8);

@@ -25,7 +25,7 @@ class CopiedDiskLabTest {
     private static Mesh mesh;
 
     @Test
-    void everybodyIsToldAndOneCommandSeparatesThem() {
+    void clonesAreReportedEverywhereAndOneCommandSeparatesThem() {
         Enrolment.found(state(1), "lab", Ipv4Range.DEFAULT);
         lab.start(List.of(1));
         Enrolment.join(state(2), lab.agents().invite(lab.node(1), 1));

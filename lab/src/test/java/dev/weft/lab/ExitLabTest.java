@@ -40,7 +40,7 @@ class ExitLabTest {
     private Path scratch;
 
     @Test
-    void everythingLeavesAtTheExitAndNothingLeaksWhenItFails() throws IOException {
+    void allTrafficLeavesAtTheExitAndNothingLeaksWhenItFails() throws IOException {
         try (LivingNetwork network = new LivingNetwork("exit", 4, scratch);
                 Sites sites = new Sites(network)) {
             HowTo page = new HowTo(network, "exit.md");
@@ -87,7 +87,7 @@ class ExitLabTest {
             sites.awaitPage(2, "192.168.9.2", "exit");
             assertThat(Stream.of("192.168.9.20", "192.168.9.2", "169.254.7.7").map(place -> sites.fetch(1, place)))
                     .containsOnly("");
-            List.of(1, 2).forEach(sites::awaitCalm);
+            List.of(1, 2).forEach(sites::awaitConverged);
             assertThat(sites.sh(1, "ip link show wg0")).contains("mtu 1420");
             List.of(1, 2)
                     .forEach(node -> sites.sh(

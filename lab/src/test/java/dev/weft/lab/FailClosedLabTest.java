@@ -77,8 +77,8 @@ class FailClosedLabTest {
 
         network.awaitOpen(1, 3, "7001/tcp", "7001/udp");
         network.await(
-                2, "the tunnel is up", () -> !network.passing(3, List.of(2)).isEmpty());
-        assertThat(network.passing(2, List.of(3))).isEmpty();
+                2, "the tunnel is up", () -> !network.reachable(3, List.of(2)).isEmpty());
+        assertThat(network.reachable(2, List.of(3))).isEmpty();
         assertThat(List.of(answer, network.weft(1, "status")))
                 .allMatch(text -> text.contains("node3 has the name of another machine"));
         assertThat(network.weft(2, "explain", "node2", "--to", "node3:7001"))
@@ -133,7 +133,7 @@ class FailClosedLabTest {
             network.start(3);
             network.settle(ALL);
             network.awaitOpen(3, 2, EVERY_PORT);
-            assertThat(network.passing(2, List.of(3))).isEmpty();
+            assertThat(network.reachable(2, List.of(3))).isEmpty();
             network.awaitOpen(1, 3, EVERY_PORT);
 
             network.configure(3, "[rules]", "deny = [\"harmles port 7002\"]");
@@ -156,7 +156,7 @@ class FailClosedLabTest {
     }
 
     @Test
-    void anAnnouncedControlPortIsNoHole() {
+    void announcedControlPortDoesNotBypassTheRules() {
         try {
             String underlay = network.lab.node(3).address();
             network.configure(
@@ -212,7 +212,7 @@ class FailClosedLabTest {
                                 .get("/v1/enforcement", EnforcementJson.class)
                                 .inForce()
                         == 3);
-        assertThat(network.passing(2, List.of(1, 3))).isEmpty();
+        assertThat(network.reachable(2, List.of(1, 3))).isEmpty();
     }
 
     @Test

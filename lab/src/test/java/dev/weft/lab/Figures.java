@@ -4,7 +4,7 @@ package dev.weft.lab;
 final class Figures {
     private Figures() {}
 
-    static void tell(String figure) {
+    static void report(String figure) {
         System.out.println("measured: " + figure);
     }
 }

@@ -23,7 +23,7 @@ class FloatingAddressLabTest {
     private final NatLab nat = new NatLab("floating", NatLab.Kind.SYMMETRIC);
 
     @Test
-    void theAgentAndTheCoordinatorReplyFromIt() {
+    void agentAndCoordinatorReplyFromTheFloatingAddress() {
         nat.run(OPEN, "ip", "address", "add", FLOATING + "/32", "dev", "lo");
         nat.found("""
                 endpoints = ["%1$s:51820"]

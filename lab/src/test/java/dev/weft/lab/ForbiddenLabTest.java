@@ -14,15 +14,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A firewall before a member answers that it forbids what comes, as firewalld's does. To those who ping that member it
- * is as good as silent; their own agents go on.
+ * A member's firewall rejects packets as prohibited, as firewalld does. To those who ping that member it is as good as
+ * silent; their own agents go on.
  */
 @WithLab(nodes = 2)
 class ForbiddenLabTest {
     private static final List<Integer> BOTH = List.of(1, 2);
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** ICMP's answer is no datagram of the agent's port, so it gets out. */
+    /** The ICMP reply is not a datagram from the agent's port, so it gets out. */
     private static final String FIREWALL = """
             table inet forbidden {
               chain in {
@@ -44,7 +44,7 @@ class ForbiddenLabTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"admin-prohibited", "prot-unreachable"})
-    void whoPingsItGoesOn(String answer) {
+    void agentSurvivesIcmpProhibitedReplies(String answer) {
         ProcessMark agent = Objects.requireNonNull(lab.node(1).agent());
         LabTool.run(lab.inNode(2, List.of("nft", "-f", "-")), FIREWALL.formatted(answer));
         assertThat(Deadline.of(LIMIT).eventually(() -> mesh.status(1, 2).equals("dead")))

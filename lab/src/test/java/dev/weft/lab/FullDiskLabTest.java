@@ -58,7 +58,7 @@ class FullDiskLabTest {
 
     @Test
     @Order(1)
-    void whoseDiskIsFullStaysAMemberAndSaysSo() throws IOException {
+    void memberWithAFullDiskStaysAliveAndWarns() throws IOException {
         await("all alive", () -> mesh.allAlive(ALL));
         assertThat(warnings()).isEmpty();
         fill();
@@ -73,7 +73,7 @@ class FullDiskLabTest {
 
     @Test
     @Order(2)
-    void itStartsOnAFullDisk() throws IOException {
+    void agentStartsOnAFullDisk() throws IOException {
         fill();
         lab.end(List.of(2), true);
         await("missed", () -> mesh.allSee(List.of(1, 3), 2, "dead"));
@@ -84,7 +84,7 @@ class FullDiskLabTest {
 
     @Test
     @Order(3)
-    void whenNoRoomIsLeftAtAllItEndsWithTheReasonAndLosesNothing() throws IOException {
+    void agentWithoutAnyDiskSpaceExitsWithTheReasonAndLosesNothing() throws IOException {
         fill();
         AgentLogs logs = AgentLogs.from(lab.folder(), ALL);
         for (int round = 0; agentRuns(); round++) {
@@ -95,9 +95,9 @@ class FullDiskLabTest {
             lab.start(List.of(3));
             await("back", () -> mesh.allAlive(List.of(1, 3)));
         }
-        assertThat(logs.news(2)).contains("nodeplane.failed").contains("Is the disk full or read-only?");
+        assertThat(logs.newText(2)).contains("nodeplane.failed").contains("Is the disk full or read-only?");
         await("shown as it is", () -> mesh.allSee(List.of(1, 3), 2, "dead"));
-        // Its end may have made a little room: what was in the store's log is in the store then.
+        // Its exit may have freed some space by merging the store's log into the store.
         fill();
         assertThatThrownBy(() -> lab.start(List.of(2)))
                 .hasMessageContaining("cannot")

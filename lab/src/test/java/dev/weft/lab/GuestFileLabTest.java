@@ -40,13 +40,13 @@ class GuestFileLabTest {
             String up = "wg-quick up '" + file
                     + "' >/run/wg-quick.log 2>&1 </dev/null || { cat /run/wg-quick.log >&2; exit 1; }";
 
-            String told = sites.sh(1, add.formatted("laptop", ""));
+            String output = sites.sh(1, add.formatted("laptop", ""));
             // This host has no resolvconf.
             sites.sh(LAPTOP, "sed -i /^DNS/d '" + file + "'; " + up);
             assertThat(sites.sh(LAPTOP, "ip route get 192.168.1.2")).contains("via 192.168.0.1");
             sites.awaitPage(LAPTOP, gateway, "gateway sees 10.254.");
             sites.awaitPage(LAPTOP, "192.168.0.1", "router sees 192.168.0.2");
-            assertThat(told).contains("no internet while that agent is stopped", "--no-dns");
+            assertThat(output).contains("no internet while that agent is stopped", "--no-dns");
 
             sites.sh(LAPTOP, "wg-quick down '" + file + "'; rm '" + file + "'");
             sites.sh(1, add.formatted("plain", "--no-dns"));

@@ -153,7 +153,7 @@ class GuestsLabTest {
             assertThat(network.weft(1, "explain", "anna", "--to", "phone:80"))
                     .contains("may not reach phone", "its gateway node2");
             sites.sh(2, "nft list ruleset >/run/saved; (echo flush ruleset; cat /run/saved) | nft --check -f -");
-            List.of(1, 2).forEach(sites::awaitCalm);
+            List.of(1, 2).forEach(sites::awaitConverged);
 
             page.run(1, "weft guest remove phone");
             sites.awaitClosed(PHONE, founder);

@@ -99,7 +99,7 @@ class HomeRouterLabTest {
     @ParameterizedTest
     @ValueSource(strings = {"PCP", "NAT-PMP", "UPnP"})
     @EnabledIfSystemProperty(named = "lab.routers", matches = "true")
-    void aStrictRouterThatRestartsWithoutAWordIsFoundOut(String protocol) throws IOException {
+    void silentRestartOfAStrictRouterIsDetected(String protocol) throws IOException {
         Miniupnpd router = routerOf(Uplink.EASY);
         router.goPublic();
         router.drop("output", "udp dport 5350");

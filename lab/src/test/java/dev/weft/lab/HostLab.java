@@ -3,8 +3,8 @@ package dev.weft.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.json.FindingJson;
-import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.http.json.StatusJson;
 import dev.weft.lab.process.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;

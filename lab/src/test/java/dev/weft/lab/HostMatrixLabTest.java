@@ -89,7 +89,7 @@ class HostMatrixLabTest {
                 lab.reload();
                 lab.awaitPassing(cell + ", after a reload", probes);
                 assertNoFalseAlarm(lab);
-                Figures.tell(cell + ": " + String.join(", ", causes) + " (" + time.elapsedMillis() / 1_000 + " s)");
+                Figures.report(cell + ": " + String.join(", ", causes) + " (" + time.elapsedMillis() / 1_000 + " s)");
                 role.resign(lab);
                 lab.reset();
             }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A lab whose builder dies at work can be taken away whole. */
+/** A lab whose builder dies midway can be removed completely. */
 @Tag("lab")
 class InterruptedUpLabTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -33,7 +33,7 @@ class InterruptedUpLabTest {
     private List<String> machineBefore = List.of();
 
     @BeforeEach
-    void lookAtTheMachine() throws IOException {
+    void recordMachineState() throws IOException {
         machineBefore = machine();
     }
 
@@ -43,7 +43,7 @@ class InterruptedUpLabTest {
     }
 
     @Test
-    void downClearsAwayWhatAKilledUpLeft() throws IOException {
+    void downCleansUpAfterAKilledUp() throws IOException {
         ProcessMark up = startUp();
         awaitTrue("some agent runs", () -> agents(2));
         ProcessTable.end(up, true);
@@ -56,17 +56,17 @@ class InterruptedUpLabTest {
 
         assertThat(down.exitCode()).as(down.errors()).isZero();
         assertThat(left).noneMatch(ProcessTable::runs);
-        nothingIsLeft();
+        assertNothingIsLeft();
     }
 
     @Test
-    void anUpThatIsAskedToEndClearsAwayByItself() throws IOException {
+    void terminatedUpCleansUpAfterItself() throws IOException {
         ProcessMark up = startUp();
         awaitTrue("some agent runs", () -> agents(1));
         ProcessTable.end(up, false);
         awaitTrue("the command is gone", () -> !ProcessTable.runs(up));
 
-        nothingIsLeft();
+        assertNothingIsLeft();
     }
 
     private ProcessMark startUp() {
@@ -91,7 +91,7 @@ class InterruptedUpLabTest {
                 >= count;
     }
 
-    private void nothingIsLeft() throws IOException {
+    private void assertNothingIsLeft() throws IOException {
         assertThat(new Removal(folder).processes()).isEmpty();
         assertThat(folder.path()).doesNotExist();
         assertThat(Files.readString(Path.of("/proc/self/mountinfo"))).doesNotContain(folder.name());

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody who teaches: breaks a mesh with a mouse and reads what follows. */
+/** Acts as a teacher who breaks a mesh with the mouse and reads the results. */
 @WithLab(nodes = 3)
 @Timeout(180)
 class LabPageLabTest {
@@ -73,7 +73,7 @@ class LabPageLabTest {
     }
 
     @Test
-    void aPartitionAndADeathAreMadeShownAndExplained() throws IOException {
+    void partitionAndDeathAreInjectedShownAndExplained() throws IOException {
         press("cut", 3);
         browser.awaitText("#views", "partition");
         browser.awaitText("#headline", "The nodes disagree: 2 different views");
@@ -128,7 +128,7 @@ class LabPageLabTest {
     }
 
     @Test
-    void onlyWhoHasTheTokenAndComesFromThePageChangesAnything() throws Exception {
+    void changesRequireTheTokenAndThePagesOrigin() throws Exception {
         assertThat(status("GET", "/v1/lab")).isEqualTo(401);
         assertThat(status("GET", "/v1/lab", "Authorization", "Bearer " + TOKEN)).isEqualTo(200);
         assertThat(status("POST", "/v1/deeds", "Authorization", "Bearer " + TOKEN))
@@ -140,7 +140,7 @@ class LabPageLabTest {
     }
 
     @Test
-    void whatCannotBeDoneIsRefusedAndNothingChanges() throws Exception {
+    void invalidActionIsRefusedAndChangesNothing() throws Exception {
         for (String nonsense : List.of(
                 "{\"kind\":\"explode\"}",
                 "{\"kind\":\"nat\",\"nodes\":[1]}",

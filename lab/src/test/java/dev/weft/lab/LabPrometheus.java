@@ -46,7 +46,7 @@ final class LabPrometheus {
         this.process = process;
     }
 
-    static void assumeThere() {
+    static void assumeInstalled() {
         Assumptions.assumeTrue(Files.isExecutable(PROGRAM), "no Prometheus here: ./run test fetches it");
     }
 

@@ -66,7 +66,7 @@ class LargeMeshLabTest {
         assertThat(Deadline.of(Duration.ofSeconds(90)).until(() -> mesh.pings(caller, FIREWALLED)))
                 .as("the firewall is opened from inside")
                 .isTrue();
-        Figures.tell("first ping to a member behind a firewall after " + clock.elapsedMillis() + " ms");
+        Figures.report("first ping to a member behind a firewall after " + clock.elapsedMillis() + " ms");
 
         assertThat(Deadline.of(Duration.ofMinutes(7))
                         .eventually(() -> tunnel(mesh, idle, OPEN).equals("idle")))

@@ -43,7 +43,7 @@ final class LivingNetwork extends TestLab {
     private final Map<Integer, StatusJson.NodeJson> identities = new HashMap<>();
 
     /** A port of a machine, as another one addresses it. */
-    record Door(int from, int to, String protocol, int port) {}
+    record PortProbe(int from, int to, String protocol, int port) {}
 
     LivingNetwork(String name, int hosts, Path scratch) {
         this(name, hosts, scratch, Launcher.find());
@@ -169,7 +169,7 @@ final class LivingNetwork extends TestLab {
     void start(int node) {
         try {
             if (!servers.containsKey(node)) {
-                servers.put(node, LabDoors.open(lab, node, List.of(), PORTS.get(0), PORTS.get(1)));
+                servers.put(node, LabPorts.open(lab, node, List.of(), PORTS.get(0), PORTS.get(1)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -203,11 +203,11 @@ final class LivingNetwork extends TestLab {
                 .map(LabState.Node::number)
                 .filter(other -> other != node)
                 .toList();
-        lab.breakUp(faults -> faults.withGroups(List.of(others, List.of(node))));
+        lab.changeFaults(faults -> faults.withGroups(List.of(others, List.of(node))));
     }
 
     void heal() {
-        lab.breakUp(faults -> Faults.NONE);
+        lab.changeFaults(faults -> Faults.NONE);
     }
 
     void await(int node, String what, BooleanSupplier condition) {
@@ -229,22 +229,22 @@ final class LivingNetwork extends TestLab {
                                         .allMatch(step -> step.step().equals("change-peer"))));
     }
 
-    static List<Door> doors(int from, int to) {
+    static List<PortProbe> portProbes(int from, int to) {
         return PORTS.stream()
-                .flatMap(port -> Stream.of("tcp", "udp").map(protocol -> new Door(from, to, protocol, port)))
+                .flatMap(port -> Stream.of("tcp", "udp").map(protocol -> new PortProbe(from, to, protocol, port)))
                 .toList();
     }
 
-    /** The doors of these machines through which packets from one machine get, by IPv4 or IPv6. */
-    Set<Door> passing(int from, Collection<Integer> receivers) {
-        Map<String, Door> targets = new HashMap<>();
+    /** The ports of these machines that one machine can reach, over IPv4 or IPv6. */
+    Set<PortProbe> reachable(int from, Collection<Integer> receivers) {
+        Map<String, PortProbe> targets = new HashMap<>();
         for (int to : receivers) {
-            for (Door door : from == to ? List.<Door>of() : doors(from, to)) {
+            for (PortProbe probe : from == to ? List.<PortProbe>of() : portProbes(from, to)) {
                 Stream.of(identity(to).meshIp4(), identity(to).meshIp6())
-                        .forEach(address -> targets.put(door.protocol() + " " + address + " " + door.port(), door));
+                        .forEach(address -> targets.put(probe.protocol() + " " + address + " " + probe.port(), probe));
             }
         }
-        return LabDoors.tried(lab, from, List.copyOf(targets.keySet())).stream()
+        return LabPorts.reachable(lab, from, List.copyOf(targets.keySet())).stream()
                 .map(targets::get)
                 .collect(Collectors.toSet());
     }
@@ -254,8 +254,8 @@ final class LivingNetwork extends TestLab {
         await(
                 to,
                 "node" + from + " reaches " + List.of(ports) + " of node" + to,
-                () -> passing(from, List.of(to)).stream()
-                        .map(door -> door.port() + "/" + door.protocol())
+                () -> reachable(from, List.of(to)).stream()
+                        .map(probe -> probe.port() + "/" + probe.protocol())
                         .collect(Collectors.toSet())
                         .equals(Set.of(ports)));
     }

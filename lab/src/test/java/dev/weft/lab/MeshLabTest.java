@@ -65,7 +65,7 @@ class MeshLabTest {
 
     @Test
     @Order(1)
-    void fiveMembersWithAddressesOfTheirOwnAndFourPeersEach() {
+    void fiveMembersHaveDistinctAddressesAndFourPeersEach() {
         for (int node : ALL) {
             List<MemberJson> members =
                     lab.agents().members(lab.node(node)).orElseThrow().members();
@@ -98,7 +98,7 @@ class MeshLabTest {
 
     @Test
     @Order(3)
-    void secretsAreNowhereToBeSeen() {
+    void secretsAreNotExposed() {
         assertThat(lab.attempt(1, List.of("weft", "invite")).output()).contains("weft1-");
 
         assertThat(new SecretHunt(lab.folder()).findings()).isEmpty();
@@ -107,7 +107,7 @@ class MeshLabTest {
     @Test
     @Order(4)
     @Tag("timing")
-    void aPeerRemovedByHandIsThePlanAndComesBackAlone() {
+    void manuallyRemovedPeerIsPlannedAndRestoredOnItsOwn() {
         PublicKey32 removed = mesh.key(2);
         assertAnswered(mesh.pingAllPairs(ALL, PING_LIMIT));
         PeerState before = mesh.session(1, 3);
@@ -124,9 +124,9 @@ class MeshLabTest {
                     .forEach(plans::add);
             return mesh.peers(1).containsKey(removed);
         });
-        Figures.tell("peer removed by hand is back after " + clock.elapsedMillis() + " ms; plans seen: " + plans);
+        Figures.report("peer removed by hand is back after " + clock.elapsedMillis() + " ms; plans seen: " + plans);
 
-        // The repair may be quicker than the look at the plan.
+        // The repair may be quicker than the request for the plan.
         assertThat(plans).allSatisfy(step -> assertThat(step).isEqualTo("add-peer " + removed));
         PeerState after = mesh.session(1, 3);
         assertThat(after.latestHandshakeSeconds()).isGreaterThanOrEqualTo(before.latestHandshakeSeconds());
@@ -165,7 +165,7 @@ class MeshLabTest {
 
         Deadline clock = Deadline.unlimited();
         List<Mesh.Ping> pings = mesh.pingAllPairs(ALL, PING_LIMIT);
-        Figures.tell("all stopped and started: all pairs ping after " + clock.elapsedMillis() + " ms");
+        Figures.report("all stopped and started: all pairs ping after " + clock.elapsedMillis() + " ms");
         assertAnswered(pings);
         assertThat(ALL.stream().map(mesh::addresses).toList()).isEqualTo(addresses);
     }
@@ -173,7 +173,7 @@ class MeshLabTest {
     @Test
     @Order(8)
     @Tag("timing")
-    void aKilledAgentIsDeadToAllWithinThreeSeconds() {
+    void killedAgentIsShownDeadEverywhereWithinThreeSeconds() {
         List<Long> millis = new ArrayList<>();
         List<Integer> others = without(3);
         for (int round = 0; round < KILLS; round++) {
@@ -186,15 +186,15 @@ class MeshLabTest {
         }
         List<Long> sorted = millis.stream().sorted().toList();
         long median = (sorted.get(KILLS / 2 - 1) + sorted.get(KILLS / 2)) / 2;
-        Figures.tell("kill to dead on all others: median %d ms, all %s".formatted(median, sorted));
+        Figures.report("kill to dead on all others: median %d ms, all %s".formatted(median, sorted));
         assertThat(median).isLessThanOrEqualTo(3000);
     }
 
     @Test
     @Order(9)
     @Tag("timing")
-    void aPartitionClosesByItself() {
-        lab.breakUp(faults -> faults.withGroups(new NodeNames(5).groups("1,2/3,4,5")));
+    void meshRecoversFromAPartitionByItself() {
+        lab.changeFaults(faults -> faults.withGroups(new NodeNames(5).groups("1,2/3,4,5")));
         Deadline since = Deadline.of(PARTITION);
         awaitTrue(
                 "the sides show each other as dead",
@@ -202,11 +202,11 @@ class MeshLabTest {
                 () -> mesh.allSee(List.of(1, 2), 4, "dead") && mesh.allSee(List.of(3, 4, 5), 1, "dead"));
         since.until(since::isOver);
 
-        lab.breakUp(faults -> Faults.NONE);
+        lab.changeFaults(faults -> Faults.NONE);
         Deadline clock = Deadline.unlimited();
         awaitTrue("all views equal", Duration.ofSeconds(15), () -> mesh.allAlive(ALL) && mesh.sameView(ALL));
         long millis = clock.elapsedMillis();
-        Figures.tell("healed after 20 s of partition: one view after " + millis + " ms");
+        Figures.report("healed after 20 s of partition: one view after " + millis + " ms");
         assertThat(millis).isLessThanOrEqualTo(5000);
         assertAnswered(mesh.pingAllPairs(ALL, PING_LIMIT));
     }
@@ -225,7 +225,7 @@ class MeshLabTest {
             return mesh.allSee(others, 3, "left");
         });
         long millis = clock.elapsedMillis();
-        Figures.tell("leave to left on all others: " + millis + " ms");
+        Figures.report("leave to left on all others: " + millis + " ms");
         // Longer than a death would take to be noticed.
         Deadline afterwards = Deadline.of(Duration.ofSeconds(5));
         afterwards.until(() -> {
@@ -237,7 +237,7 @@ class MeshLabTest {
         assertThat(millis).isLessThanOrEqualTo(1000);
         assertThat(others).noneMatch(other -> mesh.peers(other).containsKey(key));
         assertThat(lab.attempt(3, List.of("ip", "link", "show", "wg0")).exitCode())
-                .as("the interface of who left is gone")
+                .as("the interface of the member that left is gone")
                 .isNotZero();
     }
 
@@ -245,7 +245,7 @@ class MeshLabTest {
         List<Mesh.Ping> pings = mesh.pingPairsOf(node, ALL, PING_LIMIT);
         long slowest =
                 pings.stream().mapToLong(Mesh.Ping::millisUntilAnswer).max().orElseThrow();
-        Figures.tell(what + ": all pairs ping " + slowest + " ms after the agent is up");
+        Figures.report(what + ": all pairs ping " + slowest + " ms after the agent is up");
         assertThat(pings).hasSize(16);
         assertAnswered(pings);
         assertThat(slowest).isLessThanOrEqualTo(1000);

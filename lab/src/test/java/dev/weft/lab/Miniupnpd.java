@@ -73,7 +73,7 @@ final class Miniupnpd {
         return address;
     }
 
-    /** Starts the daemon anew and without any mapping, as a reboot does. */
+    /** Restarts the daemon without any mappings, as a reboot does. */
     void restart(String... settings) throws IOException {
         stop();
         nft(TABLE);

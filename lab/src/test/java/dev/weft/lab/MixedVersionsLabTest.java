@@ -76,7 +76,7 @@ class MixedVersionsLabTest {
         return outcome.output();
     }
 
-    /** Everybody writes to all and to each other; who is absent gets it later. */
+    /** Everybody writes to all and to each other; absent nodes get it later. */
     private static void talk(ChatJudge judge, List<Integer> nodes, List<Integer> readers, String mark) {
         for (int from : nodes) {
             List<ChatPosts.Text> texts = IntStream.range(0, MISSED)
@@ -98,12 +98,12 @@ class MixedVersionsLabTest {
 
     @Test
     @Order(1)
-    void whatVersion01HasStoredOpensWhole() throws IOException {
+    void dataStoredByVersion01OpensIntact() throws IOException {
         ChatJudge judge = new ChatJudge(List.of(1, 2), posts, scratch);
         talk(judge, List.of(1, 2), List.of(1, 2), "all of version 0.1");
         settle(judge);
-        JsonNode told = posts.get(1, "/v1/conversation?limit=200").path("items");
-        assertThat(told).hasSizeGreaterThanOrEqualTo(2 * MISSED);
+        JsonNode stored = posts.get(1, "/v1/conversation?limit=200").path("items");
+        assertThat(stored).hasSizeGreaterThanOrEqualTo(2 * MISSED);
 
         before.endChats(List.of(1), false);
         before.end(List.of(1), false);
@@ -112,7 +112,7 @@ class MixedVersionsLabTest {
         today.start(List.of(1));
 
         settle(judge);
-        contains(posts.get(1, "/v1/conversation?limit=200").path("items"), told);
+        contains(posts.get(1, "/v1/conversation?limit=200").path("items"), stored);
     }
 
     /** More fields may be there, but each of the old ones as it was. */
@@ -146,7 +146,7 @@ class MixedVersionsLabTest {
     /** Also from somebody of the other version, while the author is away. */
     @Test
     @Order(3)
-    void eachVersionGetsFromTheOtherWhatItMissed() throws IOException {
+    void eachVersionCatchesUpFromTheOther() throws IOException {
         ChatJudge judge = new ChatJudge(ALL, posts, scratch);
         before.endChats(List.of(2), true);
         talk(judge, List.of(1, 3), ALL, "while version 0.1 was away");

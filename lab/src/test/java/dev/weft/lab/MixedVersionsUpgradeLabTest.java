@@ -73,11 +73,9 @@ class MixedVersionsUpgradeLabTest {
         MEMBERS.forEach(node -> sites.sh(node, "echo 0 | tee /proc/sys/net/ipv4/conf/*/rp_filter"));
         // The site answers only the exit.
         sites.sh(INTERNET, "ip route add blackhole 198.18.0.3");
-        sites.sh(3, """
-                nft 'add table ip cut; add chain ip cut in { type filter hook prerouting priority raw; }'
-                nft 'add chain ip cut out { type filter hook output priority raw; }'
-                nft 'add rule ip cut in ip saddr 198.18.0.2 drop; add rule ip cut out ip daddr 198.18.0.2 drop'
-                """);
+        // Where a route exists, a relayed pair keeps trying the direct path, which may cost a packet at any time.
+        sites.sh(2, "ip route add unreachable 198.18.0.3");
+        sites.sh(3, "ip route add unreachable 198.18.0.2");
     }
 
     private static List<Traffic> assumeRoles(LivingNetwork network, Sites sites) throws IOException {
@@ -137,7 +135,7 @@ class MixedVersionsUpgradeLabTest {
 
         Map<String, RunningPing.Result> results = new LinkedHashMap<>();
         pings.forEach((role, ping) -> results.put(role, ping.stop()));
-        Figures.tell("an upgrade from version 0.3: " + results);
+        Figures.report("an upgrade from version 0.3: " + results);
         assertThat(results).allSatisfy((role, result) -> {
             assertThat(result.answered()).as(role).isPositive();
             assertThat(result.lost()).as("pings lost: " + role).isZero();
@@ -159,7 +157,13 @@ class MixedVersionsUpgradeLabTest {
      * of untracked ports are left out, since they record which sockets were open when their table was written.
      */
     private static String kernelState(Sites sites, int node) {
-        return sites.settings(node).lines().sorted().collect(Collectors.joining("\n", "", "\n")) + sites.sh(node, """
+        return sites.settings(node)
+                        .lines()
+                        // A route to a member that is right already is not rewritten for the kernel's mark alone.
+                        .map(line -> line.contains("metric 5182 mtu") ? line.replace(" proto kernel", "") : line)
+                        .sorted()
+                        .collect(Collectors.joining("\n", "", "\n"))
+                + sites.sh(node, """
                 nft list tables | sort | while read -r table; do nft --stateless list $table; done | sed '/set untracked_/,/^\\t}/d'
                 """);
     }

@@ -1,10 +1,9 @@
 package dev.weft.lab;
 
-import dev.weft.agent.http.json.RoutesJson;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.json.FindingJson;
+import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.plane.PlaneJson;
 import dev.weft.agent.plane.PlaneRequestJson;
 import dev.weft.controlplane.routing.Offer;

@@ -36,7 +36,7 @@ class NamesLabTest {
 
     @Test
     @Order(2)
-    void ofTwoWithOneNameNoneHasItAlone() throws IOException {
+    void sharedNameResolvesToNeitherMember() throws IOException {
         Files.writeString(lab.folder().node("node3").config().resolve("weft.toml"), "name = \"node2\"\n");
         lab.end(List.of(3), false);
         lab.start(List.of(3));
@@ -57,7 +57,7 @@ class NamesLabTest {
         Files.delete(lab.folder().node("node3").config().resolve("weft.toml"));
         lab.end(List.of(3), false);
         lab.start(List.of(3));
-        awaitTrue("the name is its again", () -> hosts(1).contains(" node2.weft "));
+        awaitTrue("it has its name back", () -> hosts(1).contains(" node2.weft "));
     }
 
     @Test
@@ -88,7 +88,7 @@ class NamesLabTest {
 
     @Test
     @Order(4)
-    void aFileThatIsMountedByItselfIsWrittenInPlace() {
+    void bindMountedHostsFileIsWrittenInPlace() {
         assertThat(exits(2, "cp", "/etc/hosts", "/var/lib/weft/hosts")).isTrue();
         assertThat(exits(2, "mount", "--bind", "/var/lib/weft/hosts", "/etc/hosts"))
                 .isTrue();
@@ -104,13 +104,13 @@ class NamesLabTest {
 
     @Test
     @Order(5)
-    void theFileIsAsItWasAfterDownAndAfterLeaving() {
+    void hostsFileIsRestoredAfterDownAndAfterLeaving() {
         assertThat(lab.attempt(1, List.of("weft", "down")).exitCode()).isZero();
         assertThat(hosts(1)).isEqualTo("127.0.0.1 localhost node1\n::1 localhost\n");
 
         lab.leave(2);
         assertThat(hosts(2)).isEqualTo("127.0.0.1 localhost node2\n::1 localhost\n");
-        awaitTrue("who has left has no name", () -> !hosts(3).contains("node2"));
+        awaitTrue("a member that left has no name", () -> !hosts(3).contains("node2"));
     }
 
     private static String hosts(int node) {

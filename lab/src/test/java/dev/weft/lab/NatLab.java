@@ -165,7 +165,7 @@ class NatLab extends TestLab {
         assertThat(clock.until(() -> pings(node, other)))
                 .as(() -> what + story())
                 .isTrue();
-        Figures.tell("%s: first ping %d ms after the agent was started, %d ms after it answered; tunnel %s"
+        Figures.report("%s: first ping %d ms after the agent was started, %d ms after it answered; tunnel %s"
                 .formatted(what, clock.elapsedMillis(), clock.elapsedMillis() - ready, tunnel(node, other)));
     }
 

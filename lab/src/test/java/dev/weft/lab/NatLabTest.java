@@ -37,7 +37,7 @@ class NatLabTest {
 
     @Test
     @Tag("timing") // an agent that stalls for half a second is suspected
-    void twoBehindNatsThatMapAlikeForAllReachEachOtherDirectly() {
+    void peersBehindEndpointIndependentNatsConnectDirectly() {
         NatLab lab = up("nat", Kind.ENDPOINT_INDEPENDENT, "");
         lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
         lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
@@ -58,7 +58,7 @@ class NatLabTest {
     }
 
     @Test
-    void aRelayIsGivenUpOnceADirectWayWorks() {
+    void relayIsDroppedOnceADirectPathWorks() {
         NatLab lab = up("direct", Kind.ENDPOINT_INDEPENDENT, "relay = true\n");
         lab.block();
         lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
@@ -80,7 +80,7 @@ class NatLabTest {
                 .as(() -> "the direct way carries" + lab.story())
                 .isTrue();
         RunningPing.Result result = ping.stop();
-        Figures.tell(
+        Figures.report(
                 "relayed to direct %d ms after the way was free; of %d pings a tenth of a second apart %d were lost"
                         .formatted(direct, result.answered() + result.lost(), result.lost()));
         assertThat(result.lost()).isLessThan(50);
@@ -88,7 +88,7 @@ class NatLabTest {
 
     @Test
     @Tag("timing") // an agent that stalls for half a second is suspected
-    void aDirectWayThatBreaksIsLeftForTheRelayLongBeforeItsSessionEnds() {
+    void brokenDirectPathFailsOverToTheRelayBeforeTheSessionEnds() {
         NatLab lab = up("broken", Kind.ENDPOINT_INDEPENDENT, "relay = true\n");
         lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
         lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
@@ -100,7 +100,7 @@ class NatLabTest {
         assertThat(clock.until(() -> lab.pings(BEHIND_B, BEHIND_A)))
                 .as(() -> "the relay carries" + lab.story())
                 .isTrue();
-        Figures.tell("a direct way broke: pings go on by the relay after %d ms".formatted(clock.elapsedMillis()));
+        Figures.report("a direct way broke: pings go on by the relay after %d ms".formatted(clock.elapsedMillis()));
         assertThat(Deadline.of(SETTLED_LIMIT).eventually(() -> bothShow(lab, "relayed")))
                 .isTrue();
         assertNobodyWasAccused(lab);
@@ -112,7 +112,7 @@ class NatLabTest {
     }
 
     @Test
-    void whoMovesBehindAnotherNatIsFollowedLongBeforeItsSessionEnds() {
+    void peerMovingBehindAnotherNatIsFollowedBeforeTheSessionEnds() {
         NatLab lab = up("moved", Kind.ENDPOINT_INDEPENDENT, "");
         lab.joinAndPing(BEHIND_A, OPEN, "public and NAT");
         lab.joinAndPing(BEHIND_B, BEHIND_A, "NAT and NAT, endpoint-independent");
@@ -124,7 +124,7 @@ class NatLabTest {
         assertThat(clock.until(() -> lab.pings(BEHIND_B, BEHIND_A)))
                 .as(() -> "it is followed" + lab.story())
                 .isTrue();
-        Figures.tell(
+        Figures.report(
                 "moved behind another NAT: pings from behind a NAT go on after %d ms".formatted(clock.elapsedMillis()));
         assertThat(lab.mesh.session(BEHIND_B, BEHIND_A).endpoint().orElseThrow())
                 .hasToString(NatLab.WAN_A + ":43820");

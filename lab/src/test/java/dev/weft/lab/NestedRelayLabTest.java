@@ -28,7 +28,7 @@ class NestedRelayLabTest {
     private final RelayWatch watch = new RelayWatch(nat);
 
     @Test
-    void interfacesTooSmallForANestedPacketStillCarry() throws IOException {
+    void interfacesTooSmallForANestedPacketStillCarryTraffic() throws IOException {
         nat.found(RELAY + "mtu = 1280\n");
         nat.join(BEHIND_A, "mtu = 1280\n");
         nat.join(BEHIND_B, "mtu = 1280\n");
@@ -39,7 +39,7 @@ class NestedRelayLabTest {
     }
 
     @Test
-    void anEndOfVersion02IsRelayedReadably() throws IOException {
+    void version02PeerIsRelayedReadably() throws IOException {
         connectWithVersion02On(BEHIND_B);
 
         String ipv6 = nat.mesh.addresses(BEHIND_B).get(1);

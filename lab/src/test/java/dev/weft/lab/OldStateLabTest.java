@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A machine that version 0.1 ran on gets this one: what was there is there still. */
+/** A machine is upgraded from version 0.1 and keeps all its state. */
 @WithLab(nodes = 1, start = TestLab.Start.HOSTS)
 @Timeout(120)
 class OldStateLabTest {
@@ -35,7 +35,7 @@ class OldStateLabTest {
     }
 
     @Test
-    void membersAddressesLedgerAndChatAreTheSame() {
+    void membersAddressesLedgerAndChatSurviveTheUpgrade() {
         String members = output("weft", "members");
         for (String member : StateOfVersion01.MEMBERS) {
             assertThat(members.replaceAll(" +", " "))
@@ -46,7 +46,7 @@ class OldStateLabTest {
     }
 
     @Test
-    void theNetworkBesideItAndTheOldNamesOfThePlacesStay() {
+    void secondNetworkAndOldPathsKeepWorking() {
         assertThat(output("weft", "--instance", "lab", "whoami")).contains(StateOfVersion01.NETWORK_OF_INSTANCE_LAB);
         assertThat(output("weft", "--state", "/var/lib/weft", "--socket", "/run/weft/weft.sock", "status"))
                 .contains("10.86.30.120");

@@ -65,7 +65,7 @@ class OrdinaryHostsLabTest {
             lab.sites.sh(SUBJECT, "sysctl -w net.ipv6.conf.all.forwarding=1");
 
             assertThat(lab.sites.sh(SUBJECT, "ip -6 route")).doesNotContain("default");
-            assertThat(lab.findings(SUBJECT)).contains("advertisements-ignored");
+            Eventually.holds(() -> assertThat(lab.findings(SUBJECT)).contains("advertisements-ignored"));
             lab.sites.sh(SUBJECT, "weft doctor --fix --yes");
             lab.awaitPassing("with accept_ra=2", probes);
         }

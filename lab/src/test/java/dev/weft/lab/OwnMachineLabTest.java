@@ -29,7 +29,7 @@ class OwnMachineLabTest {
      * somebody else last began to write the hosts file. And the interface has another name in the settings than before.
      */
     @Test
-    void theAgentComesBackWithAllThatItHad() throws IOException {
+    void agentRecoversAfterItsMachineWasReconfigured() throws IOException {
         lab.end(List.of(2), false);
         forbidProgramsInTemporaryFolders();
         List<String> temporaryFiles = temporaryFiles();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Machines whose own network is not as an empty one: many bridges, no IPv6, a port that is taken. */
+/** Machines with an unusual local network: many bridges, no IPv6, a port that is taken. */
 @WithLab(nodes = 2)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OwnNetworkLabTest {

@@ -41,24 +41,24 @@ class PartitionLabTest {
     private static Mesh mesh;
 
     @Test
-    void twoSidesAreOneAgainAndNobodyHoldsItsOwnSideForDead() {
+    void partitionHealsAndNoSideShowsItsOwnMembersAsDead() {
         List<Long> healed = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             awaitTrue("one view of ten alive", PartitionLabTest::isOneView);
             AgentLogs logs = AgentLogs.from(lab.folder(), ALL);
 
             Deadline partition = Deadline.of(PARTITION);
-            lab.breakUp(faults -> faults.withGroups(GROUPS));
-            awaitTrue("each side holds the other for dead", PartitionLabTest::sidesAreApart);
+            lab.changeFaults(faults -> faults.withGroups(GROUPS));
+            awaitTrue("each side shows the other as dead", PartitionLabTest::sidesAreApart);
             long apart = partition.elapsedMillis();
             partition.until(partition::isOver);
-            lab.breakUp(faults -> Faults.NONE);
+            lab.changeFaults(faults -> Faults.NONE);
             // From here on packets get through: counting begins before the first of them.
             Deadline clock = Deadline.unlimited();
             awaitTrue("one view again", PartitionLabTest::isOneView);
             healed.add(clock.elapsedMillis());
-            Figures.tell("5/5 partition of " + PARTITION.toSeconds() + " s: each side dead to the other after " + apart
-                    + " ms; one view " + clock.elapsedMillis() + " ms after the heal");
+            Figures.report("5/5 partition of " + PARTITION.toSeconds() + " s: each side dead to the other after "
+                    + apart + " ms; one view " + clock.elapsedMillis() + " ms after the heal");
 
             for (List<Integer> side : GROUPS) {
                 for (int node : side) {

@@ -64,7 +64,7 @@ class PlaneSwapLabTest {
     private static void stopTraffic(RunningTraffic traffic, String meanwhile) {
         assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(ALL))).isTrue();
         RunningTraffic.Outcome outcome = traffic.stop();
-        Figures.tell(meanwhile + ": " + outcome);
+        Figures.report(meanwhile + ": " + outcome);
         assertThat(outcome.pingsAnswered()).isPositive();
         assertThat(outcome.messages()).isPositive();
         assertThat(outcome.pingsLost()).isZero();
@@ -74,7 +74,7 @@ class PlaneSwapLabTest {
 
     @Test
     @Order(1)
-    void nothingIsLostWhenTheControlPlaneChanges() throws IOException {
+    void controlPlaneSwitchLosesNoTraffic() throws IOException {
         LabTool.Outcome members = lab.attempt(1, List.of("weft", "export"));
         assertThat(members.exitCode()).as(members.errors()).isZero();
         for (int node : ALL) {
@@ -83,11 +83,11 @@ class PlaneSwapLabTest {
         RunningTraffic traffic = startTraffic();
 
         coordinator.use("gossip");
-        traffic.look();
+        traffic.checkCounters();
         coordinator.useAgain();
-        traffic.look();
+        traffic.checkCounters();
         coordinator.use("static");
-        traffic.look();
+        traffic.checkCounters();
         coordinator.use("gossip");
 
         stopTraffic(traffic, "coordinator → gossip → coordinator → static → gossip");
@@ -96,7 +96,7 @@ class PlaneSwapLabTest {
     /** One machine is off while the others change, and the coordinator dies before all have changed back. */
     @Test
     @Order(2)
-    void whoWasOffFollowsAndADyingCoordinatorHoldsNobodyBack() {
+    void offlineNodeFollowsTheSwitchAndADyingCoordinatorBlocksNone() {
         RunningTraffic traffic = startTraffic();
 
         lab.end(List.of(ABSENT), true);
@@ -106,7 +106,7 @@ class PlaneSwapLabTest {
                         .eventually(() -> coordinator.plane(ABSENT).plane().equals("coordinator")))
                 .as("it follows when it is back")
                 .isTrue();
-        traffic.look();
+        traffic.checkCounters();
 
         coordinator.order("gossip");
         lab.end(List.of(LabState.COORDINATOR), true);

@@ -31,14 +31,14 @@ class PrometheusLabTest {
 
     @BeforeAll
     static void up() throws IOException {
-        LabPrometheus.assumeThere();
+        LabPrometheus.assumeInstalled();
         prometheus = LabPrometheus.start(lab, ALL);
         prometheus.awaitTrue("all members are read", () -> healthy().equals(Set.of("node1", "node2", "node3")));
     }
 
     @Test
     @Order(1)
-    void everyQuestionOfTheDashboardIsAnswered() throws IOException {
+    void everyDashboardQueryReturnsData() throws IOException {
         JsonNode dashboard = new ObjectMapper()
                 .readTree(Path.of("../agent/src/main/dist/grafana/weft-dashboard.json")
                         .toFile());
@@ -57,7 +57,7 @@ class PrometheusLabTest {
 
     @Test
     @Order(2)
-    void itsOwnCheckFindsNothingWrongWithTheMetrics() throws IOException {
+    void promtoolAcceptsTheMetrics() throws IOException {
         Path metrics = lab.folder().node("node2").path().resolve("metrics");
         Files.writeString(
                 metrics,
@@ -73,9 +73,9 @@ class PrometheusLabTest {
 
     @Test
     @Order(3)
-    void itReadsEveryMemberAndSeesThatAKilledOneIsDown() {
+    void prometheusScrapesEveryMemberAndSeesAKilledOneAsDown() {
         prometheus.awaitTrue(
-                "all tell the same",
+                "all report the same",
                 () -> prometheus.values("weft_members{status=\"alive\"}").equals(List.of("3", "3", "3")));
         assertThat(prometheus.values("count(weft_tunnel_up == 1)")).containsExactly("6");
         assertThat(prometheus.values("count(weft_reconcile_seconds_count > 0)")).containsExactly("3");
@@ -86,11 +86,11 @@ class PrometheusLabTest {
                         () -> prometheus.values("up{node=\"node3\"} == 0").equals(List.of("0"))))
                 .as("the killed one is down")
                 .isTrue();
-        Figures.tell("Prometheus sees a killed member as down after " + clock.elapsedMillis() + " ms");
+        Figures.report("Prometheus sees a killed member as down after " + clock.elapsedMillis() + " ms");
         prometheus.awaitTrue(
                 "and the others say so",
                 () -> prometheus.values("weft_members{status=\"dead\"}").equals(List.of("1", "1")));
-        // Prometheus goes by a new list of targets some seconds later; only then is it seen who has stayed.
+        // Prometheus goes by a new list of targets some seconds later; only then do the remaining ones show.
         prometheus.awaitTrue(
                 "it stays a target, as a dead one", () -> shownStatus("node3").equals("dead"));
         assertThat(prometheus.values("up{node=\"node3\"} == 0")).containsExactly("0");

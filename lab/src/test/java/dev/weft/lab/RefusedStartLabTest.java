@@ -27,15 +27,15 @@ class RefusedStartLabTest {
     }
 
     @Test
-    void withoutThePrivilege() {
+    void agentRefusesToStartWithoutNetAdmin() {
         LabTool.Outcome outcome = inNode("setpriv", "--bounding-set", "-net_admin", "weft", "agent");
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.errors()).contains("CAP_NET_ADMIN").contains("sudo");
-        nothingHasChanged();
+        assertNothingHasChanged();
     }
 
     @Test
-    void withoutWg(@TempDir Path programs) throws IOException {
+    void agentRefusesToStartWithoutWg(@TempDir Path programs) throws IOException {
         for (Path folder : List.of(Path.of("/usr/bin"), Path.of("/usr/sbin"), Path.of("/bin"), Path.of("/sbin"))) {
             linkAllButWg(folder, programs);
         }
@@ -48,25 +48,25 @@ class RefusedStartLabTest {
                 "agent");
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.errors()).contains("wg is not installed").contains("apt-get install wireguard-tools");
-        nothingHasChanged();
+        assertNothingHasChanged();
     }
 
     @Test
-    void withAMeshRangeThatALocalRouteUses() {
+    void agentRefusesAMeshRangeThatALocalRouteUses() {
         assertThat(inNode("ip", "route", "add", "10.86.7.0/24", "dev", "eth0").exitCode())
                 .isZero();
         try {
             LabTool.Outcome outcome = inNode("weft", "agent");
             assertThat(outcome.exitCode()).isEqualTo(1);
             assertThat(outcome.errors()).contains("10.86.7.0/24").contains("eth0");
-            nothingHasChanged();
+            assertNothingHasChanged();
         } finally {
             inNode("ip", "route", "del", "10.86.7.0/24");
         }
     }
 
     @Test
-    void withAKeyFileThatOthersMayRead() {
+    void agentRefusesAKeyFileThatOthersMayRead() {
         assertThat(inNode("chmod", "644", "/var/lib/weft/weft/keys/identity.key")
                         .exitCode())
                 .isZero();
@@ -74,7 +74,7 @@ class RefusedStartLabTest {
             LabTool.Outcome outcome = inNode("weft", "agent");
             assertThat(outcome.exitCode()).isEqualTo(1);
             assertThat(outcome.errors()).contains("identity.key").contains("chmod 600");
-            nothingHasChanged();
+            assertNothingHasChanged();
         } finally {
             inNode("chmod", "600", "/var/lib/weft/weft/keys/identity.key");
         }
@@ -91,7 +91,7 @@ class RefusedStartLabTest {
         }
     }
 
-    private static void nothingHasChanged() {
+    private static void assertNothingHasChanged() {
         assertThat(inNode("ip", "link", "show", "wg0").exitCode()).isNotZero();
         assertThat(inNode("test", "-e", "/run/weft/weft.sock").exitCode()).isNotZero();
     }

@@ -72,7 +72,7 @@ class RelayChangeLabTest {
                 .as(() -> "pings go on" + nat.story())
                 .isTrue();
         long millis = clock.elapsedMillis();
-        Figures.tell("a relay %s: pings go on by another after %d ms".formatted(what, millis));
+        Figures.report("a relay %s: pings go on by another after %d ms".formatted(what, millis));
         assertThat(millis).as(nat::story).isLessThan(REPLACED_MILLIS);
         nat.await("the other relay is shown", () -> relay() == OPEN + SECOND_OPEN - first);
     }

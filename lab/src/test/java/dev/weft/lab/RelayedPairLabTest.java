@@ -45,7 +45,7 @@ class RelayedPairLabTest {
 
     @Test
     @Order(1)
-    void whereNoDirectWayLeadsThroughARelayCarries() {
+    void relayCarriesTrafficWhenNoDirectPathExists() {
         assertThat(Deadline.of(SETTLED_LIMIT)
                         .eventually(() -> nat.tunnel(BEHIND_A, BEHIND_B).equals("relayed")
                                 && nat.tunnel(BEHIND_B, BEHIND_A).equals("relayed")))
@@ -67,7 +67,7 @@ class RelayedPairLabTest {
 
     @Test
     @Order(2)
-    void pingTellsHowAMemberIsReached() {
+    void pingReportsHowAMemberIsReached() {
         nat.await(
                 "both packet sizes are known",
                 () -> nat.packetBytes(BEHIND_A, OPEN) > 0 && nat.packetBytes(BEHIND_A, BEHIND_B) > 0);
@@ -100,13 +100,13 @@ class RelayedPairLabTest {
         assertThat(nat.tunnel(BEHIND_A, BEHIND_B)).isEqualTo("relayed");
         List<String> back = nat.mesh.addresses(BEHIND_A);
         nat.await("also the other way", () -> back.stream().allMatch(address -> nat.pings(BEHIND_B, address)));
-        Process server = LabDoors.open(nat.lab, BEHIND_B, List.of(), 7_001, 7_002);
-        List<String> open = LabDoors.doors(addresses, 7_001);
-        List<String> all = Stream.concat(open.stream(), LabDoors.doors(addresses, 7_002).stream())
+        Process server = LabPorts.open(nat.lab, BEHIND_B, List.of(), 7_001, 7_002);
+        List<String> open = LabPorts.targets(addresses, 7_001);
+        List<String> all = Stream.concat(open.stream(), LabPorts.targets(addresses, 7_002).stream())
                 .toList();
         nat.await(
                 "all ports are open",
-                () -> LabDoors.tried(nat.lab, BEHIND_A, all).size() == all.size());
+                () -> LabPorts.reachable(nat.lab, BEHIND_A, all).size() == all.size());
 
         Path rules = Files.writeString(folder.resolve("rules"), """
                     allow node3 to node5 port 7001
@@ -120,8 +120,8 @@ class RelayedPairLabTest {
 
         nat.await(
                 "the rules close some",
-                () -> LabDoors.tried(nat.lab, BEHIND_A, all).size() < all.size());
-        assertThat(LabDoors.tried(nat.lab, BEHIND_A, all)).containsExactlyInAnyOrderElementsOf(open);
+                () -> LabPorts.reachable(nat.lab, BEHIND_A, all).size() < all.size());
+        assertThat(LabPorts.reachable(nat.lab, BEHIND_A, all)).containsExactlyInAnyOrderElementsOf(open);
         assertThat(addresses).allMatch(address -> nat.pings(BEHIND_A, address));
         assertThat(back).noneMatch(address -> nat.pings(BEHIND_B, address));
         server.destroyForcibly();

@@ -63,8 +63,8 @@ class RenamedInterfaceLabTest {
 
     private static void awaitBothRoles() {
         sites.awaitPage(2, SITE, "site sees 198.18.0.1");
-        Eventually.holds(() -> assertThat(sites.sh(2, "wg show " + name + "-guests peers"))
-                .hasLineCount(1));
+        Eventually.holds(() ->
+                assertThat(sites.sh(2, "wg show " + name + "-guests peers")).hasLineCount(1));
         network.settle(List.of(1, 2));
     }
 

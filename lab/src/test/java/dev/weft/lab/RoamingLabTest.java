@@ -22,11 +22,11 @@ class RoamingLabTest {
     private static Mesh mesh;
 
     @Test
-    void pingsGoOnWhenAnAddressChanges() {
+    void pingsContinueWhenAnAddressChanges() {
         settled();
         String meshAddress = mesh.addresses(2).get(0);
         assertThat(pings(1, meshAddress)).isTrue();
-        // Only who hears of it can follow: node2 itself has nothing to send but answers.
+        // Peers can follow only if they learn of it: node2 itself sends nothing but replies.
         for (int move = 1; move <= 3; move++) {
             move("198.18.9." + move, move == 1 ? "198.18.0.2" : "198.18.9." + (move - 1));
             Deadline clock = Deadline.of(FOLLOWED_LIMIT);
@@ -35,14 +35,14 @@ class RoamingLabTest {
                     .isTrue();
             long followed = clock.elapsedMillis();
             assertThat(clock.until(() -> pings(3, meshAddress))).isTrue();
-            Figures.tell("address changed: pings go on after " + followed + " ms");
+            Figures.report("address changed: pings go on after " + followed + " ms");
             Endpoint moved = Endpoint.parse("198.18.9." + move + ":51820");
             assertThat(mesh.session(1, 2).endpoint()).contains(moved);
             assertThat(Deadline.of(SETTLED_LIMIT)
                             .eventually(() -> mesh.member(3, 2)
                                     .filter(member -> member.endpoints().equals(List.of(moved.toString())))
                                     .isPresent()))
-                    .as("the new address is announced, and the former one no more")
+                    .as("the new address is announced, and the former one is withdrawn")
                     .isTrue();
             settled();
         }

@@ -48,7 +48,7 @@ class RotateKeyLabTest {
 
     @Test
     @Tag("timing")
-    void theTunnelsOfOneBeginAnewAndThoseOfOthersGoOn() throws IOException {
+    void rotationRestartsOnlyTheRotatingMembersTunnels() throws IOException {
         List<String> addresses = mesh.addresses(1);
         long handshake = mesh.session(2, 3).latestHandshakeSeconds();
         RunningPing bystanders = RunningPing.start(lab, 2, mesh.addresses(3).get(0), PING_EVERY_MILLIS);
@@ -61,10 +61,10 @@ class RotateKeyLabTest {
             Deadline running = Deadline.of(Duration.ofMillis(300));
             running.until(running::isOver);
 
-            RotationJson told = rotate();
+            RotationJson report = rotate();
 
-            assertThat(told.previousKey()).isEqualTo(before.toString());
-            assertThat(Deadline.of(SETTLED_LIMIT).until(() -> hasKey(1, told.wireguardKey())))
+            assertThat(report.previousKey()).isEqualTo(before.toString());
+            assertThat(Deadline.of(SETTLED_LIMIT).until(() -> hasKey(1, report.wireguardKey())))
                     .isTrue();
             Deadline afterwards = Deadline.of(Duration.ofMillis(700));
             afterwards.until(afterwards::isOver);
@@ -73,14 +73,14 @@ class RotateKeyLabTest {
                 assertThat(result.answered()).isGreaterThan(50);
                 gaps.add(Math.max((long) result.longestGap() * PING_EVERY_MILLIS, result.slowestMillis()));
             }
-            assertThat(mesh.peers(2)).containsKey(PublicKey32.parse(told.wireguardKey()));
+            assertThat(mesh.peers(2)).containsKey(PublicKey32.parse(report.wireguardKey()));
             assertThat(mesh.peers(2)).doesNotContainKey(before);
         }
         List<Long> sorted = gaps.stream().sorted().toList();
-        Figures.tell("interruption of a tunnel by a new key, milliseconds: median %d, all %s"
+        Figures.report("interruption of a tunnel by a new key, milliseconds: median %d, all %s"
                 .formatted(sorted.get(sorted.size() / 2), sorted));
         RunningPing.Result others = bystanders.stop();
-        Figures.tell("pings between the others meanwhile: " + others);
+        Figures.report("pings between the others meanwhile: " + others);
 
         assertThat(sorted.get(sorted.size() / 2)).isLessThanOrEqualTo(250);
         assertThat(sorted.get(sorted.size() - 1)).isLessThanOrEqualTo(2_000);
@@ -91,7 +91,7 @@ class RotateKeyLabTest {
 
     @Test
     @Tag("timing") // on a busy machine, every kill would come before the request
-    void killedAtAnyMomentOfItTheAgentComesBackWithOneKeyEverywhere() {
+    void agentKilledDuringRotationReturnsWithOneKeyEverywhere() {
         int changed = 0;
         for (int afterMillis : KILLED_AFTER_MILLIS) {
             PublicKey32 before = mesh.key(1);
@@ -104,12 +104,12 @@ class RotateKeyLabTest {
             awaitOneMesh();
             changed += mesh.key(1).equals(before) ? 0 : 1;
         }
-        Figures.tell("killed %d times around a change of the key; it was the new one afterwards %d times"
+        Figures.report("killed %d times around a change of the key; it was the new one afterwards %d times"
                 .formatted(KILLED_AFTER_MILLIS.length, changed));
     }
 
     @Test
-    void killedBetweenTheFileTheEntryAndTheInterfaceItFinishesTheChange() throws IOException {
+    void agentKilledBetweenRotationStepsFinishesTheRotation() throws IOException {
         Path file = lab.folder().node("node1").state().resolve("keys/wireguard.key");
         byte[] old = Files.readAllBytes(file);
         PublicKey32 before = mesh.key(1);
@@ -140,7 +140,7 @@ class RotateKeyLabTest {
     }
 
     /** All that may explain why a pair does not reach each other. */
-    private static String told(int node) {
+    private static String report(int node) {
         return "node%d: %s%nlog:%n%s%n"
                 .formatted(
                         node,
@@ -181,7 +181,7 @@ class RotateKeyLabTest {
         List<Mesh.Ping> pings = mesh.pingAllPairs(ALL, Duration.ofSeconds(10));
         assertThat(pings).hasSize(12);
         assertThat(pings)
-                .as(() -> ALL.stream().map(RotateKeyLabTest::told).collect(Collectors.joining()))
+                .as(() -> ALL.stream().map(RotateKeyLabTest::report).collect(Collectors.joining()))
                 .allMatch(Mesh.Ping::answered);
     }
 }

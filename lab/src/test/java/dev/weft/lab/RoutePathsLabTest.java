@@ -1,10 +1,9 @@
 package dev.weft.lab;
 
-import dev.weft.agent.http.json.RoutesJson;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.lab.demo.RunningPing;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -225,8 +224,9 @@ class RoutePathsLabTest {
     void memberInsideASiteIsReachedAtItsLanAddress() {
         routing.offer(2, LAN, false);
         routing.offer(1, "192.168.4.0/24", false);
-        Eventually.holds(() -> assertThat(network.mesh.member(2, 3).orElseThrow().endpoints())
-                .anyMatch(endpoint -> endpoint.startsWith("192.168.1.3:")));
+        Eventually.holds(
+                () -> assertThat(network.mesh.member(2, 3).orElseThrow().endpoints())
+                        .anyMatch(endpoint -> endpoint.startsWith("192.168.1.3:")));
         network.settle(MEMBERS);
         assertPage(PRINTER, NAS_ADDRESS, "nas sees 192.168.4.20");
         assertPage(1, NAS_ADDRESS, "nas sees " + network.identity(1).meshIp4());

@@ -91,7 +91,7 @@ class RoutesLabTest {
                     () -> network.weft(1, "route").contains("unused: local network"));
 
             page.run(1, "weft route remove node2 192.168.1.0/24");
-            List.of(1, 4).forEach(sites::awaitCalm);
+            List.of(1, 4).forEach(sites::awaitConverged);
             network.weft(4, "down");
             assertThat(sites.settings(4)).isEqualTo(untouched);
             page.assertAllRun();
@@ -99,7 +99,7 @@ class RoutesLabTest {
     }
 
     @Test
-    void anAgentOfVersion02GoesOnAsBeforeAndIsNamed() {
+    void version02AgentWorksAsBeforeAndIsReported() {
         Assumptions.assumeTrue(Files.isExecutable(TestLabs.VERSION_02), "./run test builds version 0.2");
         try (LivingNetwork network = new LivingNetwork("oldroutes", 2, scratch);
                 Sites sites = new Sites(network)) {
@@ -134,7 +134,7 @@ class RoutesLabTest {
         String client = network.identity(1).meshIp4();
         String router = network.identity(2).meshIp4();
         sites.sh(NAS, "ip route add 10.86.0.0/16 via 192.168.1.2");
-        assertThat(LabDoors.tried(network.lab, NAS, LabDoors.doors(List.of(client), 7001)))
+        assertThat(LabPorts.reachable(network.lab, NAS, LabPorts.targets(List.of(client), 7001)))
                 .isEmpty();
         network.stop(1);
         sites.sh(1, """
@@ -192,14 +192,14 @@ class RoutesLabTest {
 
         assertThat(network.weft(1, "explain", "node1", "--to", "nas.weft:80")).contains("may not reach 192.168.1.20");
 
-        List<String> doors = LabDoors.doors(List.of(network.identity(1).meshIp4()), 7001);
+        List<String> targets = LabPorts.targets(List.of(network.identity(1).meshIp4()), 7001);
         sites.sh(PRINTER, "ip route add 10.86.0.0/16 via 192.168.4.4");
         sites.sh(NAS, "ip route replace 10.86.0.0/16 via 192.168.2.2");
         network.await(
                 1,
                 "a site has its router's rights",
-                () -> LabDoors.tried(network.lab, NAS, doors).size() == doors.size());
-        assertThat(LabDoors.tried(network.lab, PRINTER, doors))
+                () -> LabPorts.reachable(network.lab, NAS, targets).size() == targets.size());
+        assertThat(LabPorts.reachable(network.lab, PRINTER, targets))
                 .as("and its router's restrictions")
                 .isEmpty();
         List.of(1, 2)
@@ -212,7 +212,7 @@ class RoutesLabTest {
         network.settle(List.of(1, 2, 3));
         network.weft(1, "route", "approve", "node3", "192.168.1.0/24");
         network.settle(List.of(1, 2, 3));
-        sites.awaitCalm(2);
+        sites.awaitConverged(2);
 
         network.stop(2);
         network.await(
@@ -237,7 +237,7 @@ class RoutesLabTest {
                 .mapToDouble(at -> times.get(at) - times.get(at - 1))
                 .max()
                 .orElseThrow();
-        Figures.tell(String.format(Locale.ROOT, "a router is powered off: no answer for %.1f s", gap));
+        Figures.report(String.format(Locale.ROOT, "a router is powered off: no answer for %.1f s", gap));
         assertThat(gap).isLessThan(LONGEST_GAP_SECONDS);
         assertThat(sites.fetch(1, "192.168.1.20"))
                 .as("the second router enforces the same rules")

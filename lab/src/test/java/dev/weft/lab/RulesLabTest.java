@@ -51,7 +51,7 @@ class RulesLabTest {
         Mesh mesh = new Mesh(lab);
         for (int node : ALL) {
             ADDRESSES.put(node, mesh.addresses(node));
-            SERVERS.add(LabDoors.open(lab, node, List.of(), 7_001, 7_002));
+            SERVERS.add(LabPorts.open(lab, node, List.of(), 7_001, 7_002));
         }
     }
 
@@ -62,7 +62,7 @@ class RulesLabTest {
 
     @AfterEach
     void lift() throws IOException {
-        lab.breakUp(faults -> Faults.NONE);
+        lab.changeFaults(faults -> Faults.NONE);
         weft(1, "rules", "apply", file(""));
         await("all is open again", () -> ALL.stream().allMatch(node -> pings(1, node) && pings(node, 1)));
     }
@@ -83,7 +83,7 @@ class RulesLabTest {
     private static void await(String what, BooleanSupplier condition) {
         Deadline clock = Deadline.of(LIMIT);
         assertThat(clock.until(condition)).as(what).isTrue();
-        Figures.tell(what + " after " + clock.elapsedMillis() + " ms");
+        Figures.report(what + " after " + clock.elapsedMillis() + " ms");
     }
 
     private static List<String> addresses(int node) {
@@ -97,13 +97,14 @@ class RulesLabTest {
 
     /** By all protocols and families. */
     private static boolean isOpen(int from, int to, int port) {
-        List<String> doors = LabDoors.doors(addresses(to), port);
-        return LabDoors.tried(lab, from, doors).size() == doors.size();
+        List<String> targets = LabPorts.targets(addresses(to), port);
+        return LabPorts.reachable(lab, from, targets).size() == targets.size();
     }
 
     /** By none of them. */
     private static boolean isClosed(int from, int to, int port) {
-        return LabDoors.tried(lab, from, LabDoors.doors(addresses(to), port)).isEmpty();
+        return LabPorts.reachable(lab, from, LabPorts.targets(addresses(to), port))
+                .isEmpty();
     }
 
     private static boolean succeeds(int node, String... command) {
@@ -111,7 +112,7 @@ class RulesLabTest {
     }
 
     @Test
-    void everyPairIsAsTheRulesSay() throws IOException {
+    void accessBetweenEveryPairMatchesTheRules() throws IOException {
         String rules = file(
                 "tag admins = node1, node4",
                 "allow tag:admins to all",
@@ -170,14 +171,14 @@ class RulesLabTest {
     }
 
     @Test
-    void aTrialThatNobodyKeepsEndsAlsoWhereNobodyIsHeard() throws IOException {
+    void unconfirmedTrialEndsEvenOnPartitionedMachines() throws IOException {
         weft(1, "rules", "apply", "--trial", "6s", file("deny all to all"));
         await("nobody reaches anybody", () -> !pings(1, 2) && !pings(1, 3));
-        lab.breakUp(faults -> faults.withGroups(List.of(List.of(1, 4), List.of(2, 3))));
+        lab.changeFaults(faults -> faults.withGroups(List.of(List.of(1, 4), List.of(2, 3))));
         lab.end(List.of(3), true);
         lab.start(List.of(3));
 
-        await("two that their admin cannot reach, reach each other", () -> pings(2, 3) && pings(3, 2));
+        await("two members cut off from their admin reach each other", () -> pings(2, 3) && pings(3, 2));
 
         LabTool.Outcome late = lab.attempt(1, List.of("weft", "rules", "keep"));
         assertThat(late.errors()).contains("no rules of this machine are on trial now");
@@ -200,7 +201,7 @@ class RulesLabTest {
     }
 
     @Test
-    void aMemberClosesItselfFurtherByItsSettings() throws IOException {
+    void memberRestrictsItselfFurtherThroughItsSettings() throws IOException {
         Path settings = lab.folder().node("node4").config().resolve("weft.toml");
         Files.writeString(settings, "[rules]\nallow = [\"node1\", \"node3 port 7001\"]\n");
         lab.end(List.of(4), false);
@@ -238,12 +239,12 @@ class RulesLabTest {
                 done
                 exec nsenter -t $box -n "$0" "$@"
                 """;
-        SERVERS.add(LabDoors.open(lab, 2, List.of("bash", "-c", setup), 80));
+        SERVERS.add(LabPorts.open(lab, 2, List.of("bash", "-c", setup), 80));
         await("the container answers", () -> isOpen(3, 2, 8_080) && isOpen(4, 2, 8_080));
 
         weft(1, "rules", "apply", file("allow node3 to node2 port 8080", "allow node4 to node2 port 80"));
 
-        await("it is closed to who may not", () -> isClosed(4, 2, 8_080));
+        await("it is closed to members without access", () -> isClosed(4, 2, 8_080));
         assertThat(isOpen(3, 2, 8_080)).isTrue();
         assertThat(lab.attempt(2, List.of("nft", "list", "tables")).output()).contains("table inet box");
     }

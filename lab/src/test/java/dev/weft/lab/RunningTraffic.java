@@ -93,7 +93,7 @@ final class RunningTraffic {
         }
         this.peerChangesBefore = peerChanges();
         this.chatConnectionsEndedBefore = chatConnectionsEnded();
-        look();
+        checkCounters();
         this.writing = CompletableFuture.runAsync(this::write);
     }
 
@@ -110,7 +110,7 @@ final class RunningTraffic {
     }
 
     /** Checks for peers whose counters were reset. */
-    void look() {
+    void checkCounters() {
         for (int node : nodes) {
             Map<PublicKey32, PeerState> now = mesh.peers(node);
             Map<PublicKey32, PeerState> before = peers.put(node, now);
@@ -133,7 +133,7 @@ final class RunningTraffic {
 
     /** Stops the traffic. Call this while all nodes can still reach each other. */
     Outcome stop() {
-        look();
+        checkCounters();
         boolean allAnswer = mesh.pingAllPairs(nodes, SOON).stream().allMatch(Mesh.Ping::answered);
         int sessionsBroken = transfer.runs() ? 0 : 1;
         transfer.stop();

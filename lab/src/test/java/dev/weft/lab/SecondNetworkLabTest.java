@@ -16,7 +16,7 @@ class SecondNetworkLabTest {
     private static Lab lab;
 
     @Test
-    void theyTakeWhatIsFreeWhetherTheOthersRunOrNot() {
+    void newNetworksPickFreeRangesAndPortsWhetherOrNotOthersRun() {
 
         assertThat(shell("weft --instance shop init").output())
                 .contains(

@@ -42,19 +42,19 @@ final class SecretHunt {
                 .toList();
         for (ProcessMark process : new Removal(folder).processes()) {
             String arguments = String.join(" ", ProcessTable.arguments(process.pid()));
-            look("arguments of process " + process.pid(), arguments, secrets);
+            scan("arguments of process " + process.pid(), arguments, secrets);
         }
         files().filter(file -> !keyFiles.contains(file)).forEach(file -> {
             boolean open = isOpen(file);
             if (file.toString().endsWith(".log") || open) {
-                look(file.toString(), text(file), secrets);
+                scan(file.toString(), text(file), secrets);
             }
         });
         keyFiles.stream().filter(SecretHunt::isOpen).forEach(file -> findings.add(file + " can be read by others"));
         return findings;
     }
 
-    private void look(String place, String text, List<String> secrets) {
+    private void scan(String place, String text, List<String> secrets) {
         if (secrets.stream().anyMatch(text::contains)) {
             findings.add("a private key in " + place);
         }

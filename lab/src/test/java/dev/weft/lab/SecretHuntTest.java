@@ -26,7 +26,7 @@ class SecretHuntTest {
     }
 
     @Test
-    void findsNothingWhereNothingShows() throws IOException {
+    void cleanFolderYieldsNoFindings() throws IOException {
         write("ledger.db", "entries", "rw-r--r--");
         write("private.txt", SECRET, "rw-------");
 
@@ -34,7 +34,7 @@ class SecretHuntTest {
     }
 
     @Test
-    void findsAKeyInALogInAnOpenFileAndInAnOpenKeyFile() throws IOException {
+    void keyIsFoundInLogsAndInFilesThatOthersMayRead() throws IOException {
         write("agent.log", "key=" + SECRET, "rw-------");
         write("copy", SECRET, "rw-r-----");
         write("open.key", SECRET, "rw-r--r--");
@@ -43,7 +43,7 @@ class SecretHuntTest {
     }
 
     @Test
-    void findsATokenInALog() throws IOException {
+    void tokenIsFoundInALog() throws IOException {
         write("agent.log", "joined with weft1-AbCdEfGhIjKlMnOpQrStUvWxYz", "rw-------");
 
         assertThat(findings()).hasSize(1);

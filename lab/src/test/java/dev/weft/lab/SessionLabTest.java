@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 class SessionLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
     private static final Duration SETTLED_LIMIT = Duration.ofSeconds(30);
-    private static final int PASSERS = 100;
-    private static final Duration PASSERS_LIMIT = Duration.ofMinutes(2);
+    private static final int TRANSIENT_MEMBERS = 100;
+    private static final Duration TRANSIENT_MEMBERS_LIMIT = Duration.ofMinutes(2);
     /** What a busy machine may add. */
     private static final long SLACK_MILLIS = 600;
 
@@ -54,7 +54,7 @@ class SessionLabTest {
         Map<String, Long> silences = new TreeMap<>();
 
         phase(transfer, silences, "0 nothing happens", () -> pause(Duration.ofSeconds(8)));
-        phase(transfer, silences, "1 " + PASSERS + " joins and leaves", SessionLabTest::passersPass);
+        phase(transfer, silences, "1 " + TRANSIENT_MEMBERS + " joins and leaves", SessionLabTest::runTransientMembers);
         phase(transfer, silences, "2 another node changes its key", SessionLabTest::anotherNodeChangesItsKey);
         phase(transfer, silences, "3 the agent is restarted", () -> {
             lab.end(List.of(1), false);
@@ -67,29 +67,29 @@ class SessionLabTest {
             lab.start(List.of(2));
         });
 
-        Figures.tell("longest silence of a transfer in milliseconds, looked at every 200 ms: " + silences);
+        Figures.report("longest silence of a transfer in milliseconds, looked at every 200 ms: " + silences);
         assertThat(transfer.runs()).as("the connection was never lost").isTrue();
         transfer.stop();
         long bare = silences.values().iterator().next();
         assertThat(silences.values()).allMatch(silence -> silence <= bare + SLACK_MILLIS);
     }
 
-    private static void phase(RunningTransfer transfer, Map<String, Long> silences, String name, Runnable deed) {
+    private static void phase(RunningTransfer transfer, Map<String, Long> silences, String name, Runnable action) {
         long start = transfer.nowMillis();
-        deed.run();
+        action.run();
         pause(Duration.ofSeconds(2));
         assertThat(transfer.runs()).as(name).isTrue();
         silences.put(name, transfer.longestSilenceMillis(start, transfer.nowMillis()));
     }
 
     /** They have no WireGuard, but the others give each a peer, and take it away again. */
-    private static void passersPass() {
+    private static void runTransientMembers() {
         String token = lab.attempt(1, List.of("weft", "invite", "--uses", "200"))
                 .output()
                 .strip();
         Path log = lab.folder().node("node4").path().resolve("passers.log");
         Path states = lab.folder().node("node4").path().resolve("passers");
-        ProcessMark passers = LabTool.background(
+        ProcessMark transientMembers = LabTool.background(
                 lab.inNode(
                         4,
                         List.of(
@@ -99,23 +99,23 @@ class SessionLabTest {
                                 "-XX:TieredStopAtLevel=1",
                                 "-cp",
                                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                                Passers.class.getName(),
+                                TransientMembers.class.getName(),
                                 token,
                                 states.toString(),
                                 lab.node(4).address(),
-                                String.valueOf(PASSERS),
+                                String.valueOf(TRANSIENT_MEMBERS),
                                 String.valueOf(ALL.size()))),
                 lab.environment(),
                 log);
-        assertThat(Deadline.of(PASSERS_LIMIT).until(() -> !ProcessTable.runs(passers)))
-                .as("passers are through")
+        assertThat(Deadline.of(TRANSIENT_MEMBERS_LIMIT).until(() -> !ProcessTable.runs(transientMembers)))
+                .as("the transient members have finished")
                 .isTrue();
         try {
-            assertThat(Files.readString(log)).endsWith("passed " + PASSERS + "\n");
+            assertThat(Files.readString(log)).endsWith("passed " + TRANSIENT_MEMBERS + "\n");
             for (String node : List.of("node1", "node2")) {
-                String told = Files.readString(lab.folder().node(node).agentLog());
-                assertThat(occurrences(told, "event=member-left")).isGreaterThanOrEqualTo(PASSERS);
-                assertThat(occurrences(told, "add peer")).isGreaterThan(PASSERS / 2);
+                String logged = Files.readString(lab.folder().node(node).agentLog());
+                assertThat(occurrences(logged, "event=member-left")).isGreaterThanOrEqualTo(TRANSIENT_MEMBERS);
+                assertThat(occurrences(logged, "add peer")).isGreaterThan(TRANSIENT_MEMBERS / 2);
             }
         } catch (IOException e) {
             throw new LabException("cannot read " + log, e);

@@ -55,7 +55,7 @@ class ShortLivedLabTest {
             network.stop(1);
             network.start(2);
             network.await(2, "the runner reaches port 7001", () -> {
-                Set<LivingNetwork.Door> open = network.passing(3, List.of(2));
+                Set<LivingNetwork.PortProbe> open = network.reachable(3, List.of(2));
                 assertThat(open).noneMatch(door -> door.port() == 7_002);
                 return open.size() == 2;
             });

@@ -112,7 +112,7 @@ final class Sites implements AutoCloseable {
     }
 
     /** Waits until the agent has nothing left to do, and finds nothing wrong with its routes. */
-    void awaitCalm(int node) {
+    void awaitConverged(int node) {
         network.settle(List.of(node));
         assertThat(network.log(node)).doesNotContain("routing.failed");
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Who stands still, or gets too little of its processor, is suspected at most. */
+/** A member that is paused or starved of CPU time is at most suspected. */
 @WithLab(nodes = 5)
 @Tag("timing")
 @Timeout(120)
@@ -40,7 +40,7 @@ class StandstillLabTest {
     private static Mesh mesh;
 
     @Test
-    void whoStandsStillForTwoSecondsIsBackWithinOneSecondAndNeverDead() {
+    void memberPausedForTwoSecondsRecoversWithinOneAndIsNeverDead() {
         List<Long> back = new ArrayList<>();
         for (int round = 0; round < PAUSES; round++) {
             int node = ALL.get(round % ALL.size());
@@ -55,15 +55,15 @@ class StandstillLabTest {
             Deadline clock = Deadline.unlimited();
             awaitTrue("all alive again", () -> allAlive());
             back.add(clock.elapsedMillis());
-            Figures.tell("agent stopped for 2 s: suspected by " + count(logs, "suspected") + " of 4, alive at all "
+            Figures.report("agent stopped for 2 s: suspected by " + count(logs, "suspected") + " of 4, alive at all "
                     + clock.elapsedMillis() + " ms after it went on");
-            assertThat(whoShowed(logs, "dead")).isEmpty();
+            assertThat(agentsThatShowed(logs, "dead")).isEmpty();
         }
         assertThat(back.stream().sorted().toList().get(back.size() / 2)).isLessThanOrEqualTo(MAX_MEDIAN_BACK_MILLIS);
     }
 
     @Test
-    void nobodyIsShownDeadWhileTheProcessorsAreBusyWithSomethingElse() {
+    void noMemberIsShownDeadUnderCpuLoad() {
         awaitTrue("all alive", () -> allAlive());
         AgentLogs logs = AgentLogs.from(lab.folder(), ALL);
         List<ProcessMark> busy = IntStream.range(0, BUSY_PROCESSES)
@@ -77,9 +77,9 @@ class StandstillLabTest {
                 .isTrue();
         Deadline clock = Deadline.unlimited();
         awaitTrue("all alive", () -> allAlive());
-        Figures.tell("%d busy processes for %d s: %d of 5 agents suspected somebody, all alive %d ms after the end"
+        Figures.report("%d busy processes for %d s: %d of 5 agents suspected somebody, all alive %d ms after the end"
                 .formatted(BUSY_PROCESSES, BUSY.toSeconds(), count(logs, "suspected"), clock.elapsedMillis()));
-        assertThat(whoShowed(logs, "dead")).isEmpty();
+        assertThat(agentsThatShowed(logs, "dead")).isEmpty();
     }
 
     private static boolean allAlive() {
@@ -90,11 +90,11 @@ class StandstillLabTest {
     }
 
     private static int count(AgentLogs logs, String status) {
-        return whoShowed(logs, status).size();
+        return agentsThatShowed(logs, status).size();
     }
 
-    /** Which agents showed anybody so. */
-    private static Set<Integer> whoShowed(AgentLogs logs, String status) {
+    /** The agents that showed any member with this status. */
+    private static Set<Integer> agentsThatShowed(AgentLogs logs, String status) {
         Set<Integer> who = new TreeSet<>();
         for (int node : ALL) {
             if (!logs.shown(node, status).isEmpty()) {

@@ -85,7 +85,7 @@ class TcpLabTest {
 
     @Test
     @EnabledIfSystemProperty(named = "lab.nginx", matches = ".+", disabledReason = "the long form, of './run check'")
-    void throughAProxyToAMemberBehindNginx() throws IOException {
+    void machineConnectsThroughAProxyToAMemberBehindNginx() throws IOException {
         Path folder = Files.createDirectories(
                 Path.of("target", "tcp-lab-" + ProcessHandle.current().pid()).toAbsolutePath());
         drop("ip daddr { 198.18.0.1, 198.18.0.4 }");

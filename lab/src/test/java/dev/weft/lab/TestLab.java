@@ -26,8 +26,8 @@ class TestLab implements AutoCloseable {
     TestLab(String name, int nodes, Start start) {
         folder = TestLabs.folder(name);
         lab = start == Start.HOSTS
-                ? LabUp.bareHosts(folder, nodes, Figures::tell)
-                : LabUp.run(folder, nodes, start == Start.CHATS, start == Start.COORDINATOR, Figures::tell);
+                ? LabUp.bareHosts(folder, nodes, Figures::report)
+                : LabUp.run(folder, nodes, start == Start.CHATS, start == Start.COORDINATOR, Figures::report);
         mesh = new Mesh(lab);
     }
 

@@ -107,7 +107,7 @@ class TrustLabTest {
         Deadline clock = Deadline.unlimited();
         lab.start(List.of(3));
         awaitTrue("it is back", LIMIT, () -> mesh.allAlive(FIRST) && mesh.sameView(FIRST) && incarnation(3) > before);
-        Figures.tell("restored from before three restarts: back after " + clock.elapsedMillis() + " ms");
+        Figures.report("restored from before three restarts: back after " + clock.elapsedMillis() + " ms");
 
         assertThat(FIRST).allSatisfy(node -> assertThat(status(node).forks()).isEmpty());
         assertAnswered(mesh.pingPairsOf(3, FIRST, LIMIT));
@@ -115,10 +115,10 @@ class TrustLabTest {
 
     @Test
     @Order(2)
-    void aCloneThatWritesInIsolationIsShownByAllWithWhatToDo() {
+    void isolatedCloneIsReportedAsAForkEverywhereWithTheRemedy() {
         lab.end(List.of(3), false);
         backup(3).restore();
-        lab.breakUp(faults -> faults.withGroups(new NodeNames(5).groups("1,2,4,5/3")));
+        lab.changeFaults(faults -> faults.withGroups(new NodeNames(5).groups("1,2,4,5/3")));
         lab.start(List.of(3));
         awaitTrue(
                 "it has written",
@@ -127,7 +127,7 @@ class TrustLabTest {
                         .filter(self -> self.incarnation() > oldIncarnation)
                         .isPresent());
 
-        lab.breakUp(faults -> Faults.NONE);
+        lab.changeFaults(faults -> Faults.NONE);
         Deadline clock = Deadline.unlimited();
         awaitTrue(
                 "all show the fork",
@@ -135,7 +135,7 @@ class TrustLabTest {
                 () -> FIRST.stream()
                         .allMatch(node -> status(node).forks().stream()
                                 .anyMatch(fork -> fork.name().equals("node3"))));
-        Figures.tell("clone back in the mesh: fork shown by all after " + clock.elapsedMillis() + " ms");
+        Figures.report("clone back in the mesh: fork shown by all after " + clock.elapsedMillis() + " ms");
         awaitTrue("it is a working member", LIMIT, () -> mesh.allAlive(FIRST) && mesh.sameView(FIRST));
         assertAnswered(mesh.pingPairsOf(3, FIRST, LIMIT));
 
@@ -155,7 +155,7 @@ class TrustLabTest {
 
     @Test
     @Order(3)
-    void onlyWhoInvitedMayRevoke() {
+    void onlyAnOwnerOrTheInviterMayRevoke() {
         LabTool.Outcome outcome = lab.attempt(2, List.of("weft", "revoke", "node3"));
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.errors())
@@ -166,7 +166,7 @@ class TrustLabTest {
     @Test
     @Order(4)
     @Tag("timing")
-    void aRevokedAdminAndWhomItInvitedAfterTheCutAreCutOffEverywhere() throws IOException {
+    void revokedAdminAndItsInviteesAfterTheCutAreCutOffEverywhere() throws IOException {
         assertThat(token(4, "--valid", "1h")).as("one before the cut").isNotEmpty();
         lab.end(List.of(4), false);
         backup(4).make();
@@ -184,8 +184,8 @@ class TrustLabTest {
         Deadline clock = Deadline.unlimited();
         RevocationJson done = new AgentClient(lab.folder().node("node1").socket())
                 .post("/v1/revocations", new RevocationRequestJson("node4", cut, null, null), RevocationJson.class);
-        awaitTrue("no wg0 has them for peers", CUT_OFF_LIMIT, TrustLabTest::isOutOfEveryInterface);
-        Figures.tell("revoked: gone from every other wg0 after " + clock.elapsedMillis() + " ms");
+        awaitTrue("no wg0 has them as peers", CUT_OFF_LIMIT, TrustLabTest::isOutOfEveryInterface);
+        Figures.report("revoked: gone from every other wg0 after " + clock.elapsedMillis() + " ms");
 
         assertThat(done.id()).isEqualTo(node4.id());
         assertThat(done.cut()).isEqualTo(cut);
@@ -193,7 +193,7 @@ class TrustLabTest {
         assertThat(done.alsoOut()).containsExactly(new NamedNodeJson(node5.id(), "node5"));
         awaitTrue("both know", LIMIT, () -> isOut(4) && isOut(5));
         awaitTrue(
-                "nor has their own wg0 peers",
+                "their own wg0 has no peers either",
                 CUT_OFF_LIMIT,
                 () -> mesh.peers(4).isEmpty() && mesh.peers(5).isEmpty());
         // Figures are taken a few times a second.
@@ -215,14 +215,15 @@ class TrustLabTest {
     @Test
     @Order(5)
     @Tag("timing")
-    void aRestartOfAllBringsNobodyBack() {
+    void revokedMembersStayOutAfterAllRestart() {
         PublicKey32 member = mesh.key(1);
         lab.end(ALL, false);
         // As if it had been killed after it was told and before it did anything about it.
         assertThat(text(4, "wg", "set", "wg0", "peer", member.toString(), "allowed-ips", "::/0"))
                 .isEmpty();
         lab.start(ALL);
-        awaitTrue("who stays sees each other", LIMIT, () -> mesh.allAlive(STAYING) && mesh.sameView(STAYING));
+        awaitTrue(
+                "the remaining members see each other", LIMIT, () -> mesh.allAlive(STAYING) && mesh.sameView(STAYING));
         staysOut();
         awaitTrue("both still know", LIMIT, () -> isOut(4) && isOut(5));
         awaitTrue("its own wg0 has no peers", CUT_OFF_LIMIT, () -> mesh.peers(4).isEmpty());
@@ -232,7 +233,7 @@ class TrustLabTest {
     @Test
     @Order(6)
     @Tag("timing")
-    void anOldCopyOfItsStateBringsNobodyBack() {
+    void revokedMemberStaysOutWithAnOldCopyOfItsState() {
         lab.end(List.of(4), false);
         backup(4).restore();
         long droppedBefore = dropped();
@@ -247,7 +248,7 @@ class TrustLabTest {
     @Test
     @Order(7)
     @Tag("timing")
-    void whoIsOutComesBackInTheWayThatItsStatusSays() {
+    void revokedMachineRejoinsAsItsStatusAdvises() {
         assertThat(text(4, "weft", "status"))
                 .contains(
                         "To come back: 'weft down', move its state folder away, and join with a new invite: weft join");
@@ -280,7 +281,7 @@ class TrustLabTest {
                 .noneMatch(node -> mesh.peers(node).keySet().stream().anyMatch(outKeys::contains));
     }
 
-    /** Who is told at once that it is out has sent no more than introductions. */
+    /** A node that learns of its revocation at once has sent only introductions. */
     private static long dropped() {
         return STAYING.stream()
                 .map(node -> status(node).controlPlane().counters())

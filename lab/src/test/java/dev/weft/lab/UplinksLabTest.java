@@ -99,7 +99,7 @@ class UplinksLabTest {
         try (BufferedReader lines = listener.inputReader()) {
             assertThat(lines.readLine()).as("it listens").isEmpty();
             assertThat(lab.attempt(from, send).exitCode()).isZero();
-            // The ping takes the same way, so the datagrams have arrived or been dropped when it returns.
+            // The ping takes the same path, so the datagrams have arrived or been dropped when it returns.
             assertThat(reaches("198.18.0.1")).isTrue();
             listener.getOutputStream().close();
             return lines.lines().toList();

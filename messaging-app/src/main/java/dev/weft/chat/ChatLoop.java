@@ -125,7 +125,7 @@ final class ChatLoop {
     }
 
     void members(AgentView view) {
-        submit(() -> tell(view));
+        submit(() -> applyView(view));
     }
 
     void agentUnreachable(String cause) {
@@ -212,8 +212,8 @@ final class ChatLoop {
             command = commands.poll(POSTPONED_MILLIS, TimeUnit.MILLISECONDS);
             reopen();
         } else {
-            ChatListener face = listener;
-            if (commands.isEmpty() && (face == null || !face.isWatched())) {
+            ChatListener frontEnd = listener;
+            if (commands.isEmpty() && (frontEnd == null || !frontEnd.isWatched())) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(current.pauseMillis()));
             }
             current.await(!commands.isEmpty() ? 0 : postponed.isEmpty() ? TURN_MILLIS : POSTPONED_MILLIS);
@@ -230,9 +230,9 @@ final class ChatLoop {
         // All input and inquiries of this turn are written to disk together.
         inSession(Session::carryOut);
         // The local display need not wait for the disk; reports to peers must.
-        tellFaces();
+        notifyFrontEnds();
         inSession(Session::wake);
-        tellFaces();
+        notifyFrontEnds();
     }
 
     private <T> void answer(Asked<T> asked) {
@@ -276,7 +276,7 @@ final class ChatLoop {
                         counts.with(current)));
     }
 
-    private void tell(AgentView view) {
+    private void applyView(AgentView view) {
         NetworkId own = folder.network().orElse(null);
         if (own == null) {
             folder.network(view.network());
@@ -289,10 +289,10 @@ final class ChatLoop {
         }
         agentView = view;
         agentProblem = "";
-        inSession(now -> tell(now, view));
+        inSession(now -> applyView(now, view));
     }
 
-    private void tell(Session to, AgentView view) {
+    private void applyView(Session to, AgentView view) {
         to.roster(roles.roster(view));
         to.peers(
                 roles.peers(view),
@@ -309,10 +309,11 @@ final class ChatLoop {
 
     private void open(NetworkId network) {
         try {
-            ChatConfig config = ChatConfig.usual(network)
+            ChatConfig config = ChatConfig.defaults(network)
                     .withRetention(settings.keptPerAuthor(), TimeUnit.DAYS.toMillis(settings.keptDays()))
                     .withFiles(settings.files());
-            FileWorker worker = new FileWorker(files, result -> submit(() -> inSession(now -> now.tell(result))));
+            FileWorker worker =
+                    new FileWorker(files, result -> submit(() -> inSession(now -> now.applyFileResult(result))));
             Session opened =
                     Session.begin(folder.store(), config, identity, crypto, random, settings.port(), files, worker);
             session = opened;
@@ -336,11 +337,11 @@ final class ChatLoop {
         backoff.reset();
         AgentView view = agentView;
         if (view != null) {
-            inSession(now -> tell(now, view));
+            inSession(now -> applyView(now, view));
         }
-        ChatListener face = listener;
-        if (face != null) {
-            face.restarted();
+        ChatListener frontEnd = listener;
+        if (frontEnd != null) {
+            frontEnd.restarted();
         }
     }
 
@@ -379,15 +380,15 @@ final class ChatLoop {
         }
     }
 
-    private void tellFaces() {
+    private void notifyFrontEnds() {
         Session current = session;
-        ChatListener face = listener;
+        ChatListener frontEnd = listener;
         if (current == null) {
             return;
         }
         List<Notice> notices = current.takeNotices();
-        if (face != null && !notices.isEmpty()) {
-            face.happened(notices, access(current));
+        if (frontEnd != null && !notices.isEmpty()) {
+            frontEnd.happened(notices, access(current));
         }
     }
 }

@@ -29,6 +29,6 @@ public record ChatSettings(
 
     /** Uses the default limits for files. */
     public ChatSettings(Path stateFolder, Path agentSocket, int port, int keptPerAuthor, int keptDays) {
-        this(stateFolder, agentSocket, port, keptPerAuthor, keptDays, FileLimits.USUAL, DEFAULT_LEFT_FREE);
+        this(stateFolder, agentSocket, port, keptPerAuthor, keptDays, FileLimits.DEFAULT, DEFAULT_LEFT_FREE);
     }
 }

@@ -10,7 +10,7 @@ import dev.weft.chat.core.group.Haves;
  */
 final class IntakePause {
     /** Authors are not sent acknowledgements more often than this, so the pause barely delays their delivery marks. */
-    static final long PAUSE_MILLIS = Haves.TELL_AUTHOR_MILLIS;
+    static final long PAUSE_MILLIS = Haves.AUTHOR_REPORT_MILLIS;
 
     /** An exchange of requests and responses is over after this much silence. */
     static final long EXCHANGE_MILLIS = 1_000;

@@ -144,8 +144,8 @@ final class Session implements AutoCloseable {
     }
 
     /** Passes the result of a file operation to the core. */
-    void tell(FileWorker.Result result) {
-        result.tell(core.files(), SystemTime.now());
+    void applyFileResult(FileWorker.Result result) {
+        result.applyTo(core.files(), SystemTime.now());
         carryOut();
     }
 

@@ -122,8 +122,8 @@ final class StateFolder implements AutoCloseable {
         }
     }
 
-    void network(NetworkId told) {
-        SecretFiles.write(folder.resolve(NETWORK_FILE), (told + "\n").getBytes(StandardCharsets.US_ASCII));
+    void network(NetworkId reported) {
+        SecretFiles.write(folder.resolve(NETWORK_FILE), (reported + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a member gone bad, and somebody who is none, can send to a running daemon: it is refused or survived, it is
- * counted where {@code weft-chat status} shows it, and what good members say goes on and stays.
+ * Input that a malicious member or a stranger can send to a running daemon. The daemon rejects or survives it and
+ * counts it in {@code weft-chat status}, while honest members' messages still arrive and are kept.
  */
 @Tag("slow")
 @Timeout(180)
@@ -53,7 +53,7 @@ class BadInputTest {
     private FakeMesh.Machine malloryMachine;
     private Peer alphaAsPeer;
 
-    /** Two that talk; mallory, whom the test plays; gamma, who is a member and away. */
+    /** Two honest daemons; mallory, played by the test; and gamma, an offline member. */
     @BeforeEach
     void start() throws Exception {
         mesh = new FakeMesh(folder);
@@ -98,7 +98,7 @@ class BadInputTest {
         return java.time.Instant.now().toEpochMilli();
     }
 
-    /** Good members still talk, and nothing but what is named is shown. */
+    /** Checks that honest members can still talk, and that only the given texts are shown. */
     private void goesOn(String... shown) {
         alpha.awaitConnection(beta);
         alpha.send("after");
@@ -109,7 +109,7 @@ class BadInputTest {
     }
 
     @Test
-    void anOversizeFrame() throws IOException {
+    void oversizeFrameClosesTheConnection() throws IOException {
         try (MadPeer peer = connect(START)) {
             peer.length(ChatLimits.MAX_FRAME_BYTES + 1);
             alpha.awaitCount("closed.oversize", 1);
@@ -119,7 +119,7 @@ class BadInputTest {
     }
 
     @Test
-    void aMalformedFrame() throws IOException {
+    void malformedFrameClosesTheConnection() throws IOException {
         try (MadPeer peer = connect(START)) {
             peer.frame(Forgery.malformed());
             alpha.awaitCount("frames.malformed", 1);
@@ -133,7 +133,7 @@ class BadInputTest {
     void aFrameOfAnUnknownTypeIsSkipped() throws IOException {
         try (MadPeer peer = connect(START)) {
             peer.frame(Forgery.ofAnUnknownType());
-            // One of the connection's own, for which a later version may have a use.
+            // A connection-layer type that a later version may use.
             peer.frame(new byte[] {15});
             peer.frame(mallory.first("hello", now()));
             alpha.awaitTexts("before", "hello");
@@ -143,7 +143,7 @@ class BadInputTest {
     }
 
     @Test
-    void aFrameOfNothing() throws IOException {
+    void emptyFrameClosesTheConnection() throws IOException {
         try (MadPeer peer = connect(START)) {
             peer.frame(new byte[0]);
             alpha.awaitCount("frames.malformed", 1);
@@ -153,7 +153,7 @@ class BadInputTest {
     }
 
     @Test
-    void twoMessagesWithOneNumber() throws IOException {
+    void twoMessagesWithOneNumberAreRecordedAsAFork() throws IOException {
         try (MadPeer peer = connect(START)) {
             peer.frame(mallory.first("hello", now()));
             alpha.awaitTexts("before", "hello");
@@ -169,7 +169,7 @@ class BadInputTest {
     }
 
     @Test
-    void aMessageThatWasAltered() throws IOException {
+    void alteredMessageClosesTheConnection() throws IOException {
         try (MadPeer peer = connect(START)) {
             peer.frame(mallory.altered("hello", now()));
             alpha.awaitCount("entries.bad-signature", 1);
@@ -179,7 +179,7 @@ class BadInputTest {
     }
 
     @Test
-    void aForgedAuthor() throws IOException {
+    void messageWithAForgedAuthorIsRejected() throws IOException {
         try (MadPeer peer = connect(START)) {
             peer.frame(mallory.passedOn(gammaKeys, "gamma has really signed this", now()));
             alpha.awaitCount("entries.not-of-the-sender", 1);
@@ -198,8 +198,8 @@ class BadInputTest {
     }
 
     @Test
-    void aForgedReceipt() throws IOException {
-        MessageId.Direct id = alpha.tell(gammaKeys.chatId(), "for gamma alone");
+    void forgedReceiptLeavesTheMessageQueued() throws IOException {
+        MessageId.Direct id = alpha.sendTo(gammaKeys.chatId(), "for gamma alone");
         StoredDirect message = alpha.ask(chat -> chat.store().direct(id).orElseThrow());
         try (MadPeer peer = connect(START)) {
             peer.frame(mallory.receipt(message));
@@ -213,7 +213,7 @@ class BadInputTest {
     }
 
     @Test
-    void aReplayedFrame() throws IOException {
+    void replayedFrameIsNotShownTwice() throws IOException {
         byte[] live = mallory.first("hello", now());
         byte[] direct = mallory.direct(alpha.chatId(), keyInFile("seal"), "once", now() + 1);
         try (MadPeer peer = connect(START)) {
@@ -224,7 +224,7 @@ class BadInputTest {
             peer.frame(direct);
             alpha.awaitCount("entries.repeated", 1);
             alpha.awaitCount("directs.repeated", 1);
-            // What somebody else once sent.
+            // A replay of another member's message.
             peer.frame(gamma.direct(alpha.chatId(), keyInFile("seal"), "of gamma", now()));
             alpha.awaitCount("directs.wrong-ends", 1);
         }
@@ -234,7 +234,7 @@ class BadInputTest {
     }
 
     @Test
-    void aFrameAndAHelloOfAnEarlierStart() throws IOException {
+    void frameAndHelloFromAnEarlierStartAreRejected() throws IOException {
         try (MadPeer peer = connect(START)) {
             peer.frame(mallory.started(START - 1).first("from an earlier life", now()));
             alpha.awaitCount("frames.old-incarnation", 1);
@@ -247,7 +247,7 @@ class BadInputTest {
     }
 
     @Test
-    void anotherNetwork() throws IOException {
+    void helloAndMessageForAnotherNetworkAreRejected() throws IOException {
         try (MadPeer peer = MadPeer.greeting(
                 malloryMachine.address(),
                 alpha.machine.address(),
@@ -266,7 +266,7 @@ class BadInputTest {
     }
 
     @Test
-    void aKeyThatTheMemberDoesNotAnnounceAndAnAddressOfNoMember() throws IOException {
+    void peerWithAWrongKeyOrAddressIsDisconnected() throws IOException {
         try (MadPeer peer = MadPeer.greeting(
                 malloryMachine.address(),
                 alpha.machine.address(),
@@ -291,20 +291,20 @@ class BadInputTest {
     }
 
     @Test
-    void aClockThatIsADayAhead() throws IOException {
+    void messageFromAClockADayAheadIsShownBeforeLaterOnes() throws IOException {
         try (MadPeer peer = connect(START)) {
             peer.frame(mallory.first("from tomorrow", now() + DAY_MILLIS));
             alpha.awaitTexts("before", "from tomorrow");
         }
         assertThat(clockOff("from tomorrow")).isBetween(DAY_MILLIS - 60_000, DAY_MILLIS + 60_000);
-        // What answers it stands after it, everywhere, with the time at which it was written.
+        // Later messages sort after it everywhere, and keep their own timestamps.
         beta.awaitTexts("before", "from tomorrow");
         goesOn("before", "from tomorrow");
         assertThat(clockOff("after")).isZero();
     }
 
     @Test
-    void aClockThatIsADayBehind() throws IOException {
+    void messageFromAClockADayBehindIsShownFirstAndMarked() throws IOException {
         try (MadPeer peer = connect(START)) {
             peer.frame(mallory.first("from yesterday", now() - DAY_MILLIS));
             alpha.awaitTexts("from yesterday", "before");
@@ -324,7 +324,7 @@ class BadInputTest {
     }
 
     @Test
-    void whatWasRefusedIsGoneAndTheRestIsThereAfterARestart() throws IOException {
+    void restartKeepsOnlyTheAcceptedMessages() throws IOException {
         try (MadPeer peer = connect(START)) {
             peer.frame(mallory.first("hello", now()));
             alpha.awaitTexts("before", "hello");

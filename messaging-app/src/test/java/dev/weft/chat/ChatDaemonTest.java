@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whole daemons with real sockets and stores, beside agents that do as the test says. */
+/** Complete daemons with real sockets and stores, and fake agents that the test controls. */
 @Tag("slow")
 @Timeout(180)
 class ChatDaemonTest extends TwoDaemons {
 
     @Test
-    void threeTalkAndADirectMessageIsForOneAlone() {
+    void groupMessageReachesAllAndDirectMessageOnlyItsRecipient() {
         try (TestDaemon gamma = TestDaemon.on(mesh.join("gamma"), folder)) {
             alpha.awaitConnection(gamma);
             beta.awaitConnection(gamma);
@@ -37,7 +37,7 @@ class ChatDaemonTest extends TwoDaemons {
             for (TestDaemon each : List.of(alpha, beta, gamma)) {
                 each.awaitTexts("hello", "hello yourself");
             }
-            MessageId.Direct id = alpha.tell(beta.chatId(), "psst");
+            MessageId.Direct id = alpha.sendTo(beta.chatId(), "psst");
             Await.until("it is delivered", () -> alpha.state(id).equals("delivered"));
             assertThat(alpha.whatHappened(id)).containsExactly("written", "sent", "receipt");
             assertThat(beta.whatHappened(id)).containsExactly("received", "receipt-given");
@@ -47,7 +47,7 @@ class ChatDaemonTest extends TwoDaemons {
     }
 
     @Test
-    void whoeverWritesTogetherWithOthersIsAnsweredWhenItIsStored() throws Exception {
+    void concurrentSendsCompleteInOrderOnceStored() throws Exception {
         List<CompletableFuture<MessageId.Group>> answers = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             String text = "number " + i;
@@ -66,7 +66,7 @@ class ChatDaemonTest extends TwoDaemons {
     }
 
     @Test
-    void whatWasCountedOutlastsAStoreThatFails() {
+    void countersSurviveAStoreFailure() {
         alpha.send("one");
         beta.send("two");
         Await.until("both are here", () -> alpha.texts().size() == 2);
@@ -74,7 +74,7 @@ class ChatDaemonTest extends TwoDaemons {
                     throw new StoreException("the disk is gone for a moment");
                 }))
                 .hasMessageContaining("the disk is gone for a moment");
-        Await.until("it has begun anew", () -> alpha.isTold() && alpha.reaches(beta.chatId()));
+        Await.until("it has begun anew", () -> alpha.isReady() && alpha.reaches(beta.chatId()));
         assertThat(alpha.counted("store.failed")).isEqualTo(1);
         assertThat(alpha.counted("entries.written")).isEqualTo(1);
         assertThat(alpha.counted("entries.live")).isEqualTo(1);
@@ -83,11 +83,11 @@ class ChatDaemonTest extends TwoDaemons {
     }
 
     @Test
-    void whoIsAwayIsWaitedForAndNothingIsShownTwice() {
+    void offlinePeerGetsItsMessagesOnceWhenItReturns() {
         beta.stop();
         Await.until("the connection is gone", () -> !alpha.reaches(beta.chatId()));
         alpha.send("one");
-        MessageId.Direct id = alpha.tell(beta.chatId(), "two");
+        MessageId.Direct id = alpha.sendTo(beta.chatId(), "two");
         assertThat(alpha.state(id)).isEqualTo("queued");
         beta.start();
         beta.awaitTexts("one", "two");
@@ -100,14 +100,14 @@ class ChatDaemonTest extends TwoDaemons {
     }
 
     @Test
-    void anAgentThatGoesAwayIsSaidAndNobodyIsForgotten() {
+    void agentOutageIsReportedAndMembersAreKept() {
         alpha.machine.agentEnds();
         Await.until("it is said", () -> problem(alpha.daemon()).contains("no agent listens on"));
         assertThat(problem(alpha.daemon())).contains("start it");
         assertThat(alpha.<Boolean>ask(chat -> chat.view().isAgentReachable())).isFalse();
         alpha.send("still here");
         beta.awaitTexts("still here");
-        MessageId.Direct id = beta.tell(alpha.chatId(), "me too");
+        MessageId.Direct id = beta.sendTo(alpha.chatId(), "me too");
         Await.until("it is delivered", () -> beta.state(id).equals("delivered"));
         alpha.machine.agentStarts();
         Await.until("it is back", () -> alpha.ask(chat -> chat.view().isAgentReachable()));
@@ -116,7 +116,7 @@ class ChatDaemonTest extends TwoDaemons {
     }
 
     @Test
-    void membershipStandsInTheConversationWithTheAgentsReason() {
+    void membershipChangeIsShownWithTheAgentsReason() {
         beta.machine.becomes("dead", "no answer for 3 s; gamma confirmed it");
         Await.until("the member is gone", () -> !memberships().isEmpty());
         assertThat(memberships())
@@ -160,7 +160,7 @@ class ChatDaemonTest extends TwoDaemons {
         Files.write(store, damage);
         assertThatThrownBy(alpha::start).isInstanceOf(StoreException.class).hasMessageContaining("chat.db");
         assertThat(Files.readAllBytes(store)).isEqualTo(damage);
-        // What it had locked is free again.
+        // The failed start has released its lock.
         assertThatThrownBy(alpha::start).isInstanceOf(StoreException.class).hasMessageContaining("chat.db");
     }
 
@@ -191,7 +191,7 @@ class ChatDaemonTest extends TwoDaemons {
     }
 
     @Test
-    void inAnotherNetworkItSaysSoAndKeepsWhatItHas() throws Exception {
+    void daemonInAnotherNetworkReportsItAndKeepsItsData() throws Exception {
         alpha.send("of the first network");
         alpha.stop();
         alpha.machine.agentEnds();
@@ -214,7 +214,7 @@ class ChatDaemonTest extends TwoDaemons {
     }
 
     @Test
-    void whatStillWaitsWhenItEndsIsAnswered() throws Exception {
+    void pendingRequestsAreAnsweredAtShutdown() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
         ChatDaemon daemon = alpha.daemon();
@@ -245,7 +245,7 @@ class ChatDaemonTest extends TwoDaemons {
     }
 
     @Test
-    void anErrorThatNothingGoesOnAfterLeavesNobodyWaiting() throws Exception {
+    void fatalErrorLeavesNoCallerWaiting() throws Exception {
         ChatDaemon daemon = alpha.daemon();
         CompletableFuture<Integer> broken = daemon.ask(chat -> {
             throw new StackOverflowError("made by this test");

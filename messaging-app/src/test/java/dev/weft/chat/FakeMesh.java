@@ -81,7 +81,7 @@ public final class FakeMesh implements AutoCloseable {
                 status = newStatus;
                 incarnation++;
                 machines.forEach(each -> each.explain(this, why));
-                tell(this, newStatus.equals("dead") ? "member-dead" : "member-updated");
+                broadcast(this, newStatus.equals("dead") ? "member-dead" : "member-updated");
             }
         }
 
@@ -90,7 +90,7 @@ public final class FakeMesh implements AutoCloseable {
             synchronized (FakeMesh.this) {
                 service = "{\"name\": \"" + Announcement.SERVICE + "\", " + attributesAndPort.substring(1);
                 incarnation++;
-                tell(this, "member-updated");
+                broadcast(this, "member-updated");
             }
         }
 
@@ -168,11 +168,11 @@ public final class FakeMesh implements AutoCloseable {
         Machine machine = new Machine(machines.size() + 1, name);
         machines.add(machine);
         machine.agentStarts();
-        tell(machine, "member-joined");
+        broadcast(machine, "member-joined");
         return machine;
     }
 
-    private void tell(Machine about, String event) {
+    private void broadcast(Machine about, String event) {
         for (Machine each : machines) {
             FakeAgent agent = each.agent;
             if (agent != null) {

@@ -220,12 +220,12 @@ class MixedVersionsChatTest {
         gammaDaemon.stop();
         alpha.say("#vault", "welcome", "");
         gammaDaemon.start();
-        Await.until("gamma is back", gammaDaemon::isTold);
+        Await.until("gamma is back", gammaDaemon::isReady);
         gammaDaemon.awaitTexts("welcome");
     }
 
     @Test
-    void whatVersion02WroteIsShownProperlyByOthersAndAfterItsUpgrade() throws Exception {
+    void version02MessagesShowCorrectlyOnPeersAndAfterAnUpgrade() throws Exception {
         addToRoom(alpha, "/v1/rooms", "beta");
         String secret = alpha.say("#vault", "the password is swordfish", "");
         addToRoom(alpha, roomPath(alpha), "gamma");

@@ -35,7 +35,7 @@ public final class TestDaemon implements AutoCloseable {
     public static TestDaemon on(FakeMesh.Machine machine, Path folder) {
         TestDaemon made = new TestDaemon(machine, folder.resolve("state-" + machine.number));
         made.start();
-        Await.until("the agent has told", () -> made.isTold());
+        Await.until("the agent has told", () -> made.isReady());
         return made;
     }
 
@@ -49,7 +49,7 @@ public final class TestDaemon implements AutoCloseable {
         chatId = started.chatId();
     }
 
-    boolean isTold() {
+    boolean isReady() {
         return daemon().ask(chat -> true).exceptionally(e -> false).join();
     }
 
@@ -105,7 +105,7 @@ public final class TestDaemon implements AutoCloseable {
         return ask(chat -> chat.core().sendGroup(text, chat.now())).id();
     }
 
-    public MessageId.Direct tell(NodeId to, String text) {
+    public MessageId.Direct sendTo(NodeId to, String text) {
         return ask(chat -> sendDirect(chat, to, text));
     }
 

@@ -20,7 +20,7 @@ class SimulatorCommandTest {
     }
 
     @Test
-    void printsTheTraceOfEachSeedInOrder() {
+    void commandPrintsTheTraceOfEachSeedInOrder() {
         assertThat(run("mesh --seed 2 --seeds 2 --traces")).isZero();
         assertThat(output)
                 .hasToString("2 %016x%n3 %016x%n"
@@ -28,7 +28,7 @@ class SimulatorCommandTest {
     }
 
     @Test
-    void printsASummary() {
+    void commandPrintsASummary() {
         assertThat(run("chat --seed 2 --seeds 2")).isZero();
         assertThat(output.toString()).startsWith("2 seeds");
     }

@@ -252,9 +252,9 @@ public final class FactsSource {
      */
     private static List<Endpoint> endpoints(
             List<Endpoint> configured, List<Endpoint> observed, List<InetAddress> addresses, int port) {
-        int places = LocalFacts.MAX_ENDPOINTS - observed.size() - Math.min(1, addresses.size());
+        int slots = LocalFacts.MAX_ENDPOINTS - observed.size() - Math.min(1, addresses.size());
         return Stream.of(
-                        configured.stream().limit(Math.max(0, places)),
+                        configured.stream().limit(Math.max(0, slots)),
                         observed.stream(),
                         addresses.stream().map(address -> new Endpoint(address, port)))
                 .flatMap(stream -> stream)

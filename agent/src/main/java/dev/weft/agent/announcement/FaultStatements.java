@@ -1,8 +1,7 @@
 package dev.weft.agent.announcement;
 
-import dev.weft.agent.routing.Statements;
-
 import dev.weft.agent.routing.ForwardingFaults;
+import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Snapshot;
 import java.util.ArrayDeque;

@@ -1,7 +1,6 @@
 package dev.weft.agent.announcement;
 
 import dev.weft.agent.os.machine.Machine;
-
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
@@ -17,7 +16,7 @@ public final class OwnAddresses {
     private final Runnable movedListener;
     private final FactsSource facts;
     private @Nullable List<InetAddress> known;
-    private volatile boolean areOld = true;
+    private volatile boolean areStale = true;
     private volatile Map<NodeId, Endpoint> sessions = Map.of();
 
     /** @param movedListener is called when the addresses turn out to have changed */
@@ -28,29 +27,31 @@ public final class OwnAddresses {
     }
 
     public void mayHaveChanged() {
-        areOld = true;
+        areStale = true;
     }
 
     /**
      * Whether the sessions changed; they determine which addresses lead to peers. Identical reports arrive repeatedly.
      */
     public boolean mayChangeWith(DataPath path) {
-        boolean isNews = !path.sessions().equals(sessions);
+        boolean hasChanged = !path.sessions().equals(sessions);
         sessions = path.sessions();
-        return isNews;
+        return hasChanged;
     }
 
     public synchronized List<InetAddress> now() {
         List<InetAddress> before = known;
-        if (before != null && !areOld) {
+        if (before != null && !areStale) {
             return before;
         }
-        areOld = false;
+        areStale = false;
         List<InetAddress> local;
         try {
-            local = machine.localAddresses(sessions.values().stream().map(Endpoint::address).distinct().toList(), facts.config().interfaceName());
+            local = machine.localAddresses(
+                    sessions.values().stream().map(Endpoint::address).distinct().toList(),
+                    facts.config().interfaceName());
         } catch (RuntimeException e) {
-            areOld = true;
+            areStale = true;
             throw e;
         }
         known = local;

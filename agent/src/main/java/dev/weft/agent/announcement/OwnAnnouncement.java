@@ -1,28 +1,27 @@
 package dev.weft.agent.announcement;
 
 import dev.weft.agent.os.Clock;
-import dev.weft.controlplane.routing.Gateway;
-import dev.weft.agent.reconcile.InterfaceStatus;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.weft.agent.reconcile.Reconciler;
-import dev.weft.agent.routing.RoutingStatus;
-import dev.weft.agent.routing.Statements;
-
 import dev.weft.agent.portmap.PortMapping;
+import dev.weft.agent.reconcile.InterfaceStatus;
+import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.routing.GuestMapping;
+import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.routing.Gateway;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +42,8 @@ public final class OwnAnnouncement {
 
     private volatile Reach reach = Reach.NONE;
 
-    public OwnAnnouncement(ControlPlane controlPlane, FactsSource facts, OwnAddresses addresses, Reconciler reconciler) {
+    public OwnAnnouncement(
+            ControlPlane controlPlane, FactsSource facts, OwnAddresses addresses, Reconciler reconciler) {
         this.controlPlane = controlPlane;
         this.facts = facts;
         this.addresses = addresses;
@@ -143,7 +143,7 @@ public final class OwnAnnouncement {
             }
             faults.update(controlPlane, routing.faults(), Clock.system().epochSeconds());
         } catch (RuntimeException e) {
-            LOG.debug("cannot state the facts of the data plane yet", e);
+            LOG.debug("cannot announce the data plane's facts yet", e);
         }
     }
 

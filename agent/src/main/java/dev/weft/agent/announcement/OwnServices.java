@@ -1,9 +1,9 @@
 package dev.weft.agent.announcement;
 
-import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.Service;
-import java.util.Set;
+import dev.weft.controlplane.invite.NamedEndpoint;
 import dev.weft.controlplane.invite.TcpUrl;
+import java.util.Set;
 
 /** The services that an agent announces by itself. */
 public final class OwnServices {

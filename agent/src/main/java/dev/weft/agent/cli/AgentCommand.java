@@ -1,10 +1,10 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.daemon.AgentLauncher;
-import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.command.Version;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.daemon.AgentLauncher;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.program.log.LogFormat;
 import dev.weft.program.log.LogLevel;
 import dev.weft.program.log.Logging;

@@ -1,7 +1,5 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.daemon.AgentPaths;
-import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.command.Version;
@@ -12,6 +10,8 @@ import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.ConfigException;
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.doctor.Check;
 import dev.weft.agent.doctor.Doctor;
 import dev.weft.agent.doctor.KnownMember;
@@ -176,7 +176,7 @@ final class DoctorCommand extends WeftCommand {
                 ProcessRunner.local(),
                 Instant.ofEpochSecond(Clock.system().epochSeconds()));
         try {
-            AgentClient agent = new AgentClient(paths().whereToAsk());
+            AgentClient agent = new AgentClient(paths().clientSocket());
             StatusJson status = agent.get("/v1/status", StatusJson.class);
             List<MemberJson> members =
                     agent.get("/v1/members", MembersJson.class).members();

@@ -1,9 +1,9 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.instance.Service;

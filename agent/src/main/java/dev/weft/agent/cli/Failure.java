@@ -11,12 +11,12 @@ import picocli.CommandLine.ParseResult;
 final class Failure implements IExecutionExceptionHandler {
     @Override
     public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed) {
-        return tell(e, command.getErr());
+        return report(e, command.getErr());
     }
 
     /** Prints the error and returns the exit code. */
-    static int tell(Exception e, PrintWriter err) {
+    static int report(Exception e, PrintWriter err) {
         err.println("weft: " + ErrorText.of(e));
-        return ErrorText.isLasting(e) ? ExitCode.WRONG_USAGE : ExitCode.FAILED;
+        return ErrorText.isPermanent(e) ? ExitCode.WRONG_USAGE : ExitCode.FAILED;
     }
 }

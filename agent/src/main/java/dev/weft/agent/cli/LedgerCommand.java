@@ -1,7 +1,5 @@
 package dev.weft.agent.cli;
 
-import dev.weft.controlplane.time.Moment;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.NaturalOrder;

@@ -1,8 +1,8 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.command.Locations;
 import dev.weft.agent.config.AgentConfigReader;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.os.HostName;
 import dev.weft.program.command.ExitCode;
 import java.io.PrintWriter;
@@ -31,14 +31,14 @@ final class PlainAgent {
     }
 
     /** Runs the agent until it stops, and returns the exit code. */
-    static int run(Locations places, Map<String, String> environment, PrintWriter err) {
+    static int run(Locations locations, Map<String, String> environment, PrintWriter err) {
         try {
-            AgentPaths paths = places.resolve(environment);
+            AgentPaths paths = locations.resolve(environment);
             AgentCommand.run(
                     paths, AgentConfigReader.read(paths.configFile(), HostName.read()), null, null, environment, err);
             return ExitCode.DONE;
         } catch (RuntimeException e) {
-            return Failure.tell(e, err);
+            return Failure.report(e, err);
         }
     }
 }

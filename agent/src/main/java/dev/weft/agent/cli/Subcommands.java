@@ -89,10 +89,10 @@ record Subcommands(List<Subcommand> list) {
             .toList());
 
     /** The commands that describe the other commands. */
-    private static final Set<String> ABOUT_ALL = Set.of("completion", "help");
+    private static final Set<String> META_COMMANDS = Set.of("completion", "help");
 
     /** The options that may precede a command; each takes a value. */
-    private static final Set<String> PLACES = Set.of("--instance", "--state", "--socket", "--config");
+    private static final Set<String> LOCATION_OPTIONS = Set.of("--instance", "--state", "--socket", "--config");
 
     /** The lab is a jar of its own, which the launcher leaves off an agent's class path. */
     private static @Nullable Subcommand lab() {
@@ -106,10 +106,10 @@ record Subcommands(List<Subcommand> list) {
     /** The command that these arguments select; all commands if others are needed too or the choice is unclear. */
     static Subcommands of(String... arguments) {
         int at = 0;
-        while (at < arguments.length && PLACES.contains(arguments[at])) {
+        while (at < arguments.length && LOCATION_OPTIONS.contains(arguments[at])) {
             at += 2;
         }
-        if (at >= arguments.length || ABOUT_ALL.contains(arguments[at])) {
+        if (at >= arguments.length || META_COMMANDS.contains(arguments[at])) {
             return ALL;
         }
         String name = arguments[at];

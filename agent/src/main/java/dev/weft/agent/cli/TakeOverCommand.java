@@ -1,9 +1,9 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.command.FormerNetwork;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.InstanceConverter;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.InstanceException;
 import dev.weft.program.command.CliException;
@@ -38,7 +38,7 @@ final class TakeOverCommand extends WeftCommand {
         if (!FolderOwner.isRoot()) {
             throw new InstanceException("only root may move a network's state: run this with sudo");
         }
-        if (!FormerNetwork.STATE.isThere()) {
+        if (!FormerNetwork.STATE.hasLegacyState()) {
             if (name != null) {
                 throw new CliException("nothing is left to take over, so there is no new instance " + name);
             }

@@ -1,8 +1,8 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.Service;
 import dev.weft.program.command.CliException;

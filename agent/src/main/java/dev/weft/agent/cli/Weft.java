@@ -114,7 +114,7 @@ public final class Weft extends ProgramContext implements Runnable, RootCommand 
     }
 
     @Override
-    public boolean hasPerson() {
+    public boolean isInteractive() {
         return input == System.in && Terminal.is(Terminal.INPUT);
     }
 }

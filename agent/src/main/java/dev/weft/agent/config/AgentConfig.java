@@ -83,7 +83,7 @@ public record AgentConfig(
         shortNames = Set.copyOf(shortNames);
     }
 
-    /** Whether the router is asked for a mapping. Somebody who names the endpoints has seen to the router already. */
+    /** Whether the router is asked for a mapping. A user who sets the endpoints has already configured the router. */
     public boolean mapsPorts() {
         return nat.portMapping() && publicEndpoint == null && endpoints.isEmpty() && announceLocalAddresses;
     }

@@ -39,16 +39,16 @@ public final class AgentConfigReader {
     public static AgentConfig read(Path file, String hostName) {
         return Files.notExists(file)
                 ? map(new TomlTable(TomlText.parse("", true), true), hostName)
-                : readThere(file, hostName);
+                : readRequired(file, hostName);
     }
 
     /** Like {@link #read}, for an explicitly named file, which must exist. */
-    public static AgentConfig readThere(Path file, String hostName) {
+    public static AgentConfig readRequired(Path file, String hostName) {
         TomlTable toml = new TomlTable(TomlText.parse(text(file), true), true);
         return valid(file, toml, map(toml, hostName));
     }
 
-    /** Like {@link #readThere}, but also checks the {@code onEvent} program, which the agent can run without. */
+    /** Like {@link #readRequired}, but also checks the {@code onEvent} program, which the agent can run without. */
     public static AgentConfig check(Path file, String hostName) {
         TomlTable toml = new TomlTable(TomlText.parse(text(file), true), true);
         AgentConfig config = map(toml, hostName);

@@ -54,7 +54,7 @@ record TomlText(JsonNode root, List<Statement> statements, List<SettingsFault> f
         } catch (JsonProcessingException e) {
             throw e;
         } catch (IOException e) {
-            throw new UncheckedIOException("reading a text fails never", e);
+            throw new UncheckedIOException("reading from a string cannot fail", e);
         }
     }
 

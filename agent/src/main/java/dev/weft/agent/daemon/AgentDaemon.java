@@ -1,16 +1,8 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.agent.finding.Code;
-import dev.weft.agent.finding.Health;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.reconcile.Reconciler;
-import dev.weft.agent.routing.RoutingStatus;
-import dev.weft.agent.rules.SignedRulesControl;
-
+import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
-import dev.weft.agent.announcement.FactsSource;
-import dev.weft.agent.endpoint.EndpointHints;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.diagnosis.Diagnosis;
@@ -18,18 +10,24 @@ import dev.weft.agent.diagnosis.LoopWatch;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
 import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Health;
 import dev.weft.agent.http.AgentServer;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.portmap.PortMapKeeper;
-import dev.weft.agent.http.routing.RoutingMachine;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.agent.rules.SignedRulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MeshSize;
@@ -62,7 +60,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AgentDaemon implements AgentNode, AutoCloseable {
     /** Also the interval for feeding the watchdog, whose timeout users may set to 15 s. */
-    static final int LOOK_AROUND_SECONDS = 10;
+    static final int PERIODIC_CHECK_SECONDS = 10;
 
     /** A fallback: the kernel reports address changes. */
     static final int ADDRESSES_SECONDS = 30;
@@ -70,7 +68,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     static final int ADDRESSES_SETTLE_MILLIS = 300;
     static final int NAMES_SETTLE_MILLIS = 200;
     static final int NAMES_REST_MILLIS = 5_000;
-    static final int INTERFACE_LOOK_MILLIS = 200;
+    static final int INTERFACE_POLL_MILLIS = 200;
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentDaemon.class);
 
@@ -130,7 +128,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     /** One network change causes several notifications; a single check after the last one covers them all. */
     private final DelayedTask addressesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::announceIfChanged);
 
-    private final DelayedTask routesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::lookAtRoutes);
+    private final DelayedTask routesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::checkRoutes);
     private final DelayedTask announceNow = new DelayedTask(worker, 0, this::announceIfChanged);
     private final DelayedTask stateNow;
     private final DelayedTask namesSoon =
@@ -170,7 +168,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         parts.planes().onChange(announcement::announcePlane);
         parts.starter().accept(announcement.currentFacts());
         parts.reconciler().onUnderlayChange(() -> {
-            lookAtAddressesSoon();
+            checkAddressesSoon();
             routesSoon.ask();
         });
         parts.reconciler().onStatusChange(() -> {
@@ -183,13 +181,13 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             parts.hints().see(path);
             controlPlane().see(path);
             if (addresses.mayChangeWith(path)) {
-                lookAtAddressesSoon();
+                checkAddressesSoon();
             }
         });
         subscription = controlPlane().subscribe((snapshot, events) -> changed(snapshot));
         parts.hints().start(controlPlane()::snapshot, () -> unreached, () -> show(null));
         server = AgentServer.start(this, listen);
-        every(LOOK_AROUND_SECONDS, this::lookAround);
+        every(PERIODIC_CHECK_SECONDS, this::runPeriodicChecks);
         every(ADDRESSES_SECONDS, addresses::mayHaveChanged);
         // The kernel's reports do not cover routing rules.
         every(ADDRESSES_SECONDS, routesSoon::ask);
@@ -250,17 +248,17 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         announcement.stateFacts();
     }
 
-    private void lookAtAddressesSoon() {
+    private void checkAddressesSoon() {
         addresses.mayHaveChanged();
         addressesSoon.ask();
     }
 
-    private void lookAtRoutes() {
-        parts.routes().look(controlPlane().snapshot());
+    private void checkRoutes() {
+        parts.routes().check(controlPlane().snapshot());
     }
 
-    private void lookAround() {
-        parts.facts().runsTwice(cloneWatch.look(controlPlane().status().counters()));
+    private void runPeriodicChecks() {
+        parts.facts().runsTwice(cloneWatch.check(controlPlane().status().counters()));
         announceIfChanged();
         stateFacts();
         // Another program may have changed the hosts file.
@@ -340,9 +338,9 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
             listener.run();
         } else {
             try {
-                worker.schedule(() -> onInterfaceUp(listener), INTERFACE_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                worker.schedule(() -> onInterfaceUp(listener), INTERFACE_POLL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.debug("the agent ends before its interface is up");
+                LOG.debug("the agent is shutting down before its interface came up");
             }
         }
     }
@@ -379,7 +377,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
 
     @Override
     public PlanJson plan() {
-        return InterfaceJson.plan(parts.reconciler().plan(), parts.reconciler().status().skipped());
+        return InterfaceJson.plan(
+                parts.reconciler().plan(), parts.reconciler().status().skipped());
     }
 
     @Override
@@ -390,7 +389,8 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     @Override
     public Map<PublicKey32, TunnelJson> tunnels() {
         return TunnelView.of(
-                InterfaceJson.tunnels(parts.reconciler().tunnels(), controlPlane().snapshot().view()),
+                InterfaceJson.tunnels(
+                        parts.reconciler().tunnels(), controlPlane().snapshot().view()),
                 controlPlane().snapshot(),
                 controlPlane().tunnelProbes(),
                 unreached);

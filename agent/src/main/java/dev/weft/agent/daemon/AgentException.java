@@ -4,7 +4,7 @@ package dev.weft.agent.daemon;
 public final class AgentException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final boolean lasting;
+    private final boolean permanent;
 
     public AgentException(String message) {
         this(message, false);
@@ -12,20 +12,20 @@ public final class AgentException extends RuntimeException {
 
     public AgentException(String message, Throwable cause) {
         super(message, cause);
-        lasting = false;
+        permanent = false;
     }
 
-    private AgentException(String message, boolean lasting) {
+    private AgentException(String message, boolean permanent) {
         super(message);
-        this.lasting = lasting;
+        this.permanent = permanent;
     }
 
     /** A failure that needs user action; retrying will not help. */
-    static AgentException lasting(String message) {
+    static AgentException permanent(String message) {
         return new AgentException(message, true);
     }
 
-    public boolean isLasting() {
-        return lasting;
+    public boolean isPermanent() {
+        return permanent;
     }
 }

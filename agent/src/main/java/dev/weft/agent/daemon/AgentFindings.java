@@ -1,14 +1,13 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.agent.reconcile.InterfaceStatus;
-
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.view.Views;
 import dev.weft.agent.portmap.NatKind;
-import dev.weft.agent.diagnosis.RoutingFindings;
+import dev.weft.agent.reconcile.InterfaceStatus;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
@@ -32,7 +31,7 @@ final class AgentFindings {
         ControlPlane controlPlane = parts.controlPlane();
         InterfaceStatus status = parts.reconciler().status();
         diagnosis.add(parts.health().findings());
-        
+
         diagnosis.tunnels(
                 Views.tunnelFacts(tunnels),
                 unreached,
@@ -54,8 +53,8 @@ final class AgentFindings {
                     "this machine relays for members without a direct path, and cannot read their traffic;"
                             + " 'relay = false' declines");
         }
-        diagnosis.hostsFile(parts.names().trouble());
-        
+        diagnosis.hostsFile(parts.names().problem());
+
         diagnosis.add(RoutingFindings.ofOffers(controlPlane.snapshot()));
         diagnosis.add(RoutingFindings.ofExit(
                 controlPlane.snapshot().view(),

@@ -1,24 +1,13 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.agent.dns.Uplink;
-
-import dev.weft.agent.os.CommandRunner;
-import dev.weft.agent.finding.Health;
-import dev.weft.controlplane.metrics.Histogram;
-import dev.weft.controlplane.metrics.Labels;
-import dev.weft.agent.reconcile.LocalSettings;
-import dev.weft.agent.reconcile.ReconcilePass;
-import dev.weft.agent.reconcile.Reconciler;
-import dev.weft.agent.os.SpawnWatch;
-import dev.weft.agent.os.SteadyTime;
-import dev.weft.agent.os.TimedRunner;
-
-import dev.weft.agent.announcement.SlowStart;
 import dev.weft.agent.announcement.FactsSource;
-import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.announcement.SlowStart;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
+import dev.weft.agent.dns.Uplink;
+import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.finding.Health;
 import dev.weft.agent.hook.EventHook;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
@@ -28,17 +17,24 @@ import dev.weft.agent.http.EphemeralLeave;
 import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.instance.FolderOwner;
+import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.metrics.DiskMetrics;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.PortHolder;
 import dev.weft.agent.os.ProcessAge;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.agent.os.ServiceManager;
+import dev.weft.agent.os.SpawnWatch;
+import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.os.TimedRunner;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.plane.PlaneKeeper;
+import dev.weft.agent.reconcile.LocalSettings;
+import dev.weft.agent.reconcile.ReconcilePass;
+import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.reconcile.SettingsRules;
-import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.tcp.TcpTransport;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
@@ -49,6 +45,8 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.KeyFileException;
+import dev.weft.controlplane.metrics.Histogram;
+import dev.weft.controlplane.metrics.Labels;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
@@ -69,7 +67,7 @@ import org.slf4j.LoggerFactory;
 /** Builds the real components of an agent on this machine and runs them until a stop is requested. */
 public final class AgentLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLauncher.class);
-    private static final int PATIENCE_IN_STARTS = 10;
+    private static final int START_TIME_FACTOR = 10;
     private static final int CLOSING_SECONDS = 3;
 
     private AgentLauncher() {}
@@ -90,7 +88,8 @@ public final class AgentLauncher {
         try {
             refuseAfterLeaving(plane.snapshot(), paths);
             paths.prepareSocket(owner);
-            SettingsRules rules = new SettingsRules(config.rules(), paths.stateFolder().resolve(SettingsRules.FILE));
+            SettingsRules rules =
+                    new SettingsRules(config.rules(), paths.stateFolder().resolve(SettingsRules.FILE));
             daemon = AgentDaemon.start(
                     parts(plane, spawns, settings(plane, paths, config, rules), paths, config, hook, version),
                     version,
@@ -117,7 +116,7 @@ public final class AgentLauncher {
             if (config.mapsPorts()) {
                 daemon.mapPorts(config);
             }
-            sayReady(plane.snapshot(), config, paths);
+            notifyReady(plane.snapshot(), config, paths);
             manager.ready(
                     "in network " + plane.snapshot().view().networkName() + ", interface " + config.interfaceName());
         });
@@ -157,7 +156,7 @@ public final class AgentLauncher {
         try (NodePlane plane = open(paths, config)) {
             LocalSettings settings = settings(plane, paths, config, new SettingsRules(config.rules(), null));
             Health health = new Health();
- names(paths, config, plane, health).remove(plane.snapshot());
+            names(paths, config, plane, health).remove(plane.snapshot());
             return new ReconcilePass(machine, settings, health, new SteadyTime(Clock.system()))
                     .tearDown(plane.snapshot());
         }
@@ -180,12 +179,13 @@ public final class AgentLauncher {
                         new ShortNames(config.shortNames()),
                         paths.wantedNames(),
                         Clock.system(),
-                        PATIENCE_IN_STARTS * startMillis),
+                        START_TIME_FACTOR * startMillis),
                 hosts == null ? null : MachineNames.of(hosts, paths.wantedNames()),
                 new HostKeyPublisher(config.sshHostKey(), plane::governance),
                 () -> network.links().stream()
                         .filter(link -> link.name().equals(config.interfaceName()))
-                        .findFirst(), health);
+                        .findFirst(),
+                health);
     }
 
     private static NodePlane open(AgentPaths paths, AgentConfig config) {
@@ -207,7 +207,8 @@ public final class AgentLauncher {
         Reconciler reconciler = new Reconciler(machine, settings, health, clock, Reconciler.DEFAULT_POLL_MILLIS);
         Histogram passes = new Histogram(0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5);
         reconciler.onPass(millis -> passes.add(millis / 1e3));
-        Uplink uplink = new Uplink(() -> settings.exit().get() != null, () -> plane.snapshot().view(), clock);
+        Uplink uplink = new Uplink(
+                () -> settings.exit().get() != null, () -> plane.snapshot().view(), clock);
         PlaneKeeper keeper = new PlaneKeeper(
                 plane, config.planes(), paths.stateFolder(), uplink, () -> Instant.ofEpochSecond(clock.epochSeconds()));
         return new AgentDaemon.Parts(
@@ -229,7 +230,8 @@ public final class AgentLauncher {
                 new EndpointHints(
                                 () -> Enrolment.contacts(paths.stateFolder()),
                                 plane::setContacts,
-                                uplink::resolve, health)
+                                uplink::resolve,
+                                health)
                         .with(new TcpTransport(plane, keeper.planes()::snapshot, config, uplink, health, clock)),
                 new RouteWatch(new Netlink(), ProcessRunner.local(), config.interfaceName()),
                 paths.recoveryPhraseFile(),
@@ -284,7 +286,7 @@ public final class AgentLauncher {
     /** A revoked node, by contrast, may run: it removes its peers and reports why. */
     private static void refuseAfterLeaving(Snapshot snapshot, AgentPaths paths) {
         if (snapshot.standing() == Snapshot.Standing.LEFT) {
-            throw AgentException.lasting(noteDeparture(snapshot, paths).text(paths.command()));
+            throw AgentException.permanent(noteDeparture(snapshot, paths).text(paths.command()));
         }
     }
 
@@ -321,7 +323,7 @@ public final class AgentLauncher {
         return ended;
     }
 
-    private static void sayReady(Snapshot snapshot, AgentConfig config, AgentPaths paths) {
+    private static void notifyReady(Snapshot snapshot, AgentConfig config, AgentPaths paths) {
         long tookMillis = ProcessAge.millis();
         LOG.atInfo()
                 .addKeyValue("node", snapshot.self().shortText())

@@ -109,7 +109,7 @@ public record AgentPaths(Path stateFolder, Path socket, Path configFile) {
      *
      * @return {@link #socket}, unless only the well-known socket exists
      */
-    public Path whereToAsk() {
+    public Path clientSocket() {
         boolean isDefault = socket.equals(usual().socket());
         return isDefault && !Files.exists(socket) && Files.exists(WELL_KNOWN_SOCKET) ? WELL_KNOWN_SOCKET : socket;
     }

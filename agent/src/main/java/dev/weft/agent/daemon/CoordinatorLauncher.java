@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** Runs a coordinator until a signal ends it. */
 public final class CoordinatorLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorLauncher.class);
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
     private CoordinatorLauncher() {}
 
@@ -50,14 +50,14 @@ public final class CoordinatorLauncher {
     private static String failure(CoordinatorService service, ServiceManager manager) {
         while (true) {
             try {
-                String reason = service.ended().get(LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+                String reason = service.ended().get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 if (!reason.isEmpty()) {
                     return reason;
                 }
                 // A signal stopped the service, and the process is about to exit.
                 LockSupport.park();
             } catch (TimeoutException e) {
-                if (service.isAlive(LOOK_EVERY)) {
+                if (service.isAlive(POLL_INTERVAL)) {
                     manager.alive();
                 }
             } catch (ExecutionException e) {

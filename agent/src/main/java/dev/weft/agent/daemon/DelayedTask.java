@@ -42,7 +42,7 @@ final class DelayedTask {
                         Math.max(settleMillis, restedMillis - clock.monotonicMillis()),
                         TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.debug("the agent ends; nobody does this any more");
+                LOG.debug("the agent is shutting down; the task is dropped");
             }
         }
     }

@@ -1,21 +1,21 @@
 package dev.weft.agent.daemon;
 
-import java.util.Comparator;
-import dev.weft.controlplane.Endpoint;
 import dev.weft.agent.http.json.ExplanationJson;
-import java.util.HashMap;
+import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.PlanJson;
+import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
+import dev.weft.agent.reconcile.PeerHistory;
+import dev.weft.agent.reconcile.tunnel.TunnelState;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.PublicKey32;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.reconcile.PeerHistory;
-import dev.weft.agent.kernel.Plan;
-import dev.weft.agent.http.json.PlanJson;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.agent.kernel.Step;
-import dev.weft.agent.http.json.TunnelJson;
-import dev.weft.agent.reconcile.tunnel.TunnelState;
-import dev.weft.controlplane.View;
 
 /** What the reconciler knows, in the forms of the HTTP interface. */
 final class InterfaceJson {

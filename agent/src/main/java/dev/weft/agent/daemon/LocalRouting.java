@@ -1,28 +1,29 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.agent.os.Clock;
-import java.util.stream.Collectors;
-import dev.weft.controlplane.ControlPlane;
+import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.finding.Health;
-import java.util.List;
-import java.util.Map;
-import dev.weft.controlplane.identity.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.weft.agent.wireguard.PeerState;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.agent.reconcile.Reconciler;
-import dev.weft.agent.diagnosis.RoutingFindings;
-import dev.weft.agent.http.routing.RoutingMachine;
-import dev.weft.agent.routing.RoutingStatus;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import dev.weft.agent.finding.Symptom;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.http.view.Views;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.agent.wireguard.PeerState;
+import dev.weft.controlplane.ControlPlane;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Routes, exits and guests as the reconciler keeps them. */
-record LocalRouting(Reconciler reconciler, Health health, ControlPlane controlPlane, Supplier<Map<PublicKey32, TunnelJson>> tunnels)
+record LocalRouting(
+        Reconciler reconciler, Health health, ControlPlane controlPlane, Supplier<Map<PublicKey32, TunnelJson>> tunnels)
         implements RoutingMachine {
     @Override
     public @Nullable RoutingStatus status() {
@@ -32,8 +33,11 @@ record LocalRouting(Reconciler reconciler, Health health, ControlPlane controlPl
     @Override
     public List<Finding> findings() {
         return Stream.concat(
-                        health.findings().stream().filter(finding -> finding.code().symptom() == Symptom.ROUTES),
-                        RoutingFindings.ofExit(controlPlane.snapshot().view(), exit(), status(), Views.tunnelFacts(tunnels.get())).stream())
+                        health.findings().stream()
+                                .filter(finding -> finding.code().symptom() == Symptom.ROUTES),
+                        RoutingFindings.ofExit(
+                                controlPlane.snapshot().view(), exit(), status(), Views.tunnelFacts(tunnels.get()))
+                                .stream())
                 .toList();
     }
 

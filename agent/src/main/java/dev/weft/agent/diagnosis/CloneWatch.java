@@ -18,8 +18,8 @@ public final class CloneWatch {
     /** The attribute of {@link Service#MESH} by which both machines tell the other members. */
     public static final String ATTRIBUTE = "runsTwice";
 
-    /** How many of the last looks are remembered, and how many of them must have found new entries. */
-    private static final int LOOKS = 6;
+    /** How many recent checks are remembered, and how many of them must have found new entries. */
+    private static final int WINDOW_CHECKS = 6;
 
     private static final int EVIDENCE = 3;
     private static final String REMEDY =
@@ -27,21 +27,21 @@ public final class CloneWatch {
 
     private long entries;
 
-    /** A bit for each look, the newest lowest. */
+    /** One bit per check; the newest is the lowest. */
     private int found;
 
     private boolean runsTwice;
 
     /** Takes the control plane's counters, at regular intervals, and returns the verdict. */
-    public boolean look(Map<String, Long> counters) {
+    public boolean check(Map<String, Long> counters) {
         long now = counters.getOrDefault(CloneWarning.NAME, 0L);
-        found = ((found << 1) | (now > entries ? 1 : 0)) & ((1 << LOOKS) - 1);
+        found = ((found << 1) | (now > entries ? 1 : 0)) & ((1 << WINDOW_CHECKS) - 1);
         entries = now;
         runsTwice = Integer.bitCount(found) >= (runsTwice ? 1 : EVIDENCE);
         return runsTwice;
     }
 
-    /** Whether the member says that it runs twice. */
+    /** Whether the member reports that a clone of it is running. */
     static boolean runsTwice(Member member) {
         return member.status().isPresent()
                 && Service.meshAttribute(member.services(), ATTRIBUTE).isPresent();

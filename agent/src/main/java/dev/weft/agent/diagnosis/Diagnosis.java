@@ -28,7 +28,7 @@ public final class Diagnosis {
         this.snapshot = snapshot;
     }
 
-    /** Takes a trouble that a part of the agent has put into words itself; an empty text means that there is none. */
+    /** Adds a problem that a part of the agent has described itself; an empty text means no problem. */
     public Diagnosis add(Code code, String evidence) {
         return evidence.isEmpty() ? this : add(List.of(code.found(evidence)));
     }
@@ -95,11 +95,11 @@ public final class Diagnosis {
                 .add(TunnelFindings.of(snapshot, unexplained, unreached, listenPort));
     }
 
-    /** @param trouble why the names could not be written, and the remedy; empty on success */
-    public Diagnosis hostsFile(String trouble) {
-        return trouble.isEmpty()
+    /** @param problem why the names could not be written, and the remedy; empty on success */
+    public Diagnosis hostsFile(String problem) {
+        return problem.isEmpty()
                 ? this
-                : add(Code.HOSTS_FILE_FAILED, "the members' names are not in the hosts file: " + trouble);
+                : add(Code.HOSTS_FILE_FAILED, "the members' names are not in the hosts file: " + problem);
     }
 
     /** The most severe first, and otherwise in the order in which their codes came up. */

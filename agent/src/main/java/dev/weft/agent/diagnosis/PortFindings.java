@@ -52,12 +52,12 @@ final class PortFindings {
     }
 
     private static String tried(Stream<Member> members) {
-        String places = members.flatMap(member -> member.controlEndpoints().stream())
+        String endpoints = members.flatMap(member -> member.controlEndpoints().stream())
                 .map(Endpoint::toString)
                 .distinct()
                 .limit(MAX_NAMED)
                 .collect(Collectors.joining(", "));
-        return places.isEmpty() ? "" : " (tried UDP " + places + ")";
+        return endpoints.isEmpty() ? "" : " (tried UDP " + endpoints + ")";
     }
 
     /** A node announces the endpoints of its own interfaces last. */

@@ -62,8 +62,8 @@ public final class RouteWatch {
         return last;
     }
 
-    /** Looks at the routes, and logs what has changed. */
-    public void look(Snapshot snapshot) {
+    /** Checks the routes and logs any changes. */
+    public void check(Snapshot snapshot) {
         Result now;
         try {
             now = snapshot.view()
@@ -71,7 +71,7 @@ public final class RouteWatch {
                     .map(self -> find(snapshot.view(), self))
                     .orElse(Result.FINE);
         } catch (MachineException e) {
-            LOG.debug("cannot look at the routes", e);
+            LOG.debug("cannot read the routes", e);
             return;
         }
         if (!now.warning().equals(last.warning())) {

@@ -1,21 +1,21 @@
 package dev.weft.agent.diagnosis;
 
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.routing.ExitChoice;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.routing.ExitChoice;
 import dev.weft.agent.routing.ForwardingFaults;
-import java.util.List;
-import java.util.Map;
+import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
-import org.jspecify.annotations.Nullable;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.agent.routing.RoutingStatus;
-import dev.weft.controlplane.Snapshot;
-import dev.weft.agent.routing.Topology;
-import dev.weft.controlplane.View;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** What the offers, the approvals and the tunnels mean for this machine's routes and its exit. */
 public final class RoutingFindings {
@@ -26,13 +26,16 @@ public final class RoutingFindings {
         View view = snapshot.view();
         return OfferedRoute.in(view).stream()
                 .filter(route -> !route.isApproved())
-                .filter(route -> route.router().equals(snapshot.self()) || view.owners().contains(snapshot.self()))
+                .filter(route ->
+                        route.router().equals(snapshot.self()) || view.owners().contains(snapshot.self()))
                 .map(route -> {
                     String router = name(view, route.router());
                     Offer offer = route.offer();
                     return Code.ROUTE_UNAPPROVED.found(router + " offers "
                             + (offer.isExit() ? "an exit" : offer.key()) + "; an owner approves it with: weft "
-                            + (offer.isExit() ? "exit approve " + router : "route approve " + router + " " + offer.key()));
+                            + (offer.isExit()
+                                    ? "exit approve " + router
+                                    : "route approve " + router + " " + offer.key()));
                 })
                 .toList();
     }
@@ -54,10 +57,11 @@ public final class RoutingFindings {
         }
         return List.of(
                 status != null && status.usesExit()
-                        ? Code.EXIT_IN_USE.found(
-                                "all traffic for the internet leaves at " + name(view, exit) + "; 'weft exit off' ends that")
+                        ? Code.EXIT_IN_USE.found("all traffic for the internet leaves at " + name(view, exit)
+                                + "; 'weft exit off' ends that")
                         : Code.EXIT_UNUSABLE.found("the exit " + name(view, exit)
-                                + " is not fully set up on this machine, so traffic may be blocked or may pass beside it" + off));
+                                + " is not fully set up on this machine, so traffic may be blocked or may pass beside it"
+                                + off));
     }
 
     private static String exitFault(View view, NodeId exit, Map<PublicKey32, Tunnel> tunnels) {

@@ -75,7 +75,7 @@ final class DnsServer implements AutoCloseable {
     }
 
     /** Why one of the addresses is not open; empty if all are. */
-    String trouble() {
+    String problem() {
         return failures.values().stream().sorted().findFirst().orElse("");
     }
 
@@ -154,7 +154,7 @@ final class DnsServer implements AutoCloseable {
                 send(udp, reply.bytes(), client);
             } else if (!workers.start(client.getAddress(), () -> send(udp, forward(query, reply, false), client))) {
                 // A client repeats a question that gets no answer, but would believe a failure.
-                LOG.debug("too many DNS questions are waiting to take one from {}", client);
+                LOG.debug("too many DNS queries are pending to accept one from {}", client);
             }
         });
     }

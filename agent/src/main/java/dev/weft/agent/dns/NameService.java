@@ -1,10 +1,8 @@
 package dev.weft.agent.dns;
 
-import java.util.ArrayList;
-import dev.weft.agent.finding.Health;
-
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Health;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.hosts.MachineNames;
@@ -17,6 +15,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -38,7 +37,7 @@ public final class NameService implements AutoCloseable {
     private final Supplier<Optional<Link>> meshInterface;
     private final DnsServer server = new DnsServer(Upstream.ofThisMachine(Clock.system()), Clock.system());
     private final Health.Part findings;
- private boolean gone;
+    private boolean gone;
 
     /**
      * Starts nothing yet.
@@ -49,8 +48,9 @@ public final class NameService implements AutoCloseable {
             HostsKeeper hosts,
             @Nullable MachineNames machine,
             HostKeyPublisher hostKey,
-            Supplier<Optional<Link>> meshInterface, Health health) {
- this.findings = health.register();
+            Supplier<Optional<Link>> meshInterface,
+            Health health) {
+        this.findings = health.register();
         this.hosts = hosts;
         this.machine = machine;
         this.hostKey = hostKey;
@@ -70,7 +70,8 @@ public final class NameService implements AutoCloseable {
         try {
             serve(snapshot, duties, meshInterface.get().orElse(null));
         } catch (MachineException e) {
-            LOG.debug("cannot look at the mesh interface", e); }
+            LOG.debug("cannot read the mesh interface", e);
+        }
         findings.set(currentFindings());
     }
 
@@ -98,18 +99,18 @@ public final class NameService implements AutoCloseable {
     }
 
     /** Why the names are not in the hosts file, and the remedy; empty if they are there or are disabled. */
-    public String trouble() {
-        return hosts.trouble();
+    public String problem() {
+        return hosts.problem();
     }
 
     /** What keeps the resolver from answering this machine's programs, and SSH from knowing the members. */
     private List<Finding> currentFindings() {
         List<Finding> found = new ArrayList<>(List.of(
-                Code.RESOLVER_PORT_TAKEN.found(server.trouble()), Code.SSH_KEY_UNUSABLE.found(hostKey.trouble())));
+                Code.RESOLVER_PORT_TAKEN.found(server.problem()), Code.SSH_KEY_UNUSABLE.found(hostKey.problem())));
         if (machine != null) {
-            found.add(Code.RESOLVER_UNREGISTERED.found(machine.resolved().trouble()));
+            found.add(Code.RESOLVER_UNREGISTERED.found(machine.resolved().problem()));
             found.add(Code.DNS_OVER_TLS_SUSPENDED.found(machine.resolved().lostTls()));
-            found.add(Code.KNOWN_HOSTS_FAILED.found(machine.knownHosts().trouble()));
+            found.add(Code.KNOWN_HOSTS_FAILED.found(machine.knownHosts().problem()));
         }
         return found;
     }

@@ -76,7 +76,7 @@ final class Responder {
         }
     }
 
-    /** Empty for what is not a question at all: answering a response could start an endless exchange. */
+    /** Empty if the message is not a query: answering a response could start an endless exchange. */
     static Optional<Reply> reply(byte[] bytes, Zone zone, boolean mayForward, boolean isTcp) {
         Header header;
         try {

@@ -2,8 +2,8 @@ package dev.weft.agent.dns;
 
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.UnderlayUser;
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.Inet6Address;

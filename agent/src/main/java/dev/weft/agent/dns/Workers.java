@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Runs what has to wait, a connection or a forwarded question, on a thread of its own. No client can take them all. */
+/** Runs each blocking task, a connection or a forwarded query, on its own thread. No client can take them all. */
 final class Workers {
     static final int MAX_THREADS = 128;
     static final int MAX_THREADS_PER_CLIENT = 32;

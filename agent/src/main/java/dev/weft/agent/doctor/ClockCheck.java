@@ -23,7 +23,7 @@ final class ClockCheck {
     }
 
     /** Timestamps from other members cannot be in the future. */
-    Check look(List<KnownMember> others) {
+    Check check(List<KnownMember> others) {
         Instant newest = others.stream()
                 .map(KnownMember::since)
                 .max(Comparator.naturalOrder())

@@ -40,7 +40,7 @@ public final class Doctor {
             Map.of(Code.ROUTE_CONFLICT, "routes", Code.HOSTS_FILE_FAILED, "names", Code.DISK_FULL, "disk");
 
     /** The faults that both can find, and for which the check from outside also knows the repair. */
-    private static final Set<Code> READ_BETTER =
+    private static final Set<Code> PREFER_OWN_CHECK =
             Set.of(Code.FORWARDING_BLOCKED, Code.IPV6_NOT_FORWARDED, Code.IPV4_ONLY, Code.ADVERTISEMENTS_IGNORED);
 
     private final AgentConfig config;
@@ -73,19 +73,19 @@ public final class Doctor {
         checks.add(new Ports(runner, config).ofRunning());
         List<String> ranges =
                 List.of(status.network().ipv4Range(), status.network().ipv6Range());
-        beside(others, ranges, duties);
+        addCommonChecks(others, ranges, duties);
         ranges(ranges);
         checks.add(names(NetworkId.parse(status.network().id())));
         checks.add(members(status));
-        status.findings().forEach(this::take);
+        status.findings().forEach(this::addFinding);
         return List.copyOf(checks);
     }
 
     /** The agent knows more than a check from outside does, so its finding replaces the check of the same topic. */
-    private void take(FindingJson finding) {
+    private void addFinding(FindingJson finding) {
         if (finding.has(Code.NOT_A_MEMBER)
                 || finding.has(Code.INTERFACE_BROKEN)
-                || (READ_BETTER.stream().anyMatch(finding::has)
+                || (PREFER_OWN_CHECK.stream().anyMatch(finding::has)
                         && checks.stream().anyMatch(check -> finding.code().equals(check.code())))) {
             // These have their lines already.
             return;
@@ -118,16 +118,16 @@ public final class Doctor {
         checks.add(programs.tools());
         checks.add(programs.wireguard());
         checks.addAll(new Ports(runner, config).ofStopped());
-        beside(others, ranges, duties);
+        addCommonChecks(others, ranges, duties);
         ranges(ranges);
         if (network != null) {
             checks.add(names(network));
-            checks.add(Reachability.byPing().look(others));
+            checks.add(Reachability.byPing().check(others));
         }
         return List.copyOf(checks);
     }
 
-    private void beside(List<KnownMember> others, List<String> ranges, Duties duties) {
+    private void addCommonChecks(List<KnownMember> others, List<String> ranges, Duties duties) {
         List<Route> routes = machine.routes();
         boolean forwardsIpv6 = machine.passesIpv6();
         boolean hasIpv6 = machine.carriesIpv6(config.interfaceName());
@@ -138,11 +138,12 @@ public final class Doctor {
         checks.addAll(FirewallChecks.of(
                 Firewalls.read(runner, Path.of("/")), new Needs(config, mesh, routes, forwardsIpv6), duties));
         if (hasIpv6) {
-            Set<String> uplinks = UnderlayRoutes.devicesTo(Ranges.EVERYTHING.get(1), UnderlayRoutes.without(config.interfaceName(), routes));
+            Set<String> uplinks = UnderlayRoutes.devicesTo(
+                    Ranges.EVERYTHING.get(1), UnderlayRoutes.without(config.interfaceName(), routes));
             Ipv6Check.of(duties, forwardsIpv6, RouterAdvertisements.local(), uplinks)
                     .ifPresent(checks::add);
         }
-        checks.add(new ClockCheck(runner, now).look(others));
+        checks.add(new ClockCheck(runner, now).check(others));
         checks.add(disk());
     }
 

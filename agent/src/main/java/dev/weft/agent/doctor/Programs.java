@@ -41,7 +41,7 @@ final class Programs {
         if (Files.exists(LOADED)) {
             return Check.fine("wireguard", "in the kernel");
         }
-        if (isModuleThere(MODULES, System.getProperty("os.version", ""))) {
+        if (hasModule(MODULES, System.getProperty("os.version", ""))) {
             return Check.fine("wireguard", "in the kernel, as a module that is loaded when it is needed");
         }
         if (runner.has("wireguard-go")) {
@@ -54,7 +54,7 @@ final class Programs {
                         + " the module");
     }
 
-    static boolean isModuleThere(Path modules, String release) {
+    static boolean hasModule(Path modules, String release) {
         for (String list : new String[] {"modules.dep", "modules.builtin"}) {
             try (Stream<String> lines = Files.lines(modules.resolve(release).resolve(list))) {
                 if (lines.anyMatch(line -> line.contains("/wireguard.ko"))) {

@@ -37,7 +37,7 @@ final class Reachability {
         });
     }
 
-    Check look(List<KnownMember> others) {
+    Check check(List<KnownMember> others) {
         List<KnownMember> asked =
                 others.stream().filter(KnownMember::present).limit(MAX_ASKED).toList();
         if (asked.isEmpty()) {

@@ -2,7 +2,6 @@ package dev.weft.agent.endpoint;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
-
 import dev.weft.agent.tcp.TcpEndpoints;
 import dev.weft.agent.tcp.TcpTransport;
 import dev.weft.controlplane.DataPath;
@@ -58,7 +57,7 @@ public final class EndpointHints implements AutoCloseable {
     private volatile Known known = new Known(List.of(), Map.of(), Map.of(), Optional.empty());
     private final Health.Part findings;
 
-    /** Is told where else to look for the members' agents. */
+    /** Receives additional endpoints for the members' agents. */
     public interface Receiver {
         CompletableFuture<?> setContacts(List<Contact> stored, Map<NodeId, List<Endpoint>> resolved);
     }
@@ -81,8 +80,9 @@ public final class EndpointHints implements AutoCloseable {
     }
 
     /** @param stored reads the contacts from the state folder */
-    public EndpointHints(Supplier<List<Contact>> stored, Receiver controlPlane, NameLookups.Resolver resolver, Health health) {
- this.findings = health.register();
+    public EndpointHints(
+            Supplier<List<Contact>> stored, Receiver controlPlane, NameLookups.Resolver resolver, Health health) {
+        this.findings = health.register();
         this.stored = stored;
         this.controlPlane = controlPlane;
         this.lookups = new NameLookups(resolver);
@@ -119,8 +119,6 @@ public final class EndpointHints implements AutoCloseable {
                 REFRESH_SECONDS,
                 TimeUnit.SECONDS);
     }
-
-    
 
     /** @param answered is called after a lookup with a new answer, and when TCP has changed; null to start neither */
     private void refresh(Snapshot snapshot, Set<NodeId> unreached, Runnable listener, @Nullable Runnable answered) {
@@ -186,7 +184,10 @@ public final class EndpointHints implements AutoCloseable {
             }
         });
         lookups.forgetAllBut(hosts);
-        findings.set(failures.stream().limit(MAX_WARNINGS).map(Code.ENDPOINT_UNRESOLVED::found).toList());
+        findings.set(failures.stream()
+                .limit(MAX_WARNINGS)
+                .map(Code.ENDPOINT_UNRESOLVED::found)
+                .toList());
         return new Known(contacts, control, wireguard, tcp == null ? Optional.empty() : tcp.endpoints());
     }
 

@@ -1,7 +1,7 @@
 package dev.weft.agent.endpoint;
 
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
+import dev.weft.controlplane.underlay.Underlay;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,8 +1,8 @@
 package dev.weft.agent.finding;
 
-import java.util.stream.Collectors;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /**
  * The one account of what is wrong on this machine. Each part of the agent sets and clears its own findings here, and
@@ -20,8 +20,12 @@ public final class Health {
         /** Replaces this part's findings, and returns those that are new. One without evidence counts as none. */
         public synchronized List<Finding> set(List<Finding> now) {
             List<Finding> before = findings;
-            findings = now.stream().filter(finding -> !finding.evidence().isEmpty()).toList();
-            return findings.stream().filter(finding -> !before.contains(finding)).toList();
+            findings = now.stream()
+                    .filter(finding -> !finding.evidence().isEmpty())
+                    .toList();
+            return findings.stream()
+                    .filter(finding -> !before.contains(finding))
+                    .toList();
         }
 
         public void clear() {

@@ -48,7 +48,7 @@ public final class Firewalls {
         NftListing.parse(nft.orElse("")).stream()
                 .filter(table -> !table.name().startsWith("inet " + FilterTables.OWN_PREFIX))
                 // nft cannot show all that iptables keeps in nftables.
-                .filter(table -> !hasIptables || !isOfIptables(table))
+                .filter(table -> !hasIptables || !belongsToIptables(table))
                 .forEach(firewalls.rulesets::add);
         // Without nft, the rules of firewalld would go unseen, and the machine would look open.
         boolean isComplete = nft.isPresent()
@@ -57,7 +57,7 @@ public final class Firewalls {
         return isComplete ? Optional.of(firewalls) : Optional.empty();
     }
 
-    private static boolean isOfIptables(Ruleset table) {
+    private static boolean belongsToIptables(Ruleset table) {
         return !table.name().startsWith("inet ")
                 && table.hooks().stream()
                         .allMatch(hook -> List.of("INPUT", "FORWARD").contains(hook.chain()));

@@ -13,7 +13,7 @@ public interface Manager {
     /** Whether those changes outlast a reboot. */
     boolean saves();
 
-    /** What those changes open besides; empty if nothing. */
+    /** What else those changes open; empty if nothing. */
     default String sideEffect(List<Opening> openings) {
         return "";
     }

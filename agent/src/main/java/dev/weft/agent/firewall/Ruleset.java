@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * One table of nftables, or the filter table of iptables. A rule counts only if it surely applies, so the parsers leave
- * out the rules that compare anything else than a {@link Condition} does.
+ * out the rules that compare anything other than what a {@link Condition} does.
  *
  * @param name {@code iptables}, {@code ip6tables}, or a table's family and name
  * @param hooks the chains at which packets enter

@@ -29,12 +29,12 @@ public final class EventHook implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventHook.class);
 
     /** The events worth an alert; most suspicions are refuted, and addresses change all the time. */
-    private static final Set<Kind> TOLD =
+    private static final Set<Kind> REPORTED_KINDS =
             Set.copyOf(EnumSet.of(Kind.JOINED, Kind.LEFT, Kind.DEAD, Kind.RECOVERED, Kind.REVOKED));
 
-    private static final long LOOK_AGAIN_MILLIS = 1_000;
+    private static final long RECHECK_MILLIS = 1_000;
     /** Longer than the unit's time limit for a run. */
-    private static final long TAKEN_WITHIN_MILLIS = 120_000;
+    private static final long HAND_OVER_TIMEOUT_MILLIS = 120_000;
 
     private final @Nullable Starter starter;
     private final Clock clock;
@@ -43,7 +43,7 @@ public final class EventHook implements AutoCloseable {
     private final AtomicLong failed = new AtomicLong();
     private final ScheduledThreadPoolExecutor worker;
     private @Nullable Snapshot last;
-    private boolean isLookDue;
+    private boolean isCheckScheduled;
     private long busySinceMillis = Long.MAX_VALUE;
 
     EventHook(@Nullable Starter starter, Clock clock) {
@@ -81,14 +81,14 @@ public final class EventHook implements AutoCloseable {
 
     /** Does not block. */
     void changed(Snapshot snapshot, List<MembershipEvent> events) {
-        List<EventJson> told = events.stream()
-                .filter(event -> TOLD.contains(event.kind()) && concernsOthers(event, snapshot.self()))
+        List<EventJson> reported = events.stream()
+                .filter(event -> REPORTED_KINDS.contains(event.kind()) && concernsOthers(event, snapshot.self()))
                 .map(event -> EventJson.of(event, snapshot))
                 .toList();
         synchronized (queue) {
             last = snapshot;
-            told.forEach(event -> queue.add(event, clock.monotonicMillis()));
-            lookLater();
+            reported.forEach(event -> queue.add(event, clock.monotonicMillis()));
+            scheduleCheck();
         }
     }
 
@@ -98,38 +98,38 @@ public final class EventHook implements AutoCloseable {
     }
 
     /** The caller must hold the queue's lock. */
-    private void lookLater() {
-        if (!isLookDue && !queue.isEmpty()) {
-            isLookDue = true;
+    private void scheduleCheck() {
+        if (!isCheckScheduled && !queue.isEmpty()) {
+            isCheckScheduled = true;
             schedule(queue.waitMillis(clock.monotonicMillis()));
         }
     }
 
     private void schedule(long delayMillis) {
         try {
-            worker.schedule(this::look, delayMillis, TimeUnit.MILLISECONDS);
+            worker.schedule(this::checkQueue, delayMillis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("the agent ends, and nobody is told of it");
+            LOG.debug("the agent is shutting down; the event is not reported");
         }
     }
 
     /** Runs on the worker thread. */
-    private void look() {
+    private void checkQueue() {
         Starter program = java.util.Objects.requireNonNull(starter);
         if (!program.isFree()) {
-            tellWhenOverdue();
-            schedule(LOOK_AGAIN_MILLIS);
+            warnIfOverdue();
+            schedule(RECHECK_MILLIS);
             return;
         }
         busySinceMillis = Long.MAX_VALUE;
         EventMessage message;
         synchronized (queue) {
-            isLookDue = false;
+            isCheckScheduled = false;
             message = EventMessage.of(java.util.Objects.requireNonNull(last), queue.take(clock.monotonicMillis()));
         }
         run(program, message);
         synchronized (queue) {
-            lookLater();
+            scheduleCheck();
         }
     }
 
@@ -147,11 +147,11 @@ public final class EventHook implements AutoCloseable {
         }
     }
 
-    private void tellWhenOverdue() {
+    private void warnIfOverdue() {
         long now = clock.monotonicMillis();
         if (busySinceMillis == Long.MAX_VALUE) {
             busySinceMillis = now;
-        } else if (now - busySinceMillis > TAKEN_WITHIN_MILLIS) {
+        } else if (now - busySinceMillis > HAND_OVER_TIMEOUT_MILLIS) {
             // Repeat the warning after the same interval.
             busySinceMillis = now;
             failed.incrementAndGet();

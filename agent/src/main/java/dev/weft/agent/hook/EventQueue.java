@@ -13,7 +13,7 @@ final class EventQueue {
     /** The delay from the first event to the run that reports it. */
     static final long GATHER_MILLIS = 2_000;
     /** The minimum time between the starts of two runs. */
-    static final long MIN_DISTANCE_MILLIS = 10_000;
+    static final long MIN_INTERVAL_MILLIS = 10_000;
 
     private final List<EventJson> waiting = new ArrayList<>();
     private long notBeforeMillis = Long.MIN_VALUE;
@@ -53,7 +53,7 @@ final class EventQueue {
         Batch batch = new Batch(List.copyOf(waiting), missed);
         waiting.clear();
         missed = 0;
-        notBeforeMillis = nowMillis + MIN_DISTANCE_MILLIS;
+        notBeforeMillis = nowMillis + MIN_INTERVAL_MILLIS;
         return batch;
     }
 }

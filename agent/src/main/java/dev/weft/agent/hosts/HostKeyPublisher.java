@@ -29,7 +29,7 @@ public final class HostKeyPublisher {
      */
     private volatile @Nullable String stated;
 
-    private volatile String trouble = "";
+    private volatile String problem = "";
 
     /** @param file the public key; null to publish none */
     public HostKeyPublisher(@Nullable Path file, Supplier<Governance> governance) {
@@ -63,8 +63,8 @@ public final class HostKeyPublisher {
     }
 
     /** Why the key cannot be published; empty if it can, or there is none. */
-    public String trouble() {
-        String reason = trouble;
+    public String problem() {
+        String reason = problem;
         return reason.isEmpty() ? "" : file + ": " + reason;
     }
 
@@ -79,15 +79,15 @@ public final class HostKeyPublisher {
         }
         try (InputStream in = Files.newInputStream(file)) {
             String key = HostKeys.parse(new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1));
-            trouble = "";
+            problem = "";
             return key;
         } catch (NoSuchFileException e) {
-            trouble = "";
+            problem = "";
             return "";
         } catch (IOException | IllegalArgumentException e) {
             String reason = e instanceof IOException ? "cannot read it" : Objects.toString(e.getMessage());
-            if (!reason.equals(trouble)) {
-                trouble = reason;
+            if (!reason.equals(problem)) {
+                problem = reason;
                 LOG.atWarn()
                         .addKeyValue("file", file)
                         .addKeyValue("reason", reason)

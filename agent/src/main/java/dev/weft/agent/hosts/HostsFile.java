@@ -61,7 +61,7 @@ final class HostsFile {
     /** Sets the lines of the network's block; an empty list removes the block. */
     Outcome setBlock(NetworkId network, List<String> lines) throws IOException {
         Path file = Files.exists(path) ? path.toRealPath() : path;
-        if (isSo(file, network, lines)) {
+        if (isUpToDate(file, network, lines)) {
             return Outcome.UNCHANGED;
         }
         Path fresh = file.resolveSibling("." + file.getFileName() + ".weft");
@@ -87,7 +87,7 @@ final class HostsFile {
                 : reason.contains("Read-only file system") ? Outcome.READ_ONLY : Outcome.DENIED;
     }
 
-    private boolean isSo(Path file, NetworkId network, List<String> lines) throws IOException {
+    private boolean isUpToDate(Path file, NetworkId network, List<String> lines) throws IOException {
         byte[] content = read(file);
         return Arrays.equals(content, changed(content, network, lines));
     }

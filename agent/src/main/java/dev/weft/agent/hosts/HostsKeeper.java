@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class HostsKeeper {
     /** How long the privileged unit may take, counted from its last change. */
-    static final long TAKEN_WITHIN_MILLIS = 30_000;
+    static final long HAND_OVER_TIMEOUT_MILLIS = 30_000;
 
-    private static final String WAY_OUT =
+    private static final String REMEDY =
             "under systemd: systemctl start weft-hosts@NAME.path; else as root now and then:"
                     + " weft hosts --apply; or hostsFile = \"off\" in the settings";
 
@@ -34,7 +34,7 @@ public final class HostsKeeper {
     private @Nullable NetworkId network;
     private Map<String, List<String>> ambiguous = Map.of();
     /** Why the names are not in the file, and the remedy. */
-    private volatile String lastTrouble = "";
+    private volatile String lastProblem = "";
     /** The view that the file last matched. */
     private @Nullable View written;
 
@@ -54,7 +54,7 @@ public final class HostsKeeper {
      * @param wanted where to leave the names when {@code hosts} cannot be written
      */
     public HostsKeeper(@Nullable Path hosts, Path wanted, Clock clock) {
-        this(hosts, ShortNames.NONE, wanted, clock, TAKEN_WITHIN_MILLIS);
+        this(hosts, ShortNames.NONE, wanted, clock, HAND_OVER_TIMEOUT_MILLIS);
     }
 
     /**
@@ -63,7 +63,7 @@ public final class HostsKeeper {
      * @param takenWithinMillis how long a privileged process may take to pick up the names
      */
     public HostsKeeper(@Nullable Path hosts, ShortNames shortNames, Path wanted, Clock clock, long takenWithinMillis) {
-        this.handOver = new HandOver(Math.max(TAKEN_WITHIN_MILLIS, takenWithinMillis));
+        this.handOver = new HandOver(Math.max(HAND_OVER_TIMEOUT_MILLIS, takenWithinMillis));
         this.hosts = hosts;
         this.shortNames = shortNames;
         this.wanted = wanted;
@@ -71,8 +71,8 @@ public final class HostsKeeper {
     }
 
     /** Why the names are not in the file, and the remedy; empty if they are there or are disabled. */
-    public String trouble() {
-        return lastTrouble.isEmpty() ? "" : hosts + ": " + lastTrouble;
+    public String problem() {
+        return lastProblem.isEmpty() ? "" : hosts + ": " + lastProblem;
     }
 
     /** Updates the file in a network without guests. */
@@ -93,7 +93,7 @@ public final class HostsKeeper {
         List<Object> inputs = List.of(snapshot, duties);
         if (!inputs.equals(linesFrom)) {
             HostNames names = HostNames.of(snapshot, duties);
-            tellAmbiguous(names);
+            reportAmbiguous(names);
             wantedLines = names.lines();
             linesFrom = inputs;
         }
@@ -117,7 +117,7 @@ public final class HostsKeeper {
             switch (outcome) {
                 // A sandbox may make the file read-only for this process only.
                 case DENIED, READ_ONLY -> leave(file, whose, lines);
-                case IMMUTABLE -> trouble(file, "it is immutable", "chattr -i " + file + "; " + WantedNames.NO_NAMES);
+                case IMMUTABLE -> problem(file, "it is immutable", "chattr -i " + file + "; " + WantedNames.NO_NAMES);
                 case WRITTEN -> {
                     LOG.atInfo()
                             .addKeyValue("file", file)
@@ -127,10 +127,10 @@ public final class HostsKeeper {
                     settled(view, lines);
                 }
                 case UNCHANGED -> settled(view, lines);
-                case BUSY -> LOG.debug("somebody else changes {}", file);
+                case BUSY -> LOG.debug("another process is changing {}", file);
             }
         } catch (IOException e) {
-            trouble(file, "cannot change it: " + e.getMessage(), WAY_OUT);
+            problem(file, "cannot change it: " + e.getMessage(), REMEDY);
         }
     }
 
@@ -141,7 +141,7 @@ public final class HostsKeeper {
                 WantedNames.write(wanted, whose, List.of());
             }
         } catch (IOException e) {
-            trouble(wanted, "cannot change it: " + e.getMessage(), WAY_OUT);
+            problem(wanted, "cannot change it: " + e.getMessage(), REMEDY);
         }
     }
 
@@ -149,7 +149,7 @@ public final class HostsKeeper {
         writtenLines = lines;
         written = view;
         handOver.done();
-        lastTrouble = "";
+        lastProblem = "";
     }
 
     private void leave(Path file, NetworkId whose, List<String> lines) throws IOException {
@@ -157,27 +157,27 @@ public final class HostsKeeper {
         // Rewrite even if unchanged: the watcher may have missed the last write.
         WantedNames.write(wanted, whose, lines);
         if (handOver.isOverdue(inFile, clock.monotonicMillis())) {
-            trouble(
+            problem(
                     file,
                     "this user may not write it, and nobody took the names from " + wanted,
-                    WAY_OUT + "; --apply reports if the file is immutable or read-only even for root");
+                    REMEDY + "; --apply reports if the file is immutable or read-only even for root");
         }
     }
 
     /** Warns only once; the rest of the agent works without names. */
-    private void trouble(Path file, String reason, String wayOut) {
-        String trouble = reason + "; " + wayOut;
-        if (!trouble.equals(lastTrouble)) {
+    private void problem(Path file, String reason, String remedy) {
+        String problem = reason + "; " + remedy;
+        if (!problem.equals(lastProblem)) {
             LOG.atWarn()
                     .addKeyValue("file", file)
                     .addKeyValue("reason", reason)
-                    .addKeyValue("wayOut", wayOut)
+                    .addKeyValue("wayOut", remedy)
                     .log("names.missing");
-            lastTrouble = trouble;
+            lastProblem = problem;
         }
     }
 
-    private void tellAmbiguous(HostNames names) {
+    private void reportAmbiguous(HostNames names) {
         if (!names.ambiguous().equals(ambiguous)) {
             ambiguous = Map.copyOf(names.ambiguous());
             ambiguous.forEach((name, instead) -> LOG.atWarn()

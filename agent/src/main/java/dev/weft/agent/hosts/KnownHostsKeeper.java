@@ -10,19 +10,19 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the members' SSH host keys in a known-hosts file, by the same ways as their names in the hosts file. */
+/** Keeps the members' SSH host keys in a known-hosts file, in the same way as their names in the hosts file. */
 public final class KnownHostsKeeper {
     /** The name of the file, beside the agent's socket, in which it leaves the lines for the privileged unit. */
     static final String FILE = "known_hosts";
 
-    private static final long TAKEN_WITHIN_MILLIS = 120_000;
+    private static final long HAND_OVER_TIMEOUT_MILLIS = 120_000;
     private static final Logger LOG = LoggerFactory.getLogger(KnownHostsKeeper.class);
 
     private final Path file;
     private final Path wanted;
     private final Clock clock;
-    private final HandOver handOver = new HandOver(TAKEN_WITHIN_MILLIS);
-    private volatile String trouble = "";
+    private final HandOver handOver = new HandOver(HAND_OVER_TIMEOUT_MILLIS);
+    private volatile String problem = "";
 
     /** @param wanted where to leave the lines when the file cannot be written */
     KnownHostsKeeper(Path hosts, Path wanted, Clock clock) {
@@ -80,11 +80,11 @@ public final class KnownHostsKeeper {
             switch (new HostsFile(file, BlockKind.KNOWN_HOSTS, ShortNames.NONE, clock).setBlock(network, lines)) {
                 case WRITTEN, UNCHANGED -> {
                     handOver.done();
-                    trouble = "";
+                    problem = "";
                 }
                 case DENIED, READ_ONLY -> leave(network, lines);
                 case IMMUTABLE -> warn("it is immutable");
-                case BUSY -> LOG.debug("somebody else changes {}", file);
+                case BUSY -> LOG.debug("another process is changing {}", file);
             }
         } catch (IOException e) {
             warn("cannot change it: " + e.getMessage());
@@ -101,13 +101,13 @@ public final class KnownHostsKeeper {
     }
 
     /** Why the keys are not in the file; empty if they are. */
-    public String trouble() {
-        return trouble;
+    public String problem() {
+        return problem;
     }
 
     private void warn(String reason) {
-        if (trouble.isEmpty()) {
-            trouble = file + ": " + reason;
+        if (problem.isEmpty()) {
+            problem = file + ": " + reason;
             LOG.atWarn()
                     .addKeyValue("file", file)
                     .addKeyValue("reason", reason)

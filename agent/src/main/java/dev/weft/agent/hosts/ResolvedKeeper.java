@@ -35,7 +35,7 @@ public final class ResolvedKeeper {
     private @Nullable ResolvedLink inFile;
     private long nextMillis;
     private int tries;
-    private volatile String trouble = "";
+    private volatile String problem = "";
     private volatile boolean losesTls;
 
     /** @param file where to leave the wish */
@@ -57,7 +57,7 @@ public final class ResolvedKeeper {
             if (link == null || !isResolvedRunning.getAsBoolean()) {
                 wanted = null;
                 losesTls = false;
-                trouble = "";
+                problem = "";
                 Files.deleteIfExists(file);
                 return;
             }
@@ -83,7 +83,7 @@ public final class ResolvedKeeper {
         ResolvedLink link = choose(own, exit);
         if (link.isRegistered(bus)) {
             tries = 0;
-            trouble = "";
+            problem = "";
             nextMillis = clock.monotonicMillis() + RECHECK_MILLIS;
             // The unit applies the file whenever it runs, so an earlier wish must not stay there.
             if (!link.equals(inFile) && Files.exists(file)) {
@@ -118,15 +118,15 @@ public final class ResolvedKeeper {
     }
 
     /** Why systemd-resolved does not know the resolver; empty if it does, or does not run. */
-    public String trouble() {
-        return trouble;
+    public String problem() {
+        return problem;
     }
 
     private void warn(String reason) {
-        if (reason.equals(trouble)) {
+        if (reason.equals(problem)) {
             return;
         }
-        trouble = reason;
+        problem = reason;
         LOG.atWarn()
                 .addKeyValue("reason", reason)
                 .addKeyValue(

@@ -84,7 +84,7 @@ public record ResolvedLink(int index, InetAddress server, String network, boolea
         // Without domains, a link with a server would get every question. So the server comes last.
         bus.set(index, "SetLinkDefaultRoute", "ib", List.of(Boolean.toString(everything)));
         bus.set(index, "SetLinkDomains", "ia(sb)", domainWords(""));
-        // The resolver speaks no TLS, and its own names are not signed. WireGuard protects the way to it.
+        // The resolver speaks no TLS, and its own names are not signed. WireGuard protects the path to it.
         bus.set(index, "SetLinkDNSOverTLS", "is", List.of("no"));
         bus.set(index, "SetLinkDNSSECNegativeTrustAnchors", "ias", List.of("1", HostNames.DOMAIN));
         bus.set(index, "SetLinkDNSSEC", "is", List.of(dnssec));

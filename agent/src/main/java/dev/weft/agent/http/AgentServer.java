@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AgentServer implements AutoCloseable {
     static final int MAX_BODY_BYTES = 64 * 1024;
-    private static final int CARE_MILLIS = 1_000;
+    private static final int MAINTENANCE_MILLIS = 1_000;
     /** Shorter than a connection's idle timeout. */
     private static final int HEARTBEAT_MILLIS = 10_000;
 
@@ -50,7 +50,7 @@ public final class AgentServer implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-    private final AtomicBoolean careDue = new AtomicBoolean();
+    private final AtomicBoolean maintenanceDue = new AtomicBoolean();
     private final EventHub hub;
     private final SocketActivation activation = new SocketActivation(this::serve);
     private final TcpListeners ports;
@@ -69,11 +69,11 @@ public final class AgentServer implements AutoCloseable {
                 agent.controlPlane().snapshot(),
                 worker);
         activation.watch(socket);
-        care();
+        maintain();
         hub.listenTo(agent.controlPlane());
         timesSubscription = agent.controlPlane().subscribe((snapshot, events) -> {
-            times.happened(events);
-            careSoon(); // this node's mesh address may have changed
+            times.recordEvents(events);
+            scheduleMaintenance(); // this node's mesh address may have changed
         });
     }
 
@@ -99,22 +99,22 @@ public final class AgentServer implements AutoCloseable {
 
     /** Called on the first connection. */
     private void serve() {
-        HttpServer begun = made();
-        begun.start(this::careSoon);
+        HttpServer begun = httpServer();
+        begun.start(this::scheduleMaintenance);
         server = begun;
-        careSoon();
+        scheduleMaintenance();
         every(HEARTBEAT_MILLIS, hub::heartbeat);
     }
 
-    private HttpServer made() {
+    private HttpServer httpServer() {
         return new HttpServer(agent, socket, listen.socket(), ports, hub, times, requestWithinMillis);
     }
 
     /** Scheduled on demand, so that nothing wakes the agent while all ports are open and no client is connected. */
-    private void careSoon() {
-        if (careDue.compareAndSet(false, true)) {
+    private void scheduleMaintenance() {
+        if (maintenanceDue.compareAndSet(false, true)) {
             try {
-                worker.schedule(this::care, CARE_MILLIS, TimeUnit.MILLISECONDS);
+                worker.schedule(this::maintain, MAINTENANCE_MILLIS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.debug("the agent is shutting down", e);
             }
@@ -136,8 +136,8 @@ public final class AgentServer implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    private void care() {
-        careDue.set(false);
+    private void maintain() {
+        maintenanceDue.set(false);
         boolean isWhole = false;
         HttpServer serving = server;
         try {
@@ -149,13 +149,13 @@ public final class AgentServer implements AutoCloseable {
             LOG.error("http.care-failed", e);
         }
         if (!isWhole || (serving != null && serving.connections() > 0)) {
-            careSoon();
+            scheduleMaintenance();
         }
     }
 
     /** See {@link HttpServer#routes}. */
     List<String> routes() {
-        return made().routes();
+        return httpServer().routes();
     }
 
     public int eventListeners() {

@@ -141,7 +141,7 @@ final class InviteRoutes {
         }
         JoinTerms tagged = Routes.checked("tags", () -> new JoinTerms(tags, 0));
         Long seconds = body.ephemeralSeconds();
-        // To the terms, 0 means permanent, which nobody who gives this field means.
+        // In the terms, 0 means permanent, which no caller who sets this field intends.
         return Routes.checked(
                 "ephemeralSeconds",
                 () -> new InviteRequest(

@@ -1,12 +1,12 @@
 package dev.weft.agent.http;
 
 import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.json.GuestsJson;
+import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.http.routing.GuestControl;
+import dev.weft.agent.http.routing.RouteControl;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.os.MachineException;
-import dev.weft.agent.http.routing.GuestControl;
-import dev.weft.agent.http.json.GuestsJson;
-import dev.weft.agent.http.routing.RouteControl;
-import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;

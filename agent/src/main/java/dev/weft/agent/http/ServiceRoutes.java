@@ -1,7 +1,6 @@
 package dev.weft.agent.http;
 
 import dev.weft.agent.announcement.OwnServices;
-
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.ServiceJson;
 import dev.weft.agent.http.json.ServiceRequestJson;

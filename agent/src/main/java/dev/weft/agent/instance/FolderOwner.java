@@ -93,7 +93,7 @@ public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
     }
 
     /** Whether the file exists and belongs to another user. */
-    public boolean misses(Path file) {
+    public boolean isOwnedByAnother(Path file) {
         try {
             return !Files.getOwner(file).equals(user);
         } catch (IOException e) {
@@ -102,7 +102,7 @@ public record FolderOwner(UserPrincipal user, GroupPrincipal group) {
     }
 
     /** Lets the group enter the folder, which holds the per-network folders. Root remains its owner. */
-    void letIn(Path folder) throws IOException {
+    void grantGroupAccess(Path folder) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(folder, PosixFileAttributeView.class);
         view.setGroup(group);
         view.setPermissions(PosixFilePermissions.fromString("rwxr-x---"));

@@ -41,11 +41,11 @@ public record LegacyStateMigration(Path base) {
             "left.json",
             MEMBERSHIP);
 
-    static final String ON_THE_WAY = ".taking-over";
+    static final String STAGING = ".taking-over";
 
     /** Whether there is state to migrate; also false if the caller lacks permission to check. */
-    public boolean isThere() {
-        return Files.exists(base.resolve(MEMBERSHIP)) || Files.exists(base.resolve(ON_THE_WAY));
+    public boolean hasLegacyState() {
+        return Files.exists(base.resolve(MEMBERSHIP)) || Files.exists(base.resolve(STAGING));
     }
 
     /** Whether the target folder holds no network yet. */
@@ -76,7 +76,7 @@ public record LegacyStateMigration(Path base) {
             owner.ifPresent(weft -> weft.take(folder));
             Files.deleteIfExists(base.resolve(LOCK));
             if (owner.isPresent()) {
-                owner.get().letIn(base);
+                owner.get().grantGroupAccess(base);
             }
         } catch (IOException e) {
             throw new InstanceException(
@@ -87,21 +87,21 @@ public record LegacyStateMigration(Path base) {
     }
 
     private void gather(Path folder) throws IOException {
-        Path onTheWay = base.resolve(ON_THE_WAY);
-        if (!Files.isDirectory(onTheWay)) {
+        Path staging = base.resolve(STAGING);
+        if (!Files.isDirectory(staging)) {
             Files.createDirectory(
-                    onTheWay, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                    staging, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
         for (String name : FILES) {
             Path file = base.resolve(name);
             if (Files.exists(file)) {
-                Files.move(file, onTheWay.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-                sync(onTheWay);
+                Files.move(file, staging.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                sync(staging);
             }
         }
         removeUnpacked();
         makeRoom(folder);
-        Files.move(onTheWay, folder, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(staging, folder, StandardCopyOption.ATOMIC_MOVE);
         sync(base);
     }
 

@@ -20,7 +20,7 @@ public final class Service {
     private static final long TIME_LIMIT_MILLIS = 90_000;
     private static final int LOG_LINES = 60;
     /** The prefix of the line that the program prints when it fails. */
-    private static final String LAST_WORDS = "weft: ";
+    private static final String ERROR_PREFIX = "weft: ";
 
     private final String unit;
     private final CommandRunner runner;
@@ -46,10 +46,10 @@ public final class Service {
 
         /** Whether the unit is stopped or waiting to restart, so a caller that just started it can stop waiting. */
         public boolean hasEnded() {
-            return !isPending && (active.equals("failed") || active.equals("inactive") || isTriedAgain());
+            return !isPending && (active.equals("failed") || active.equals("inactive") || isRestarting());
         }
 
-        private boolean isTriedAgain() {
+        private boolean isRestarting() {
             return sub.equals("auto-restart");
         }
     }
@@ -71,7 +71,7 @@ public final class Service {
     /** Enables the unit at boot and starts it unless it is running; does not wait for the start. */
     public void start() {
         systemctl("enable", unit);
-        if (state().isTriedAgain()) {
+        if (state().isRestarting()) {
             stop(); // otherwise it would wait out the restart delay
         }
         systemctl("start", "--no-block", unit);
@@ -104,7 +104,7 @@ public final class Service {
     }
 
     /** The log line that explains why the agent exited; empty if there is none. */
-    public String lastWords() {
+    public String exitReason() {
         try {
             List<String> lines = runner.run(List.of(
                             "journalctl",
@@ -116,12 +116,12 @@ public final class Service {
                     .lines()
                     .toList();
             return lines.stream()
-                    .filter(line -> line.startsWith(LAST_WORDS))
+                    .filter(line -> line.startsWith(ERROR_PREFIX))
                     .reduce((before, after) -> after)
                     .or(() -> lines.stream()
                             .filter(line -> line.contains(" level=error "))
                             .reduce((before, after) -> after))
-                    .map(line -> line.startsWith(LAST_WORDS) ? line.substring(LAST_WORDS.length()) : line)
+                    .map(line -> line.startsWith(ERROR_PREFIX) ? line.substring(ERROR_PREFIX.length()) : line)
                     .orElse("");
         } catch (MachineException e) {
             return "";

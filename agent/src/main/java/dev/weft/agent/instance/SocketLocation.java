@@ -26,7 +26,7 @@ public record SocketLocation(Path wellKnown, Path ofDefault) {
         }
         try {
             if (makeFolder(base) && owner.isPresent()) {
-                owner.get().letIn(base);
+                owner.get().grantGroupAccess(base);
             }
             if (makeFolder(folder) && owner.isPresent()) {
                 owner.get().take(folder);

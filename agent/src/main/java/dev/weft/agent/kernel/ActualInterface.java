@@ -1,18 +1,18 @@
 package dev.weft.agent.kernel;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
-import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.agent.os.network.LinkState;
-import java.util.Optional;
-import dev.weft.agent.wireguard.PeerState;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.agent.os.network.Route;
+import dev.weft.agent.wireguard.PeerState;
+import dev.weft.agent.wireguard.WireGuardState;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.stream.Stream;
 import java.util.TreeSet;
-import dev.weft.agent.wireguard.WireGuardState;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The actual state of a WireGuard interface.
@@ -80,7 +80,8 @@ public record ActualInterface(
                 && publicKey().equals(other.publicKey())
                 && listenPort() == other.listenPort()
                 && failure.equals(other.failure)
-                && Arrays.equals(peers().values().toArray(), other.peers().values().toArray());
+                && Arrays.equals(
+                        peers().values().toArray(), other.peers().values().toArray());
     }
 
     public boolean hasHandshake(PublicKey32 key) {

@@ -1,12 +1,12 @@
 package dev.weft.agent.kernel;
 
 import dev.weft.agent.os.network.Ipv4Settings;
+import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.os.network.TableRoute;
 import java.util.List;
 import java.util.Map;
-import dev.weft.agent.os.network.Rule;
 import java.util.Set;
 import java.util.SortedSet;
-import dev.weft.agent.os.network.TableRoute;
 
 /**
  * What the kernel has of all that the agent {@link Ownership owns}, as it was read.

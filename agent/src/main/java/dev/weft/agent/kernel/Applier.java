@@ -1,19 +1,19 @@
 package dev.weft.agent.kernel;
 
+import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.wireguard.WireGuardSet;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.stream.Collectors;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.function.Function;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.MachineException;
 import java.util.Map;
 import java.util.Set;
-import dev.weft.agent.wireguard.WireGuardSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries out plans, and is the only class that changes the kernel. Neighbouring steps share one call of {@code wg},
@@ -116,9 +116,12 @@ public final class Applier {
                     // WireGuard stops at the first error, so what opens never overtakes what closes.
                     case WIREGUARD -> first.device().equals(next.device());
                     // What may be forwarded, and who may send it, must change at the same instant.
-                    case NFT -> hasSamePhase && (first.phase() == Action.Phase.CHANGE || first.feature() == next.feature());
+                    case NFT ->
+                        hasSamePhase && (first.phase() == Action.Phase.CHANGE || first.feature() == next.feature());
                     case IP, IPV4_RULES, IPV6_RULES ->
-                        hasSamePhase && first.feature() == next.feature() && first.device().equals(next.device());
+                        hasSamePhase
+                                && first.feature() == next.feature()
+                                && first.device().equals(next.device());
                     case ALONE -> false;
                 };
     }
@@ -165,17 +168,25 @@ public final class Applier {
         String device = batch.get(0).device();
         switch (channel) {
             case WIREGUARD -> configureWireGuard(device, plan);
-            case IP -> machine.ip(List.of(), plan.steps().stream().map(step -> IpCommands.of(step, device)).toList());
+            case IP ->
+                machine.ip(
+                        List.of(),
+                        plan.steps().stream()
+                                .map(step -> IpCommands.of(step, device))
+                                .toList());
             case IPV4_RULES, IPV6_RULES ->
                 machine.ip(
                         List.of(channel == Channel.IPV4_RULES ? "-4" : "-6"),
-                        plan.steps().stream().map(step -> IpCommands.of(step, device)).toList());
+                        plan.steps().stream()
+                                .map(step -> IpCommands.of(step, device))
+                                .toList());
             case NFT ->
                 machine.filterTables()
                         .write(
                                 plan.only(Step.SetTable.class)
                                         .collect(Collectors.toMap(
-                                                Step.SetTable::name, step -> step.table().text())),
+                                                Step.SetTable::name,
+                                                step -> step.table().text())),
                                 plan.only(Step.SetTable.class).map(elements).collect(Collectors.joining()));
             case ALONE -> take(batch.get(0).step(), device);
         }

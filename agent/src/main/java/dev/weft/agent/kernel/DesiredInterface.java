@@ -1,10 +1,10 @@
 package dev.weft.agent.kernel;
 
-import java.util.Collections;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import dev.weft.controlplane.identity.PublicKey32;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;

@@ -2,8 +2,8 @@ package dev.weft.agent.kernel;
 
 import dev.weft.agent.os.machine.FilterTables;
 import dev.weft.agent.os.network.InterfaceNames;
-import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.agent.os.network.Rule;
+import dev.weft.controlplane.identity.IpPrefix;
 
 /**
  * The names and numbers that belong to one mesh interface. They follow from its name, so that a machine can be in

@@ -1,11 +1,11 @@
 package dev.weft.agent.kernel;
 
-import java.util.ArrayList;
+import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import dev.weft.agent.wireguard.PeerState;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -74,7 +74,8 @@ final class InterfaceDiff {
                 .isPresent();
         List<PeerState> unwanted = new ArrayList<>(actual.peers().values());
         unwanted.removeIf(peer -> desired.peers().containsKey(peer.key()));
-        unwanted.forEach(peer -> removals.add(new Step.RemovePeer(peer.key(), policy.names().apply(peer.key()))));
+        unwanted.forEach(peer ->
+                removals.add(new Step.RemovePeer(peer.key(), policy.names().apply(peer.key()))));
         for (DesiredPeer wanted : desired.peers().values()) {
             PeerState found = actual.peers().get(wanted.key());
             if (found == null) {

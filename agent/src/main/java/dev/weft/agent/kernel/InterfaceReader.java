@@ -1,14 +1,14 @@
 package dev.weft.agent.kernel;
 
 import dev.weft.agent.os.CommandException;
-import dev.weft.agent.wireguard.HandshakeTimes;
-import dev.weft.agent.os.network.LinkState;
-import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.MachineException;
-import dev.weft.agent.os.network.NetworkChange;
-import java.util.Optional;
 import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.network.LinkState;
+import dev.weft.agent.os.network.NetworkChange;
+import dev.weft.agent.wireguard.HandshakeTimes;
 import dev.weft.agent.wireguard.WireGuardState;
+import java.util.Optional;
 
 /** Reads an interface's actual state. Starts {@code wg} only if WireGuard does not respond directly. */
 public final class InterfaceReader {
@@ -64,7 +64,7 @@ public final class InterfaceReader {
         return new WireGuardState(
                 state.publicKey(),
                 state.listenPort(),
-                handshakes.steady(state.peers(), time.epochSeconds(), time.setAheadSeconds()),
+                handshakes.steady(state.peers(), time.epochSeconds(), time.clockOffsetSeconds()),
                 state.malformed());
     }
 

@@ -1,7 +1,7 @@
 package dev.weft.agent.kernel;
 
-import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.agent.os.network.Rule;
+import dev.weft.controlplane.identity.IpPrefix;
 
 /** Steps as lines for {@code ip -batch}. */
 final class IpCommands {

@@ -1,22 +1,22 @@
 package dev.weft.agent.kernel;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.HashMap;
+import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.Ipv4Settings;
+import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.os.network.TableRoute;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import dev.weft.agent.os.machine.Machine;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.weft.agent.os.network.Rule;
 import java.util.Set;
 import java.util.SortedSet;
-import dev.weft.agent.os.SteadyTime;
-import java.util.stream.Stream;
-import dev.weft.agent.os.network.TableRoute;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads all that the agent owns in the kernel. */
 public final class KernelReader {
@@ -66,7 +66,11 @@ public final class KernelReader {
         }
         Map<String, ActualInterface> found = new TreeMap<>();
         for (String name : own.interfaces().keySet()) {
-            found.put(name, interfaces.computeIfAbsent(name, same -> new InterfaceReader(machine, name, time)).read(isWhole));
+            found.put(
+                    name,
+                    interfaces
+                            .computeIfAbsent(name, same -> new InterfaceReader(machine, name, time))
+                            .read(isWhole));
         }
         found.values().removeIf(each -> !each.exists());
         Map<String, String> tables = new TreeMap<>(machine.filterTables().read());

@@ -1,13 +1,13 @@
 package dev.weft.agent.kernel;
 
+import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.os.network.TableRoute;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.weft.agent.os.network.Rule;
 import java.util.Set;
 import java.util.SortedSet;
-import dev.weft.agent.os.network.TableRoute;
 import java.util.TreeSet;
 
 /**

@@ -1,15 +1,15 @@
 package dev.weft.agent.kernel;
 
-import java.util.Collection;
-import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.agent.os.network.Ipv4Settings;
+import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.os.network.TableRoute;
+import dev.weft.controlplane.identity.IpPrefix;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.weft.agent.os.network.Rule;
 import java.util.SortedSet;
-import dev.weft.agent.os.network.TableRoute;
 import java.util.TreeSet;
 
 /**
@@ -50,7 +50,8 @@ public record Ownership(List<Footprint> footprints, List<IpPrefix> mesh, List<Ip
     Optional<Feature> of(Rule rule) {
         Feature input = interfaces().get(rule.input());
         if (input == null) {
-            return Optional.of(Feature.ROUTING).filter(any -> footprints.stream().anyMatch(own -> own.isInBlock(rule)));
+            return Optional.of(Feature.ROUTING)
+                    .filter(any -> footprints.stream().anyMatch(own -> own.isInBlock(rule)));
         }
         return switch (rule.effect()) {
             // These two also count without the kernel's mark, which the first version did not set.
@@ -71,8 +72,9 @@ public record Ownership(List<Footprint> footprints, List<IpPrefix> mesh, List<Ip
     Optional<Feature> of(TableRoute route) {
         IpPrefix destination = route.destination();
         if (route.table() != TableRoute.MAIN) {
-            return Optional.of(Feature.ROUTING).filter(any -> footprints.stream()
-                    .anyMatch(own -> route.table() == own.routesTable() || route.table() == own.exitTable()));
+            return Optional.of(Feature.ROUTING)
+                    .filter(any -> footprints.stream()
+                            .anyMatch(own -> route.table() == own.routesTable() || route.table() == own.exitTable()));
         } else if (!route.isUnreachable() && guests.stream().anyMatch(range -> range.contains(destination))) {
             return Optional.of(interfaces().get(route.device()) == Feature.GUESTS ? Feature.GUESTS : Feature.ROUTING);
         }
@@ -96,7 +98,8 @@ public record Ownership(List<Footprint> footprints, List<IpPrefix> mesh, List<Ip
             for (Sysctl.Kind kind : Sysctl.Kind.values()) {
                 Sysctl setting = new Sysctl(rule.input(), kind);
                 boolean isOwn = interfaces().containsKey(rule.input())
-                        || footprints.stream().anyMatch(own -> own.receipt(setting).equals(rule));
+                        || footprints.stream()
+                                .anyMatch(own -> own.receipt(setting).equals(rule));
                 if (isOwn && setting.isOn(settings) && !setting.isOnEverywhere(settings)) {
                     switched.add(setting);
                 }

@@ -1,13 +1,12 @@
 package dev.weft.agent.kernel;
 
-import java.util.function.BiFunction;
-
-import dev.weft.controlplane.Endpoint;
-import java.util.function.Function;
-import java.util.Optional;
 import dev.weft.agent.wireguard.PeerState;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * What only the history of the tunnels can say about the members' peers.

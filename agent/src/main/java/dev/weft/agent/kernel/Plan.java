@@ -28,7 +28,7 @@ public record Plan(List<Action> actions) {
     }
 
     /** Whether it changes nothing but peers. */
-    public boolean isOnlyOfPeers() {
+    public boolean changesOnlyPeers() {
         return actions.stream().allMatch(action -> action.step() instanceof Step.OfPeer);
     }
 

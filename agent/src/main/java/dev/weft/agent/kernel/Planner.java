@@ -1,21 +1,21 @@
 package dev.weft.agent.kernel;
 
+import static dev.weft.agent.kernel.Action.Phase.CHANGE;
+import static dev.weft.agent.kernel.Action.Phase.CLOSE;
+import static dev.weft.agent.kernel.Action.Phase.OPEN;
+
+import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.os.network.TableRoute;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
-import dev.weft.agent.os.network.Rule;
 import java.util.Set;
-import java.util.stream.Stream;
-import dev.weft.agent.os.network.TableRoute;
 import java.util.TreeMap;
-
-import static dev.weft.agent.kernel.Action.Phase.CHANGE;
-import static dev.weft.agent.kernel.Action.Phase.CLOSE;
-import static dev.weft.agent.kernel.Action.Phase.OPEN;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares the desired state with the actual one. The first start, the repair of drift, a new name for the interface,
@@ -102,7 +102,8 @@ public final class Planner {
             actual.tables().keySet().stream()
                     .filter(own::isBootTable)
                     .sorted()
-                    .forEach(name -> add(new Step.SetTable(name, KernelState.Table.NONE, false), OPEN, Feature.ROUTING));
+                    .forEach(
+                            name -> add(new Step.SetTable(name, KernelState.Table.NONE, false), OPEN, Feature.ROUTING));
         }
     }
 
@@ -152,7 +153,8 @@ public final class Planner {
 
     private boolean carries(String device) {
         return desired.interfaces().containsKey(device)
-                && !desired.switchedOff().contains(Objects.requireNonNull(own.interfaces().get(device)));
+                && !desired.switchedOff()
+                        .contains(Objects.requireNonNull(own.interfaces().get(device)));
     }
 
     private void addRoutes() {

@@ -1,12 +1,11 @@
 package dev.weft.agent.kernel;
 
-import java.net.InetAddress;
-
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;

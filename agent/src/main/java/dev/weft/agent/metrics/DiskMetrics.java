@@ -18,7 +18,7 @@ public final class DiskMetrics {
             text.gauge("weft_state_available_bytes", "Room left on the disk that holds keys and ledger.", (double)
                     Files.getFileStore(stateFolder).getUsableSpace());
         } catch (IOException e) {
-            LOG.debug("cannot ask how full the disk of {} is", stateFolder, e);
+            LOG.debug("cannot read the disk usage of {}", stateFolder, e);
         }
     }
 }

@@ -1,8 +1,7 @@
 package dev.weft.agent.os;
 
-import java.lang.annotation.Retention;
-
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 

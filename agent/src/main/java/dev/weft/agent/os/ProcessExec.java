@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 final class ProcessExec {
     private static final int LAST_STANDARD_DESCRIPTOR = 2;
-    private static final int BYTES_OF_A_SIGNAL_SET = 128;
+    private static final int SIGNAL_SET_BYTES = 128;
 
     private ProcessExec() {}
 
@@ -26,12 +26,12 @@ final class ProcessExec {
                 .map(each -> each.getKey() + "=" + each.getValue())
                 .toList();
         // The JVM blocks a signal in its threads, and the program would inherit that mask.
-        LibC.sigprocmask(LibC.SIG_SETMASK, new byte[BYTES_OF_A_SIGNAL_SET], null);
+        LibC.sigprocmask(LibC.SIG_SETMASK, new byte[SIGNAL_SET_BYTES], null);
         // Other JVM threads may open files at any time, not always with close-on-exec. Give this thread its own
         // descriptor table, which the program inherits. If the call is forbidden, only a file opened at the last moment
         // can leak.
         LibC.unshare(LibC.CLONE_FILES);
-        closeAtTheEnd();
+        markCloseOnExec();
         LibC.execvpe(command.get(0), strings(command), strings(assignments));
         return LibC.errorNumber();
     }
@@ -41,7 +41,7 @@ final class ProcessExec {
     }
 
     /** Marks the JVM's own files close-on-exec; the program has no use for them. */
-    private static void closeAtTheEnd() {
+    private static void markCloseOnExec() {
         try (Stream<Path> open = Files.list(Path.of("/proc/thread-self/fd"))) {
             open.map(path -> Integer.parseInt(path.getFileName().toString()))
                     .filter(descriptor -> descriptor > LAST_STANDARD_DESCRIPTOR)

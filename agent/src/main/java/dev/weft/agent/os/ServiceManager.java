@@ -31,17 +31,17 @@ public final class ServiceManager {
 
     /** The interface is up and the agent answers. */
     public void ready(String status) {
-        tell("READY=1\nSTATUS=" + status.replace('\n', ' '));
+        send("READY=1\nSTATUS=" + status.replace('\n', ' '));
     }
 
     /** Resets the watchdog timer, because the event loop has just responded. */
     public void alive() {
-        tell("WATCHDOG=1");
+        send("WATCHDOG=1");
     }
 
     /** The agent is shutting down. */
     public void stopping() {
-        tell("STOPPING=1");
+        send("STOPPING=1");
     }
 
     /** struct sockaddr_un; a name that begins with @ is an abstract one. */
@@ -61,7 +61,7 @@ public final class ServiceManager {
                 .array());
     }
 
-    private void tell(String text) {
+    private void send(String text) {
         address.ifPresent(to -> {
             int socket = LibC.socket(LibC.AF_UNIX, LibC.SOCK_DGRAM | LibC.SOCK_CLOEXEC, 0);
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);

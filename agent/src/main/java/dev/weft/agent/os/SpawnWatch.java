@@ -27,7 +27,7 @@ public final class SpawnWatch implements CommandRunner {
         try {
             return runner.run(command, input);
         } catch (CommandException e) {
-            if (e.isNotStarted() && !startsAnother()) {
+            if (e.isNotStarted() && !canStartProgram()) {
                 failure.complete("this agent can no longer start programs, as happens when Java is updated, and ends so"
                         + " that it is started again: " + e.getMessage());
             }
@@ -35,7 +35,7 @@ public final class SpawnWatch implements CommandRunner {
         }
     }
 
-    private boolean startsAnother() {
+    private boolean canStartProgram() {
         try {
             runner.run(HARMLESS);
             return true;

@@ -1,6 +1,5 @@
 package dev.weft.agent.os;
 
-
 /**
  * Epoch seconds that are immune to clock changes: the system time at agent start plus the elapsed time. Ages are
  * measured on this clock. WireGuard reports handshakes by the system clock, and {@code HandshakeTimes} converts them.
@@ -35,7 +34,7 @@ public final class SteadyTime implements Clock {
     }
 
     /** How far the system clock has been set ahead since the agent started, ignoring rounding errors. */
-    public synchronized long setAheadSeconds() {
+    public synchronized long clockOffsetSeconds() {
         long now = machine.epochSeconds();
         latestSeconds = Math.max(latestSeconds, now);
         long ahead = now - epochSeconds();
@@ -46,7 +45,7 @@ public final class SteadyTime implements Clock {
      * Whether the system clock was set back and has not caught up yet. Until it does, peers ignore this machine's
      * handshake initiations as replays.
      */
-    public synchronized boolean isBehindItself() {
-        return setAheadSeconds() < 0 && machine.epochSeconds() < latestSeconds;
+    public synchronized boolean isCatchingUp() {
+        return clockOffsetSeconds() < 0 && machine.epochSeconds() < latestSeconds;
     }
 }

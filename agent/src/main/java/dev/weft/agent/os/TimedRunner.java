@@ -30,10 +30,10 @@ public final class TimedRunner implements CommandRunner {
         try {
             return runner.run(command, input);
         } catch (RuntimeException e) {
-            failed(program);
+            recordFailure(program);
             throw e;
         } finally {
-            took(program, (clock.monotonicMillis() - start) / 1e3);
+            recordDuration(program, (clock.monotonicMillis() - start) / 1e3);
         }
     }
 
@@ -42,13 +42,13 @@ public final class TimedRunner implements CommandRunner {
         return runner.has(program);
     }
 
-    private synchronized void took(String program, double seconds) {
+    private synchronized void recordDuration(String program, double seconds) {
         if (times.size() < MAX_PROGRAMS || times.containsKey(program)) {
             times.computeIfAbsent(program, same -> new Histogram(SECONDS)).add(seconds);
         }
     }
 
-    private synchronized void failed(String program) {
+    private synchronized void recordFailure(String program) {
         if (failures.size() < MAX_PROGRAMS || failures.containsKey(program)) {
             failures.merge(program, 1L, Long::sum);
         }

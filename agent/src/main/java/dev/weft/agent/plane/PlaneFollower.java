@@ -34,7 +34,7 @@ final class PlaneFollower implements AutoCloseable {
     }
 
     /** Checks for an order that this machine has not followed yet. Returns immediately. */
-    synchronized void look(Snapshot snapshot) {
+    synchronized void checkForOrder(Snapshot snapshot) {
         if (!planned && open(snapshot).isPresent()) {
             plan(delayMillis(snapshot.self()));
         }
@@ -54,7 +54,7 @@ final class PlaneFollower implements AutoCloseable {
             worker.schedule(this::follow, millis, TimeUnit.MILLISECONDS);
             planned = true;
         } catch (RejectedExecutionException e) {
-            LOG.debug("the agent ends before it changes its control plane");
+            LOG.debug("the agent is shutting down before the control plane switch");
         }
     }
 

@@ -6,7 +6,6 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.nodeplane.NodePlane;
@@ -16,6 +15,7 @@ import dev.weft.controlplane.planes.PlaneComparison;
 import dev.weft.controlplane.planes.PlaneKind;
 import dev.weft.controlplane.planes.PlaneState;
 import dev.weft.controlplane.planes.PlaneSwitch;
+import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -54,7 +54,7 @@ public final class PlaneKeeper implements PlaneControl {
 
     @Override
     public void follow(Snapshot snapshot) {
-        follower.look(snapshot);
+        follower.checkForOrder(snapshot);
     }
 
     @Override
@@ -94,11 +94,11 @@ public final class PlaneKeeper implements PlaneControl {
                 source(state.choice()),
                 text(state.since()),
                 asOf == null ? null : text(asOf),
-                trouble());
+                problem());
     }
 
     /** Describes any control plane problem to the user; empty when all is well. */
-    public String trouble() {
+    public String problem() {
         PlaneState state = planes.state();
         String stale = state.freshness().trouble();
         if (stale.isEmpty()) {

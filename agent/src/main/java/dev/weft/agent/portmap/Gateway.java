@@ -16,7 +16,7 @@ import java.util.function.Function;
  */
 record Gateway(InetAddress address, InetAddress own) {
     /**
-     * Finds the default gateway, if both it and this machine have private addresses. Otherwise it is no home router.
+     * Finds the default gateway, if both it and this machine have private addresses. Otherwise it is not a home router.
      *
      * @param routes the text of {@code /proc/net/route}
      * @param sourceTo this machine's address towards another

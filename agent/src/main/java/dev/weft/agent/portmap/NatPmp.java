@@ -1,11 +1,10 @@
 package dev.weft.agent.portmap;
 
-import org.eclipse.jetty.server.Request;
-
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import org.eclipse.jetty.server.Request;
 
 /** The NAT Port Mapping Protocol, RFC 6886. */
 record NatPmp(RouterLink link) implements MappingProtocol {

@@ -1,12 +1,11 @@
 package dev.weft.agent.portmap;
 
-import org.eclipse.jetty.server.Request;
-
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.eclipse.jetty.server.Request;
 
 /** The MAP and ANNOUNCE requests of the Port Control Protocol, RFC 6887. */
 record Pcp(RouterLink link) implements MappingProtocol {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /** Runs a {@link PortMapper} for whichever gateway this machine has, on a thread of its own. */
 public final class PortMapKeeper implements AutoCloseable {
-    private static final int LOOK_SECONDS = 5;
+    private static final int POLL_SECONDS = 5;
     private static final Path ROUTES = Path.of("/proc/self/net/route");
     private static final Logger LOG = LoggerFactory.getLogger(PortMapKeeper.class);
 
@@ -36,10 +36,10 @@ public final class PortMapKeeper implements AutoCloseable {
     });
 
     private volatile int guestPort;
-    private volatile Runnable look = () -> {};
+    private volatile Runnable poll = () -> {};
     private @Nullable RouterSockets sockets;
     private @Nullable PortMapper mapper;
-    private PortMapping told = PortMapping.PENDING;
+    private PortMapping reported = PortMapping.PENDING;
 
     public PortMapKeeper(NodeId self, int listenPort, int controlPort) {
         this.self = self;
@@ -51,11 +51,11 @@ public final class PortMapKeeper implements AutoCloseable {
      * Begins to ask the gateway.
      *
      * @param isDoubted whether a live member has no direct path to this machine
-     * @param listener is told each change
+     * @param listener is notified of each change
      */
     public void start(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {
-        look = () -> look(isDoubted, listener);
-        worker.scheduleWithFixedDelay(look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+        poll = () -> poll(isDoubted, listener);
+        worker.scheduleWithFixedDelay(poll, 0, POLL_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Has the guests' port mapped at once, since somebody may be waiting for a guest's file; 0 for none. */
@@ -63,14 +63,14 @@ public final class PortMapKeeper implements AutoCloseable {
         if (port != guestPort) {
             guestPort = port;
             try {
-                worker.execute(look);
+                worker.execute(poll);
             } catch (RejectedExecutionException e) {
-                LOG.debug("the agent ends");
+                LOG.debug("the agent is shutting down");
             }
         }
     }
 
-    private synchronized void look(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {
+    private synchronized void poll(BooleanSupplier isDoubted, Consumer<PortMapping> listener) {
         if (worker.isShutdown()) {
             return;
         }
@@ -78,15 +78,15 @@ public final class PortMapKeeper implements AutoCloseable {
             Gateway gateway = Gateway.in(Files.readString(ROUTES, StandardCharsets.ISO_8859_1), network::sourceTo)
                     .orElse(null);
             if (!Objects.equals(gateway, sockets == null ? null : sockets.gateway())) {
-                turnTo(gateway);
+                switchGateway(gateway);
             }
             if (mapper != null) {
                 mapper.receiveGuestsAt(guestPort);
             }
             PortMapping now =
                     mapper == null ? PortMapping.NONE : mapper.step(isDoubted.getAsBoolean(), clock.monotonicMillis());
-            if (!now.equals(told)) {
-                told = now;
+            if (!now.equals(reported)) {
+                reported = now;
                 if (mapper != null) {
                     LOG.atInfo()
                             .addKeyValue(
@@ -104,7 +104,7 @@ public final class PortMapKeeper implements AutoCloseable {
         }
     }
 
-    private void turnTo(@Nullable Gateway gateway) {
+    private void switchGateway(@Nullable Gateway gateway) {
         // This gets through as long as the machine still has its former address, as after a change from Wi-Fi to cable.
         if (mapper != null) {
             mapper.release();
@@ -124,7 +124,7 @@ public final class PortMapKeeper implements AutoCloseable {
     public void release() {
         worker.shutdown();
         synchronized (this) {
-            turnTo(null);
+            switchGateway(null);
         }
     }
 

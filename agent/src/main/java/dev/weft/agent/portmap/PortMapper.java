@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps this machine's ports mapped on one router. It is given the time, and has no thread or socket of its own. */
 final class PortMapper {
-    /** The first wait before a router is asked again, or a doubted mapping is made anew. It doubles each time. */
+    /** The first wait before a router is asked again, or a doubted mapping is recreated. It doubles each time. */
     static final long FIRST_WAIT_MILLIS = 60_000;
 
     static final long MAX_WAIT_MILLIS = 3_600_000;

@@ -161,7 +161,7 @@ final class RouterSockets implements RouterLink, AutoCloseable {
             }
         } catch (IOException e) {
             // Some routers keep the connection open after a whole response, so what has arrived counts.
-            LOG.debug("the router's response on TCP port {} does not end: {}", port, e.toString());
+            LOG.debug("the router's response on TCP port {} did not finish: {}", port, e.toString());
         }
         return Arrays.copyOf(response, length);
     }

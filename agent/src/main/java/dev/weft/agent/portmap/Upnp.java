@@ -1,7 +1,5 @@
 package dev.weft.agent.portmap;
 
-import org.eclipse.jetty.server.Request;
-
 import dev.weft.agent.portmap.UpnpText.Connection;
 import dev.weft.agent.portmap.UpnpText.Place;
 import dev.weft.agent.portmap.UpnpText.Response;
@@ -11,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** The Internet Gateway Device of UPnP, versions 1 and 2. */
@@ -64,7 +63,7 @@ final class Upnp implements MappingProtocol {
     @Override
     public boolean confirms(Request request, Lease lease, long ageMillis) {
         return used != null
-                && leadsHere(entry(used, request))
+                && pointsToThisMachine(entry(used, request))
                 && outerAddress(used).equals(Optional.of(lease.outer().address()));
     }
 
@@ -84,7 +83,7 @@ final class Upnp implements MappingProtocol {
                 .filter(description -> description.contains(mark(request)) || description.contains(reversed))
                 .isPresent();
         return isOwn
-                && !leadsHere(entry)
+                && !pointsToThisMachine(entry)
                 && call(connection, "DeletePortMapping", mappingOf(request.outerPort()))
                                 .status()
                         == OK;
@@ -99,7 +98,7 @@ final class Upnp implements MappingProtocol {
                 .body();
     }
 
-    private boolean leadsHere(String entry) {
+    private boolean pointsToThisMachine(String entry) {
         return UpnpText.element(entry, "NewInternalClient")
                 .equals(Optional.of(link.gateway().own().getHostAddress()));
     }

@@ -30,7 +30,7 @@ final class UpnpText {
 
     private UpnpText() {}
 
-    /** An HTTP response; status 0 if the bytes are none. */
+    /** An HTTP response; status 0 if the bytes are not one. */
     record Response(int status, String head, String body) {}
 
     /** A resource on the gateway. */

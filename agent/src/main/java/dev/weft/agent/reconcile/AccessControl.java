@@ -1,24 +1,24 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.reconcile.desired.AccessTable;
 import dev.weft.agent.kernel.ActualKernel;
-import dev.weft.controlplane.rules.AuthorRules;
-import dev.weft.agent.os.machine.Connection;
-import dev.weft.agent.reconcile.desired.DesiredState;
 import dev.weft.agent.kernel.Footprint;
-import dev.weft.agent.reconcile.desired.Inputs;
-import dev.weft.controlplane.identity.IpPrefix;
-import java.util.List;
+import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.os.machine.Connection;
 import dev.weft.agent.os.machine.Machine;
-import java.util.Optional;
-import dev.weft.controlplane.routing.Ranges;
-import dev.weft.controlplane.rules.Rulebook;
-import dev.weft.controlplane.rules.RulesInForce;
+import dev.weft.agent.reconcile.desired.AccessTable;
+import dev.weft.agent.reconcile.desired.DesiredState;
+import dev.weft.agent.reconcile.desired.Inputs;
+import dev.weft.agent.reconcile.desired.UntrackedSockets;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.agent.os.SteadyTime;
-import dev.weft.agent.reconcile.desired.UntrackedSockets;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.RulesInForce;
+import java.util.List;
+import java.util.Optional;
 
 /** The access rules that bind this machine at this moment. */
 public final class AccessControl {
@@ -49,9 +49,12 @@ public final class AccessControl {
         AuthorRules own = settings.resolve(snapshot).rules();
         return new Inputs.Rules(
                 rulebook,
-                inForce.trialEnds(snapshot.view(), rulebook.above(snapshot.self()), wallMillis(), clock.monotonicMillis())
+                inForce
+                        .trialEnds(
+                                snapshot.view(), rulebook.above(snapshot.self()), wallMillis(), clock.monotonicMillis())
                         .stream()
-                        .map(end -> new RulesInForce.TrialEnd(end.trial(), end.afterwards().with(own)))
+                        .map(end -> new RulesInForce.TrialEnd(
+                                end.trial(), end.afterwards().with(own)))
                         .toList());
     }
 

@@ -1,14 +1,13 @@
 package dev.weft.agent.reconcile;
 
-import java.io.IOException;
-
-import java.util.Arrays;
-import java.nio.file.Files;
 import dev.weft.controlplane.identity.KeyFileException;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import dev.weft.controlplane.identity.SecretFiles;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the table for the next boot in the state folder, from where the unit {@code weft-guard@} loads it. */
 final class BootFile {

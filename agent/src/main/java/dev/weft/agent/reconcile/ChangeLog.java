@@ -1,15 +1,14 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.kernel.Feature;
-import dev.weft.agent.kernel.Step;
-
 import static dev.weft.agent.reconcile.StepCauses.LOCAL;
 
-import dev.weft.agent.os.MachineException;
 import dev.weft.agent.kernel.ActualInterface;
-import dev.weft.agent.reconcile.desired.MeshInterface;
 import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
+import dev.weft.agent.os.MachineException;
+import dev.weft.agent.reconcile.desired.MeshInterface;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;

@@ -1,14 +1,13 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.kernel.Plan;
-import dev.weft.agent.kernel.Step;
-
-import dev.weft.agent.kernel.InterfaceReader;
 import dev.weft.agent.kernel.Applier;
-import dev.weft.agent.os.Clock;
-import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.kernel.InterfaceReader;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.tcp.TcpEndpoints;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.RelayPorts;

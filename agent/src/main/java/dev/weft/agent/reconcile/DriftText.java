@@ -1,8 +1,7 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.kernel.Feature;
-
 import dev.weft.agent.kernel.ActualInterface;
+import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.kernel.Step;
 import dev.weft.agent.wireguard.PeerState;
@@ -19,7 +18,10 @@ final class DriftText {
         if (!found.exists()) {
             return List.of("the interface is gone");
         }
-        return repair.actions().stream().map(action -> action.feature() == Feature.GUESTS ? action.step().describe() : of(action.step(), found)).toList();
+        return repair.actions().stream()
+                .map(action ->
+                        action.feature() == Feature.GUESTS ? action.step().describe() : of(action.step(), found))
+                .toList();
     }
 
     private static String of(Step step, ActualInterface found) {
@@ -35,7 +37,8 @@ final class DriftText {
             case ADD_RULE -> "rule " + ((Step.AddRule) step).rule() + " is gone";
             case REMOVE_RULE -> "rule " + ((Step.RemoveRule) step).rule() + " was added";
             case SET_FORWARDING -> "forwarding of IPv4 is " + (((Step.SetSysctl) step).on() ? "off" : "on");
-            case REMOVE_INTERFACE, LINK_DOWN, SET_SOURCE_MARK, SET_TABLE, ADD_TABLE_ROUTE, REMOVE_TABLE_ROUTE -> step.describe();
+            case REMOVE_INTERFACE, LINK_DOWN, SET_SOURCE_MARK, SET_TABLE, ADD_TABLE_ROUTE, REMOVE_TABLE_ROUTE ->
+                step.describe();
             case ADD_PEER -> ((Step.AddPeer) step).who() + " is gone";
             case REMOVE_PEER -> ((Step.RemovePeer) step).who() + " was added";
             case CHANGE_PEER -> ((Step.ChangePeer) step).who() + " has " + changed((Step.ChangePeer) step, found);

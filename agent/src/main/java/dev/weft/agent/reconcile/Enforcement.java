@@ -1,13 +1,13 @@
 package dev.weft.agent.reconcile;
 
 import dev.weft.agent.kernel.Action;
+import dev.weft.agent.kernel.Feature;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.rules.Applied;
 import java.util.EnumSet;
-import dev.weft.agent.kernel.Feature;
-import org.jspecify.annotations.Nullable;
-import dev.weft.agent.kernel.Plan;
 import java.util.Set;
-import dev.weft.controlplane.View;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which revocations and rules are in force. If a removed peer or an outdated table stays in spite of several

@@ -2,22 +2,22 @@ package dev.weft.agent.reconcile;
 
 import dev.weft.agent.kernel.ActualInterface;
 import dev.weft.agent.kernel.ActualKernel;
-import dev.weft.agent.reconcile.desired.Inputs;
-import dev.weft.controlplane.identity.IpPrefix;
-import java.util.List;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.controlplane.routing.OfferedRoute;
-import java.util.Set;
-import dev.weft.controlplane.Snapshot;
 import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.reconcile.desired.Inputs;
 import dev.weft.agent.routing.Topology;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.routing.OfferedRoute;
+import java.util.List;
+import java.util.Set;
 
 /** Gathers the {@link Inputs} of the desired state from the parts that know them. */
 final class InputSource {
     private final Machine machine;
     private final LocalSettings settings;
     private final AccessControl access;
-    private final Underlay underlay;
+    private final HostNetwork underlay;
     private final TunnelKeeper tunnels;
     private final NetworkNotes notes;
     private final SteadyTime clock;
@@ -27,7 +27,7 @@ final class InputSource {
             Machine machine,
             LocalSettings settings,
             AccessControl access,
-            Underlay underlay,
+            HostNetwork underlay,
             TunnelKeeper tunnels,
             NetworkNotes notes,
             SteadyTime clock) {
@@ -44,10 +44,11 @@ final class InputSource {
     boolean follow(Snapshot snapshot) {
         Topology topology = topology(snapshot);
         settings.follow(snapshot, topology);
-        tunnels.ownKeyIs(settings.mesh().ownKey());
+        tunnels.setOwnKey(settings.mesh().ownKey());
         // An offer keeps its note while it waits for an approval, or has lost that.
         List<IpPrefix> offered = OfferedRoute.in(snapshot.view()).stream()
-                .filter(route -> route.router().equals(snapshot.self()) && !route.offer().isExit())
+                .filter(route ->
+                        route.router().equals(snapshot.self()) && !route.offer().isExit())
                 .map(route -> route.offer().lan())
                 .toList();
         attached = notes.noteAttached(offered, underlay.routes());

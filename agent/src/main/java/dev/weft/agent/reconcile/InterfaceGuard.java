@@ -1,28 +1,28 @@
 package dev.weft.agent.reconcile;
 
 import dev.weft.agent.kernel.ActualInterface;
-import dev.weft.agent.os.CommandException;
 import dev.weft.agent.kernel.Footprint;
-import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.identity.Ipv6Range;
-import java.util.List;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.MachineException;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
 import dev.weft.agent.kernel.Ownership;
-import dev.weft.agent.wireguard.PeerState;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.routing.Ranges;
+import dev.weft.agent.os.CommandException;
+import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.RouteOverlap;
-import dev.weft.controlplane.Snapshot;
-import java.util.SortedMap;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import dev.weft.controlplane.View;
+import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardState;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.Ipv6Range;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.routing.Ranges;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out, before the agent's first change, which interfaces are its own, and that its ranges are free. */
 final class InterfaceGuard {
@@ -58,12 +58,19 @@ final class InterfaceGuard {
                     .toList();
         }
         return new Ownership(
-                Stream.concat(Stream.of(name), former.stream()).map(Footprint::new).toList(), mesh, Ranges.guests(view));
+                Stream.concat(Stream.of(name), former.stream())
+                        .map(Footprint::new)
+                        .toList(),
+                mesh,
+                Ranges.guests(view));
     }
 
     private boolean hasOwnKey(String device) {
         try {
-            return machine.wireguard(device).read().publicKey().equals(Optional.of(settings.mesh().ownKey()));
+            return machine.wireguard(device)
+                    .read()
+                    .publicKey()
+                    .equals(Optional.of(settings.mesh().ownKey()));
         } catch (CommandException e) {
             // Not a WireGuard interface, or not responding: leave it alone.
             return false;
@@ -76,8 +83,10 @@ final class InterfaceGuard {
             throw new MachineException(
                     actual.failure().isEmpty()
                             ? "interface " + name + " belongs to another WireGuard configuration (its public key is "
-                                    + actual.publicKey().map(Object::toString).orElse("") + "): delete it (ip link delete "
-                                    + name + ") if nobody needs it, or give the mesh another interface name in weft.toml"
+                                    + actual.publicKey().map(Object::toString).orElse("")
+                                    + "): delete it (ip link delete "
+                                    + name
+                                    + ") if nobody needs it, or give the mesh another interface name in weft.toml"
                             : actual.failure());
         }
         if (!rangesChecked) {
@@ -95,7 +104,8 @@ final class InterfaceGuard {
     /** Called before a change. From then on the interface is ours: any later change to it is drift, even to its key. */
     void claim(Ownership own) {
         owned = true;
-        notes.noteInterfaces(own.footprints().stream().map(Footprint::meshInterface).toList());
+        notes.noteInterfaces(
+                own.footprints().stream().map(Footprint::meshInterface).toList());
     }
 
     /** Called when nothing of the former names is left; returns those. */
@@ -122,7 +132,8 @@ final class InterfaceGuard {
      * owner's sessions say nothing about this node's members.
      */
     SortedMap<PublicKey32, PeerState> ownPeers(WireGuardState now) {
-        boolean isOwn = owned || now.publicKey().map(settings.mesh().ownKey()::equals).orElse(true);
+        boolean isOwn =
+                owned || now.publicKey().map(settings.mesh().ownKey()::equals).orElse(true);
         return isOwn ? now.peers() : new TreeMap<>();
     }
 

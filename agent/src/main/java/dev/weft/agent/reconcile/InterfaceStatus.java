@@ -1,13 +1,13 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.reconcile.tunnel.StandingWish;
+import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.rules.Applied;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.weft.agent.routing.RoutingStatus;
-import dev.weft.controlplane.Service;
-import dev.weft.agent.reconcile.tunnel.StandingWish;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the last pass has read back, as far as other parts of the agent and other members depend on it.

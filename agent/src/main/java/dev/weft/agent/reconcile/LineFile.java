@@ -1,16 +1,16 @@
 package dev.weft.agent.reconcile;
 
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import java.nio.file.Files;
-import dev.weft.controlplane.identity.KeyFileException;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import dev.weft.agent.os.MachineException;
-import java.nio.file.Path;
+import dev.weft.controlplane.identity.KeyFileException;
 import dev.weft.controlplane.identity.SecretFiles;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A small file of the state folder: a line that names its format, any lines, and the line {@code end}. */
 final class LineFile {
@@ -45,7 +45,9 @@ final class LineFile {
                 .lines()
                 .toList();
         try {
-            if (lines.size() < 2 || !lines.get(0).equals(header) || !lines.get(lines.size() - 1).equals(END)) {
+            if (lines.size() < 2
+                    || !lines.get(0).equals(header)
+                    || !lines.get(lines.size() - 1).equals(END)) {
                 throw new IllegalArgumentException("its first or last line is missing");
             }
             lines.subList(1, lines.size() - 1).forEach(reader);
@@ -56,7 +58,8 @@ final class LineFile {
 
     /** A failure is only logged: what the lines say still holds in this run. */
     void write(List<String> lines) {
-        String text = lines.stream().map(line -> line + "\n").collect(Collectors.joining("", header + "\n", END + "\n"));
+        String text =
+                lines.stream().map(line -> line + "\n").collect(Collectors.joining("", header + "\n", END + "\n"));
         try {
             SecretFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
             isSaved = true;

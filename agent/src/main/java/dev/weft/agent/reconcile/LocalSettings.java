@@ -1,24 +1,24 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.os.UnderlayUser;
+import dev.weft.agent.os.network.InterfaceNames;
+import dev.weft.agent.reconcile.desired.Inputs;
+import dev.weft.agent.routing.ExitChoice;
+import dev.weft.agent.routing.Topology;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Entropy;
-import dev.weft.agent.routing.ExitChoice;
-import java.nio.file.Files;
-import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.identity.IdentityKeys;
-import dev.weft.agent.reconcile.desired.Inputs;
-import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.controlplane.identity.KeyFileException;
-import dev.weft.controlplane.Member;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.Snapshot;
-import dev.weft.agent.routing.Topology;
-import dev.weft.agent.os.UnderlayUser;
+import dev.weft.controlplane.routing.Guest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What this machine's settings and state folder contribute to the desired state. Safe for all threads. */
 public final class LocalSettings {
@@ -75,7 +75,11 @@ public final class LocalSettings {
     /** Takes a new key once it is announced, and makes or reads the guests' key when it is first needed. */
     synchronized void follow(Snapshot snapshot, Topology topology) {
         PublicKey32 next = nextKey;
-        if (next != null && snapshot.view().member(snapshot.self()).map(Member::wireguardKey).equals(Optional.of(next))) {
+        if (next != null
+                && snapshot.view()
+                        .member(snapshot.self())
+                        .map(Member::wireguardKey)
+                        .equals(Optional.of(next))) {
             mesh = mesh.withOwnKey(next);
             nextKey = null;
         }

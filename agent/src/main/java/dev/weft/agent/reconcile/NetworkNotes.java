@@ -1,18 +1,18 @@
 package dev.weft.agent.reconcile;
 
-import java.util.Collection;
-import java.util.stream.Collectors;
+import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.network.Route;
+import dev.weft.agent.os.network.UnderlayRoutes;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.KeyFileException;
-import java.util.List;
-import dev.weft.agent.os.MachineException;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
-import dev.weft.agent.os.network.Route;
+import java.util.Collection;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeSet;
-import dev.weft.agent.os.network.UnderlayRoutes;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the agent must remember about the machine's network, because the kernel cannot tell it later: the names under

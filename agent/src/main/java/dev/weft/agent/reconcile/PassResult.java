@@ -2,10 +2,10 @@ package dev.weft.agent.reconcile;
 
 import dev.weft.agent.kernel.ActualInterface;
 import dev.weft.agent.kernel.ActualKernel;
-import dev.weft.agent.reconcile.desired.DesiredState;
 import dev.weft.agent.kernel.Feature;
-import java.util.Map;
 import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.reconcile.desired.DesiredState;
+import java.util.Map;
 
 /**
  * What a pass has left.

@@ -1,43 +1,43 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.finding.Health;
 import dev.weft.agent.kernel.Action;
 import dev.weft.agent.kernel.ActualInterface;
 import dev.weft.agent.kernel.ActualKernel;
 import dev.weft.agent.kernel.Applier;
-import java.util.stream.Collectors;
-import dev.weft.agent.os.CommandException;
-import dev.weft.agent.reconcile.desired.Derivation;
 import dev.weft.agent.kernel.DesiredInterface;
-import dev.weft.agent.reconcile.desired.DesiredState;
-import java.util.EnumMap;
 import dev.weft.agent.kernel.Feature;
-import dev.weft.agent.finding.Health;
-import dev.weft.agent.reconcile.desired.Inputs;
 import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.kernel.KernelReader;
 import dev.weft.agent.kernel.KernelState;
-import java.util.LinkedHashSet;
-import java.util.List;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.MachineException;
-import java.util.Map;
-import dev.weft.agent.os.network.NetworkChange;
-import org.jspecify.annotations.Nullable;
-import java.util.OptionalLong;
 import dev.weft.agent.kernel.Ownership;
 import dev.weft.agent.kernel.PeerPolicy;
-import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.kernel.Planner;
-import dev.weft.controlplane.identity.PublicKey32;
-import java.util.Set;
-import dev.weft.controlplane.Snapshot;
-import java.util.SortedMap;
+import dev.weft.agent.os.CommandException;
+import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.SteadyTime;
-import java.util.TreeMap;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.network.InterfaceNames;
+import dev.weft.agent.os.network.NetworkChange;
+import dev.weft.agent.reconcile.desired.Derivation;
+import dev.weft.agent.reconcile.desired.DesiredState;
+import dev.weft.agent.reconcile.desired.Inputs;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
+import dev.weft.agent.wireguard.PeerState;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reconciler's logic, separate from its thread. A pass reads the kernel, derives the desired state, applies the
@@ -58,7 +58,7 @@ public final class ReconcilePass {
     private final Applier applier;
     private final InterfaceGuard guard;
     private final AccessControl access;
-    private final Underlay underlay;
+    private final HostNetwork underlay;
     private final TunnelKeeper tunnels;
     private final InputSource inputs;
     private final ChangeLog log;
@@ -90,7 +90,7 @@ public final class ReconcilePass {
         guard = new InterfaceGuard(machine, settings, notes);
         access = new AccessControl(machine, settings.rules(), clock);
         log = new ChangeLog(interfaceName);
-        underlay = new Underlay(machine, interfaceName, clock);
+        underlay = new HostNetwork(machine, interfaceName, clock);
         tunnels = new TunnelKeeper(machine, settings.mesh(), reader.mesh(), applier, underlay, log, clock);
         inputs = new InputSource(machine, settings, access, underlay, tunnels, notes, clock);
         status = new StatusKeeper(machine, health, !settings.rules().isEmpty(), clock);
@@ -150,7 +150,8 @@ public final class ReconcilePass {
 
     private DesiredState derive(Snapshot snapshot, ActualKernel actual, Map<Feature, String> withoutTable) {
         Inputs.Failures failures = new Inputs.Failures(withoutTable.keySet(), enforcement.switchedOff());
-        return derivation.derive(inputs.read(snapshot, actual, failures, machine.filterTables().hasNft()));
+        return derivation.derive(
+                inputs.read(snapshot, actual, failures, machine.filterTables().hasNft()));
     }
 
     private Plan plan(KernelState desired, ActualKernel actual, View view, Set<PublicKey32> toRenew) {
@@ -184,7 +185,7 @@ public final class ReconcilePass {
     }
 
     /** Whether a new snapshot asks for anything that was not applied yet. */
-    synchronized boolean isNews(Snapshot snapshot) {
+    synchronized boolean hasUnappliedChanges(Snapshot snapshot) {
         PassResult before = last;
         return !Derivation.isUnknown(snapshot)
                 && (before == null
@@ -233,7 +234,9 @@ public final class ReconcilePass {
             guard.check(snapshot, settledLink);
             inputs.follow(snapshot);
             PassResult previous = last;
-            result = previous != null && isUneventful(previous, snapshot, before) ? previous : reconcile(snapshot, before);
+            result = previous != null && canSkipPeerPlanning(previous, snapshot, before)
+                    ? previous
+                    : reconcile(snapshot, before);
         } catch (RuntimeException e) {
             status.interrupted(String.valueOf(e.getMessage()));
             throw e;
@@ -256,12 +259,12 @@ public final class ReconcilePass {
 
     /** Whether there is nothing to plan, which is most of a pass's work in a large mesh. */
     @SuppressWarnings("ReferenceEquality") // a snapshot that is merely equal may as well get a whole pass
-    private boolean isUneventful(PassResult before, Snapshot snapshot, ActualKernel actual) {
+    private boolean canSkipPeerPlanning(PassResult before, Snapshot snapshot, ActualKernel actual) {
         return snapshot == before.desired().routing().inputs().snapshot()
                 && before.failures().isEmpty()
                 && actual.isSameAs(before.actual())
                 && isStillWanted(before, snapshot, actual)
-                && tunnels.staysCalm();
+                && tunnels.staysSteady();
     }
 
     private PassResult reconcile(Snapshot snapshot, ActualKernel found) {
@@ -272,11 +275,15 @@ public final class ReconcilePass {
             tunnels.begin(snapshot, inputs.topology(snapshot), before);
         }
         Round first = round(snapshot, found, true);
-        if (!first.plan().isOnlyOfPeers()) {
+        if (!first.plan().changesOnlyPeers()) {
             // Rules and settings are read only now and then while the machine needs none.
             first = round(snapshot, readWhole(snapshot), true);
         }
-        log.begin(view, first.desired().mesh().skipped(), drift(first, view), first.actual().of(interfaceName));
+        log.begin(
+                view,
+                first.desired().mesh().skipped(),
+                drift(first, view),
+                first.actual().of(interfaceName));
         PassResult result = converge(snapshot, first);
         if (enforcement.update(view, result.remaining(), result.mesh().failure().isEmpty())) {
             result = converge(snapshot, round(snapshot, result.actual(), false));
@@ -287,7 +294,7 @@ public final class ReconcilePass {
         if (result.isInPlace(Feature.MESH)) {
             applied = result.desired().mesh();
         }
-        
+
         log.end(view);
         return result;
     }
@@ -306,12 +313,16 @@ public final class ReconcilePass {
         Map<Feature, MachineException> errors = new EnumMap<>(Feature.class);
         Round round = first;
         Plan tried = Plan.EMPTY;
-        for (int count = 0; count < MAX_ROUNDS && !round.plan().isEmpty() && !round.plan().equals(tried); count++) {
+        for (int count = 0;
+                count < MAX_ROUNDS && !round.plan().isEmpty() && !round.plan().equals(tried);
+                count++) {
             tried = round.plan();
             errors.putAll(apply(snapshot.view(), round));
-            round = round(snapshot, tried.isOnlyOfPeers() ? read(snapshot) : readWhole(snapshot), false);
+            round = round(snapshot, tried.changesOnlyPeers() ? read(snapshot) : readWhole(snapshot), false);
         }
-        Map<Feature, String> failures = Failures.of(guard.ownership(snapshot.view()), round.desired(),
+        Map<Feature, String> failures = Failures.of(
+                guard.ownership(snapshot.view()),
+                round.desired(),
                 round.actual(),
                 round.plan(),
                 round.withoutTable(),
@@ -344,10 +355,12 @@ public final class ReconcilePass {
         errors.forEach((feature, error) -> {
             InterfaceConfig config = feature == Feature.GUESTS ? chosen.guests() : chosen.mesh();
             String setting = feature == Feature.GUESTS ? "guestPort" : "listenPort";
-            texts.put(feature, String.valueOf((config != null && error instanceof CommandException failure
-                            ? machine.explain(failure, config.name(), config.listenPort(), setting)
-                            : error)
-                    .getMessage()));
+            texts.put(
+                    feature,
+                    String.valueOf((config != null && error instanceof CommandException failure
+                                    ? machine.explain(failure, config.name(), config.listenPort(), setting)
+                                    : error)
+                            .getMessage()));
         });
         return texts;
     }
@@ -357,7 +370,8 @@ public final class ReconcilePass {
         PassResult before = last;
         if (before != null) {
             tunnels.watchHandshakes(
-                    before.desired().routing().inputs().snapshot().view(), before.desired().mesh());
+                    before.desired().routing().inputs().snapshot().view(),
+                    before.desired().mesh());
         }
     }
 
@@ -366,8 +380,8 @@ public final class ReconcilePass {
         return tunnels.nextPassMillis(pollMillis);
     }
 
-    synchronized OptionalLong nextLookMillis() {
-        return tunnels.nextLookMillis();
+    synchronized OptionalLong nextPollMillis() {
+        return tunnels.nextPollMillis();
     }
 
     /** Restores the addresses of silent peers, since no agent will be running to do so when they respond again. */
@@ -406,8 +420,11 @@ public final class ReconcilePass {
             errors.remove("");
             throw new MachineException("not everything could be removed: " + String.join("; ", errors));
         }
-        if (!keepsBootFile) { guard.forgetFormer(); }
-        return own.footprints().stream().anyMatch(names -> found.of(names.meshInterface()).exists());
+        if (!keepsBootFile) {
+            guard.forgetFormer();
+        }
+        return own.footprints().stream()
+                .anyMatch(names -> found.of(names.meshInterface()).exists());
     }
 
     /** See {@link TunnelKeeper#addressChanged}. */
@@ -426,7 +443,8 @@ public final class ReconcilePass {
             }
         } catch (MachineException e) {
             PassResult before = last;
-            Set<PublicKey32> keys = before == null ? Set.of() : before.desired().mesh().peers().keySet();
+            Set<PublicKey32> keys =
+                    before == null ? Set.of() : before.desired().mesh().peers().keySet();
             return keys.stream().collect(Collectors.toMap(key -> key, key -> TunnelState.unknown()));
         }
     }

@@ -1,23 +1,22 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.controlplane.time.Backoff;
-import dev.weft.agent.reconcile.desired.Derivation;
 import dev.weft.agent.finding.Health;
-import java.util.Objects;
-
+import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.NetworkChange;
-import dev.weft.agent.kernel.Plan;
-import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.reconcile.desired.Derivation;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.MeshSize;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.time.Backoff;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -26,9 +25,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the kernel in line with the membership, on every new snapshot and after manual changes. The kernel
- * reports changes to links, addresses and routes immediately; WireGuard reports nothing, so it is polled. Only the
- * newest snapshot matters, so nothing is queued.
+ * Keeps the kernel in line with the membership, on every new snapshot and after manual changes. The kernel reports
+ * changes to links, addresses and routes immediately; WireGuard reports nothing, so it is polled. Only the newest
+ * snapshot matters, so nothing is queued.
  */
 public final class Reconciler implements AutoCloseable {
     /** Drift must be repaired within 2 s. */
@@ -42,7 +41,7 @@ public final class Reconciler implements AutoCloseable {
      * In a large mesh, a pass is followed by a rest this many times as long, so that changes that come close together
      * share the next one, and a machine that is short of CPU does less.
      */
-    private static final int REST_PER_WORK = 20;
+    private static final int REST_FACTOR = 20;
 
     static final long MAX_REST_MILLIS = 3_000;
 
@@ -58,8 +57,8 @@ public final class Reconciler implements AutoCloseable {
     private final Thread thread = new Thread(this::loop, "reconciler");
 
     private @Nullable Snapshot latest;
-    private boolean news;
-    private boolean linkNews;
+    private boolean hasUpdate;
+    private boolean hasLinkEvent;
     private boolean closed;
 
     private final Backoff backoff = new Backoff(FIRST_RETRY_MILLIS, MAX_RETRY_MILLIS);
@@ -71,7 +70,7 @@ public final class Reconciler implements AutoCloseable {
     private long restedMillis = Long.MIN_VALUE / 2;
 
     /** Whether a handshake check has failed since the last pass; further checks wait for the next pass. */
-    private boolean blind;
+    private boolean handshakeCheckFailed;
 
     private final RepairPace pace = new RepairPace();
     private @Nullable AutoCloseable watch;
@@ -137,7 +136,7 @@ public final class Reconciler implements AutoCloseable {
         }
         lock.lock();
         try {
-            linkNews = true;
+            hasLinkEvent = true;
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -152,7 +151,7 @@ public final class Reconciler implements AutoCloseable {
         lock.lock();
         try {
             latest = snapshot;
-            news = true;
+            hasUpdate = true;
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -289,7 +288,10 @@ public final class Reconciler implements AutoCloseable {
             long now = clock.monotonicMillis();
             if (snapshot == null) {
                 nextPassMillis = now + pollMillis;
-            } else if (now < restedMillis && wake.news() && !wake.linkNews() && reconcilePass.isEnforced(snapshot)) {
+            } else if (now < restedMillis
+                    && wake.hasUpdate()
+                    && !wake.hasLinkEvent()
+                    && reconcilePass.isEnforced(snapshot)) {
                 nextPassMillis = Math.min(nextPassMillis, restedMillis);
             } else if (now >= nextPassMillis || isDue(wake, snapshot, now)) {
                 attempt(snapshot);
@@ -302,12 +304,12 @@ public final class Reconciler implements AutoCloseable {
     }
 
     /** The reasons for a wake-up. */
-    private record Wake(boolean news, boolean linkNews) {}
+    private record Wake(boolean hasUpdate, boolean hasLinkEvent) {}
 
     private boolean isDue(Wake wake, Snapshot snapshot, long nowMillis) {
         try {
-            return (wake.news() && reconcilePass.isNews(snapshot))
-                    || (wake.linkNews() && reconcilePass.linkChanged() && pace.allows(nowMillis));
+            return (wake.hasUpdate() && reconcilePass.hasUnappliedChanges(snapshot))
+                    || (wake.hasLinkEvent() && reconcilePass.linkChanged() && pace.allows(nowMillis));
         } catch (RuntimeException e) {
             // The pass meets the same failure, and reports it.
             return true;
@@ -316,19 +318,20 @@ public final class Reconciler implements AutoCloseable {
 
     /** Waits for an event, the next pass, or the next check of pending handshakes. */
     private Wake await(long nextPassMillis) {
-        long nextLookMillis =
-                blind ? Long.MAX_VALUE : reconcilePass.nextLookMillis().orElse(Long.MAX_VALUE);
+        long nextPollMillis = handshakeCheckFailed
+                ? Long.MAX_VALUE
+                : reconcilePass.nextPollMillis().orElse(Long.MAX_VALUE);
         lock.lock();
         try {
             long now = clock.monotonicMillis();
-            long until = Math.min(nextPassMillis, nextLookMillis);
+            long until = Math.min(nextPassMillis, nextPollMillis);
             long leftNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, until - now));
-            while (!news && !linkNews && !closed && leftNanos > 0) {
+            while (!hasUpdate && !hasLinkEvent && !closed && leftNanos > 0) {
                 leftNanos = changed.awaitNanos(leftNanos);
             }
-            Wake wake = new Wake(news, linkNews);
-            news = false;
-            linkNews = false;
+            Wake wake = new Wake(hasUpdate, hasLinkEvent);
+            hasUpdate = false;
+            hasLinkEvent = false;
             return wake;
         } catch (InterruptedException e) {
             closed = true;
@@ -358,7 +361,7 @@ public final class Reconciler implements AutoCloseable {
     private @Nullable RuntimeException attempt(Snapshot snapshot) {
         long start = clock.monotonicMillis();
         RuntimeException failure = null;
-        blind = false;
+        handshakeCheckFailed = false;
         try {
             reconcilePass.pass(snapshot);
             passListener.accept(clock.monotonicMillis() - start);
@@ -371,7 +374,7 @@ public final class Reconciler implements AutoCloseable {
         }
         long end = clock.monotonicMillis();
         restedMillis = MeshSize.isLarge(snapshot.view()) && !Derivation.isUnknown(snapshot)
-                ? end + Math.min(MAX_REST_MILLIS, REST_PER_WORK * (end - start))
+                ? end + Math.min(MAX_REST_MILLIS, REST_FACTOR * (end - start))
                 : end;
         reportStatus();
         return failure;
@@ -390,7 +393,7 @@ public final class Reconciler implements AutoCloseable {
             reconcilePass.watchHandshakes();
         } catch (RuntimeException e) {
             // The interface is gone or unresponsive; the next pass reports and repairs that.
-            blind = true;
+            handshakeCheckFailed = true;
             reconcilePass.log().failed(e, untilNextPass());
         }
     }

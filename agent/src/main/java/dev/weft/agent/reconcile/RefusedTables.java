@@ -1,13 +1,13 @@
 package dev.weft.agent.reconcile;
 
 import dev.weft.agent.kernel.Applier;
+import dev.weft.agent.kernel.Feature;
+import dev.weft.agent.kernel.Step;
 import dev.weft.controlplane.time.Backoff;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import dev.weft.agent.kernel.Feature;
 import java.util.Map;
 import java.util.Set;
-import dev.weft.agent.kernel.Step;
 
 /** The features whose tables nft has refused. The desired state does without them until the next try is due. */
 final class RefusedTables {

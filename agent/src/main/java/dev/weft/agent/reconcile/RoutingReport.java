@@ -1,27 +1,27 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.kernel.ActualInterface;
-import java.util.ArrayList;
 import dev.weft.agent.finding.Code;
-import java.util.stream.Collectors;
-import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.kernel.ActualInterface;
+import dev.weft.agent.kernel.Feature;
+import dev.weft.agent.reconcile.desired.RoutingLayout;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
-import dev.weft.controlplane.routing.Gateway;
+import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.routing.Offer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import dev.weft.controlplane.identity.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.weft.controlplane.routing.Offer;
 import java.util.Optional;
-import dev.weft.agent.reconcile.desired.RoutingLayout;
-import dev.weft.agent.routing.RoutingStatus;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import dev.weft.agent.routing.Topology;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Says what routes, exits and guests do on this machine, from what a pass has read back. */
 final class RoutingReport {
@@ -38,7 +38,8 @@ final class RoutingReport {
 
     RoutingStatus status() {
         Map<IpPrefix, NodeId> carriers = new TreeMap<>(layout.carriers());
-        carriers.entrySet().removeIf(carrier -> !hasRoute(carrier.getKey()) || !carries(carrier.getValue(), carrier.getKey()));
+        carriers.entrySet()
+                .removeIf(carrier -> !hasRoute(carrier.getKey()) || !carries(carrier.getValue(), carrier.getKey()));
         RoutingLayout.Exit exit = layout.exit();
         return new RoutingStatus(
                 layout.topology(),
@@ -58,7 +59,10 @@ final class RoutingReport {
     }
 
     private boolean carries(NodeId router, IpPrefix range) {
-        return layout.inputs().snapshot().view().member(router)
+        return layout.inputs()
+                .snapshot()
+                .view()
+                .member(router)
                 .map(member -> result.mesh().peers().get(member.wireguardKey()))
                 .filter(peer -> peer.allowedIps().contains(range))
                 .isPresent();
@@ -67,7 +71,8 @@ final class RoutingReport {
     private @Nullable Gateway gateway() {
         ActualInterface guests = result.actual().of(layout.names().guestInterface());
         return guests.publicKey()
-                .filter(key -> guests.up() && guests.listenPort() == layout.inputs().settings().guestPort())
+                .filter(key -> guests.up()
+                        && guests.listenPort() == layout.inputs().settings().guestPort())
                 .map(key -> Gateway.receiving(
                         key,
                         guests.listenPort(),
@@ -102,15 +107,24 @@ final class RoutingReport {
         if (!failures.isEmpty()) {
             findings.add(Code.ROUTING_FAILED.found("routes, guests or the exit cannot be set up: " + failures));
         } else if (layout.inputs().topology().forwards() && !result.isInPlace(Feature.ACCESS)) {
-            findings.add(Code.ROUTING_FAILED.found(
-                    "this machine forwards nothing, because it cannot use nftables; if nft is missing: apt-get install nftables"));
+            findings.add(
+                    Code.ROUTING_FAILED.found(
+                            "this machine forwards nothing, because it cannot use nftables; if nft is missing: apt-get install nftables"));
         }
-        layout.disconnected().forEach(route -> findings.add(Code.NETWORK_UNREACHABLE.found("this machine does not carry "
-                + route.key() + ", because it is not connected to that network: the cable is out, or its address is gone")));
+        layout.disconnected()
+                .forEach(
+                        route -> findings.add(
+                                Code.NETWORK_UNREACHABLE.found(
+                                        "this machine does not carry " + route.key()
+                                                + ", because it is not connected to that network: the cable is out, or its address is gone")));
         if (!result.desired().kernel().rules().isEmpty()) {
-            layout.blockingPriority().ifPresent(priority -> findings.add(Code.ROUTE_CONFLICT.found(
-                    "the routing rule of another VPN at priority " + priority + " takes the traffic of routes, exits and"
-                            + " guests, and leaves no room ahead of it; give it a priority above 26000 ('ip rule' shows it)")));
+            layout.blockingPriority()
+                    .ifPresent(
+                            priority -> findings.add(
+                                    Code.ROUTE_CONFLICT.found(
+                                            "the routing rule of another VPN at priority " + priority
+                                                    + " takes the traffic of routes, exits and"
+                                                    + " guests, and leaves no room ahead of it; give it a priority above 26000 ('ip rule' shows it)")));
         }
         if (!dropped.isEmpty()) {
             findings.add(Code.FORWARDING_BLOCKED.found(
@@ -127,8 +141,8 @@ final class RoutingReport {
         List<Finding> findings = new ArrayList<>();
         topology.ownRoutes().stream()
                 .filter(route -> !route.lan().isIpv4())
-                .forEach(route -> findings.add(Code.IPV6_NOT_FORWARDED.found(
-                        "this machine routes " + route.key() + ", but its kernel forwards no IPv6" + Finding.REPAIRABLE)));
+                .forEach(route -> findings.add(Code.IPV6_NOT_FORWARDED.found("this machine routes " + route.key()
+                        + ", but its kernel forwards no IPv6" + Finding.REPAIRABLE)));
         if (topology.isExit() || !topology.ownGuests().isEmpty()) {
             findings.add(Code.IPV4_ONLY.found("this machine's kernel forwards no IPv6, so "
                     + (topology.isExit() ? "the users of its exit" : "its guests") + " have IPv4 only"
@@ -142,7 +156,8 @@ final class RoutingReport {
                 ? List.of()
                 : List.of(Code.ADVERTISEMENTS_IGNORED.found(
                         "since this machine forwards IPv6, it ignores router advertisements on "
-                                + String.join(" and ", deaf) + ", and loses its IPv6 default route; it needs accept_ra=2"
+                                + String.join(" and ", deaf)
+                                + ", and loses its IPv6 default route; it needs accept_ra=2"
                                 + Finding.REPAIRABLE));
     }
 

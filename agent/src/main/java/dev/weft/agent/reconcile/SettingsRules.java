@@ -1,7 +1,5 @@
 package dev.weft.agent.reconcile;
 
-import java.util.ArrayList;
-
 import dev.weft.agent.os.MachineException;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
@@ -9,6 +7,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.rules.OwnRules;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,7 +75,8 @@ public final class SettingsRules {
                         + " delete it",
                 line -> {
                     int blank = line.indexOf(' ');
-                    denied.computeIfAbsent(NodeName.check(line.substring(0, Math.max(0, blank))), name -> new TreeSet<>())
+                    denied.computeIfAbsent(
+                                    NodeName.check(line.substring(0, Math.max(0, blank))), name -> new TreeSet<>())
                             .add(NodeId.parse(line.substring(blank + 1)));
                 });
         return denied;

@@ -1,31 +1,31 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Finding;
+import dev.weft.agent.finding.Health;
+import dev.weft.agent.kernel.Feature;
+import dev.weft.agent.kernel.Footprint;
+import dev.weft.agent.kernel.Step;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.os.network.RouterAdvertisements;
 import dev.weft.agent.reconcile.desired.AccessTable;
+import dev.weft.agent.reconcile.tunnel.StandingWish;
+import dev.weft.agent.routing.DropWatch;
+import dev.weft.agent.routing.Flow;
+import dev.weft.controlplane.Service;
 import dev.weft.controlplane.rules.Applied;
 import java.util.ArrayList;
-import dev.weft.agent.os.Clock;
-import dev.weft.agent.finding.Code;
-import dev.weft.agent.routing.DropWatch;
-import dev.weft.agent.kernel.Feature;
-import dev.weft.agent.finding.Finding;
-import dev.weft.agent.routing.Flow;
-import dev.weft.agent.kernel.Footprint;
 import java.util.HashMap;
-import dev.weft.agent.finding.Health;
 import java.util.LinkedHashSet;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import dev.weft.agent.os.machine.Machine;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import dev.weft.agent.os.network.RouterAdvertisements;
-import dev.weft.controlplane.Service;
 import java.util.Set;
-import dev.weft.agent.reconcile.tunnel.StandingWish;
-import dev.weft.agent.kernel.Step;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Turns what each pass has read back into findings, and into the status that the rest of the agent goes by. */
 final class StatusKeeper {
@@ -102,8 +102,10 @@ final class StatusKeeper {
         Stream.of(names.routingTable(), names.relayTable())
                 .filter(result.actual().tables()::containsKey)
                 .forEach(table -> counters.putAll(machine.filterCounters(table)));
-        return drops.look(
-                counters, counters.isEmpty() ? OptionalInt.empty() : machine.filterGeneration(), clock.monotonicMillis());
+        return drops.update(
+                counters,
+                counters.isEmpty() ? OptionalInt.empty() : machine.filterGeneration(),
+                clock.monotonicMillis());
     }
 
     /** Why a removal or a rule is not in force, and what was done about it; empty if all are. */
@@ -112,11 +114,17 @@ final class StatusKeeper {
         if (!switchedOff.isEmpty()) {
             boolean isOfMembers = switchedOff.contains(Feature.MESH);
             String name = isOfMembers ? names.meshInterface() : names.guestInterface();
-            boolean isOff = result.remaining().only(Step.LinkDown.class).findAny().isEmpty();
-            return "this machine cannot apply the removal of " + (isOfMembers ? "a member or the access rules" : "a guest")
-                    + (isOff ? ", so it has switched " + name + " off until it can" : ", nor switch " + name + " off, so it may be OPEN to them")
-                    + ": " + String.join("; ", new LinkedHashSet<>(result.failures().values()));
-        } else if (!result.desired().kernel().withoutTable().contains(Feature.ACCESS) || result.isInPlace(Feature.ACCESS)) {
+            boolean isOff =
+                    result.remaining().only(Step.LinkDown.class).findAny().isEmpty();
+            return "this machine cannot apply the removal of "
+                    + (isOfMembers ? "a member or the access rules" : "a guest")
+                    + (isOff
+                            ? ", so it has switched " + name + " off until it can"
+                            : ", nor switch " + name + " off, so it may be OPEN to them")
+                    + ": "
+                    + String.join("; ", new LinkedHashSet<>(result.failures().values()));
+        } else if (!result.desired().kernel().withoutTable().contains(Feature.ACCESS)
+                || result.isInPlace(Feature.ACCESS)) {
             return "";
         }
         return (result.desired().access().equals(AccessTable.NONE)

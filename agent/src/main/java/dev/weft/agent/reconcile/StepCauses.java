@@ -91,7 +91,9 @@ final class StepCauses {
         } else if (step instanceof Step.OfPeer peer) {
             return owner(peer.key()).stream();
         } else if (step instanceof Step.SetKeyAndPort key) {
-            return owner(key.config().ownKey()).filter(member -> member.wireguardKey().equals(key.config().ownKey())).stream();
+            return owner(key.config().ownKey())
+                    .filter(member -> member.wireguardKey().equals(key.config().ownKey()))
+                    .stream();
         } else if (step instanceof Step.AddAddress add) {
             InetAddress address = add.address().address();
             return view.members().stream()

@@ -1,24 +1,16 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.routing.ForwardingFaults;
-import java.util.function.Function;
-import dev.weft.agent.reconcile.desired.Inputs;
-import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.routing.OfferedRoute;
-import java.util.function.Predicate;
-import dev.weft.agent.reconcile.tunnel.RouterChoice;
-import dev.weft.agent.kernel.Step;
-import java.util.TreeMap;
-
-import dev.weft.agent.kernel.InterfaceReader;
-import dev.weft.agent.kernel.Applier;
-import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.kernel.ActualInterface;
+import dev.weft.agent.kernel.Applier;
 import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.kernel.InterfaceReader;
 import dev.weft.agent.kernel.Plan;
-import dev.weft.agent.routing.Topology;
+import dev.weft.agent.kernel.Step;
+import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.os.machine.Machine;
+import dev.weft.agent.reconcile.desired.Inputs;
 import dev.weft.agent.reconcile.tunnel.AgentlessTunnels;
 import dev.weft.agent.reconcile.tunnel.EndpointTries;
 import dev.weft.agent.reconcile.tunnel.HandshakeWatch;
@@ -27,10 +19,12 @@ import dev.weft.agent.reconcile.tunnel.NestedTunnels;
 import dev.weft.agent.reconcile.tunnel.OverdueSessions;
 import dev.weft.agent.reconcile.tunnel.PathReports;
 import dev.weft.agent.reconcile.tunnel.QuietWatch;
+import dev.weft.agent.reconcile.tunnel.RouterChoice;
 import dev.weft.agent.reconcile.tunnel.StandingTunnels;
 import dev.weft.agent.reconcile.tunnel.StandingWish;
-import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
+import dev.weft.agent.routing.ForwardingFaults;
+import dev.weft.agent.routing.Topology;
 import dev.weft.agent.tcp.TcpEndpoints;
 import dev.weft.agent.tcp.TcpTunnels;
 import dev.weft.agent.wireguard.PeerState;
@@ -42,8 +36,10 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.routing.OfferedRoute;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +49,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,16 +64,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class TunnelKeeper {
     /** How long tunnels that are idle or well are left alone while no counter moves. */
-    private static final long MAX_CALM_MILLIS = 30_000;
+    private static final long MAX_STEADY_MILLIS = 30_000;
 
     /** An older session is about to become overdue, or to expire. */
-    private static final long CALM_SESSION_SECONDS = 165;
+    private static final long STEADY_SESSION_SECONDS = 165;
 
     private final Machine machine;
     private final InterfaceReader reader;
     private final Applier applier;
     private final String interfaceName;
-    private final Underlay underlay;
+    private final HostNetwork underlay;
     private final ChangeLog log;
     private final SteadyTime clock;
     private final boolean wantsKeepalives;
@@ -110,7 +109,7 @@ final class TunnelKeeper {
     private boolean isOverTcp;
     private @Nullable Snapshot followed;
     private long followedMillis;
-    private long calmUntilMillis = Long.MIN_VALUE;
+    private long steadyUntilMillis = Long.MIN_VALUE;
 
     /** The members that were silent in the last pass. */
     private Set<NodeId> wereSilent = Set.of();
@@ -120,7 +119,7 @@ final class TunnelKeeper {
             InterfaceConfig config,
             InterfaceReader reader,
             Applier applier,
-            Underlay underlay,
+            HostNetwork underlay,
             ChangeLog log,
             SteadyTime clock) {
         this.machine = machine;
@@ -136,9 +135,9 @@ final class TunnelKeeper {
         this.directTries = new DirectTries(machine, interfaceName, reader, applier, clock);
     }
 
-    void ownKeyIs(PublicKey32 key) {
+    void setOwnKey(PublicKey32 key) {
         ownKey = key;
-        watch.ownKeyIs(key);
+        watch.setOwnKey(key);
     }
 
     void onPaths(Consumer<DataPath> listener) {
@@ -181,14 +180,17 @@ final class TunnelKeeper {
     /** When the next pass is due: at {@code pollMillis}, or sooner. */
     long nextPassMillis(long pollMillis) {
         long now = clock.monotonicMillis();
-        return isBack ? now : hasStandby ? Math.min(pollMillis, now + RouterChoice.LOOK_MILLIS) : pollMillis;
+        return isBack ? now : hasStandby ? Math.min(pollMillis, now + RouterChoice.POLL_MILLIS) : pollMillis;
     }
 
     /** Decides which tunnels are on demand, and returns whether that needs a pass. */
     @SuppressWarnings("ReferenceEquality") // comparing snapshots by content would cost as much as deciding again
     boolean follow(Snapshot snapshot, Topology topology) {
         long millis = clock.monotonicMillis();
-        if (snapshot == followed && unreached().isEmpty() && !isOverTcp && millis - followedMillis < MAX_CALM_MILLIS) {
+        if (snapshot == followed
+                && unreached().isEmpty()
+                && !isOverTcp
+                && millis - followedMillis < MAX_STEADY_MILLIS) {
             return false;
         }
         followed = unreached().isEmpty() ? snapshot : null;
@@ -209,7 +211,7 @@ final class TunnelKeeper {
         View view = snapshot.view();
         isBack = false;
         endCalm();
-        look(view, actual.peers());
+        observe(view, actual.peers());
         log.silent(agentless.silent(), view);
         chooseRouters(view, topology, actual.peers());
         dead = dead(snapshot, actual);
@@ -230,26 +232,27 @@ final class TunnelKeeper {
                         quiet.unansweredMillis(peer.key(), millis),
                         peer.allowedIps()))
                 .orElse(RouterChoice.Tunnel.NONE);
-        Predicate<OfferedRoute> isBlocked = route ->
-                ForwardingFaults.statedBy(route.router(), view).reason(route.offer()).isPresent();
-        machine.nudge(routers.look(routes, tunnels, isBlocked, millis).stream()
+        Predicate<OfferedRoute> isBlocked = route -> ForwardingFaults.statedBy(route.router(), view)
+                .reason(route.offer())
+                .isPresent();
+        machine.nudge(routers.observe(routes, tunnels, isBlocked, millis).stream()
                 .flatMap(router -> Topology.meshAddresses(view, router).stream().limit(1))
                 .toList());
     }
 
     /** Uses the traffic counters to update which peers are responding. */
-    private void look(View view, SortedMap<PublicKey32, PeerState> peers) {
+    private void observe(View view, SortedMap<PublicKey32, PeerState> peers) {
         long millis = clock.monotonicMillis();
-        quiet.look(peers, millis);
-        idle.look(peers, clock.epochSeconds(), millis);
-        List<PublicKey32> heardAgain = agentless.look(view, peers, quiet, millis);
+        quiet.observe(peers, millis);
+        idle.observe(peers, clock.epochSeconds(), millis);
+        List<PublicKey32> heardAgain = agentless.observe(view, peers, quiet, millis);
         isBack |= !heardAgain.isEmpty();
         // After a partition, both sides try at the same time, as new peers do.
         watch.added(heardAgain, millis);
         isOverTcp = peers.values().stream()
                 .anyMatch(
                         peer -> peer.endpoint().filter(TcpEndpoints::isOutgoing).isPresent());
-        underlay.peersAt(peers.values().stream().filter(peer -> !RelayPorts.isNested(peer, view)));
+        underlay.pollPathMtu(peers.values().stream().filter(peer -> !RelayPorts.isNested(peer, view)));
     }
 
     /** Peers whose session is dead although their member is alive. */
@@ -279,7 +282,8 @@ final class TunnelKeeper {
     }
 
     /** The endpoint to write now for an existing peer; empty to leave it unchanged. */
-    Optional<Endpoint> nextEndpoint(DesiredPeer wanted, PeerState present, View view, @Nullable DesiredInterface applied) {
+    Optional<Endpoint> nextEndpoint(
+            DesiredPeer wanted, PeerState present, View view, @Nullable DesiredInterface applied) {
         long seconds = clock.epochSeconds();
         if (TcpTunnels.concerns(wanted, present)) {
             return TcpTunnels.next(wanted, present, applied, seconds);
@@ -318,7 +322,7 @@ final class TunnelKeeper {
      */
     private void startSessions(View view, DesiredInterface desired, ActualInterface before, ActualInterface after) {
         boolean isFirst = !hasStarted;
-        look(view, after.peers());
+        observe(view, after.peers());
         Set<PublicKey32> keys = new TreeSet<>(isFirst ? desired.peers().keySet() : changed);
         Set<PublicKey32> woken = idle.takeWoken();
         List<PublicKey32> returned = returned(view);
@@ -382,28 +386,28 @@ final class TunnelKeeper {
         directTries.run(view, desired, peers);
         long seconds = clock.epochSeconds();
         long millis = clock.monotonicMillis();
-        long calmMillis = watch.isEmpty() && !isOverTcp && !hasStandby ? MAX_CALM_MILLIS : 0;
+        long steadyMillis = watch.isEmpty() && !isOverTcp && !hasStandby ? MAX_STEADY_MILLIS : 0;
         for (Member member : view.members()) {
             PeerState peer = peers.get(member.wireguardKey());
             if (peer != null && !idle.idle().contains(peer.key())) {
                 boolean isWell = member.status() != MemberStatus.DEAD
                         && quiet.unansweredMillis(peer.key(), millis) == 0
                         && !RelayPorts.isNested(peer, view);
-                long leftSeconds = peer.latestHandshakeSeconds() + CALM_SESSION_SECONDS - seconds;
-                calmMillis = isWell ? Math.min(calmMillis, 1_000 * leftSeconds) : 0;
+                long leftSeconds = peer.latestHandshakeSeconds() + STEADY_SESSION_SECONDS - seconds;
+                steadyMillis = isWell ? Math.min(steadyMillis, 1_000 * leftSeconds) : 0;
             }
         }
-        calmUntilMillis = millis + Math.max(0, calmMillis);
+        steadyUntilMillis = millis + Math.max(0, steadyMillis);
     }
 
     private void endCalm() {
-        calmUntilMillis = Long.MIN_VALUE;
+        steadyUntilMillis = Long.MIN_VALUE;
     }
 
     /** Whether no tunnel needs anything as long as no counter moves, and if so, notes that none has. */
-    boolean staysCalm() {
+    boolean staysSteady() {
         long millis = clock.monotonicMillis();
-        if (millis >= calmUntilMillis) {
+        if (millis >= steadyUntilMillis) {
             return false;
         }
         quiet.unchanged(millis);
@@ -413,7 +417,7 @@ final class TunnelKeeper {
     private void report(View view, DesiredInterface desired, SortedMap<PublicKey32, PeerState> peers) {
         long seconds = clock.epochSeconds();
         long millis = clock.monotonicMillis();
-        reports.look(view, desired, peers, quiet.quiet(peers, seconds, millis), idle, seconds, millis);
+        reports.observe(view, desired, peers, quiet.quiet(peers, seconds, millis), idle, seconds, millis);
     }
 
     /** Monitors the first handshakes of new peers; called often while any are pending. */
@@ -422,7 +426,7 @@ final class TunnelKeeper {
             return;
         }
         SortedMap<PublicKey32, PeerState> peers = reader.wireguard().peers();
-        look(view, peers);
+        observe(view, peers);
         report(view, desired, peers);
         // In a split of a large mesh, recreating the peers of the other half would only add to the load.
         Set<PublicKey32> doubted = view.members().stream()
@@ -442,7 +446,8 @@ final class TunnelKeeper {
                             .flatMap(peer -> Stream.<Step>of(
                                     new Step.RemovePeer(peer.key(), peer.label()),
                                     new Step.AddPeer(
-                                            peer, endpointAgain(peer, Objects.requireNonNull(peers.get(peer.key())), view))))
+                                            peer,
+                                            endpointAgain(peer, Objects.requireNonNull(peers.get(peer.key())), view))))
                             .toList()));
             again.forEach(peer -> tries.addedAgain(peer.key(), clock.monotonicMillis()));
             send(again.stream());
@@ -457,8 +462,8 @@ final class TunnelKeeper {
                 .or(() -> tries.again(wanted, present));
     }
 
-    OptionalLong nextLookMillis() {
-        return watch.nextLookMillis(clock.monotonicMillis());
+    OptionalLong nextPollMillis() {
+        return watch.nextPollMillis(clock.monotonicMillis());
     }
 
     /**
@@ -485,11 +490,11 @@ final class TunnelKeeper {
      * @param relays maps each peer that is relayed readably to its relay
      */
     Map<PublicKey32, TunnelState> states(
-            SortedMap<PublicKey32, PeerState> peers, Map<PublicKey32, PublicKey32> relays, View view) {
+            Map<PublicKey32, PeerState> peers, Map<PublicKey32, PublicKey32> relays, View view) {
         Map<PublicKey32, TunnelState> tunnels = new TreeMap<>();
         peers.forEach((key, peer) -> {
             Optional<PeerState> readable = Optional.ofNullable(relays.get(key)).map(peers::get);
-            TunnelState state = TunnelState.of(peer, readable, clock.epochSeconds(), clock.setAheadSeconds());
+            TunnelState state = TunnelState.of(peer, readable, clock.epochSeconds(), clock.clockOffsetSeconds());
             if (readable.isEmpty() && RelayPorts.isNested(peer, view)) {
                 state = state.inside(NestedTunnels.carrier(peer, peers, view), clock.epochSeconds());
             }

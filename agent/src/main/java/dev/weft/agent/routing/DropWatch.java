@@ -12,7 +12,7 @@ public final class DropWatch {
     static final int MIN_DROPPED_PACKETS = 2;
 
     /** A firewall that lets some of a flow pass drops the rest on purpose. */
-    static final long PASSING_COUNTS_MILLIS = 300_000;
+    static final long RECENT_PASS_MILLIS = 300_000;
 
     private final Map<Flow.Counted, Long> droppedSincePassing = new HashMap<>();
     private final Map<Flow.Counted, Long> passedAtMillis = new HashMap<>();
@@ -25,7 +25,7 @@ public final class DropWatch {
      * @param now the packets that each counter has seen
      * @param rules changes with the machine's nftables; what happened under other rules says nothing about these
      */
-    public List<Flow.Counted> look(Map<String, Long> now, OptionalInt rules, long millis) {
+    public List<Flow.Counted> update(Map<String, Long> now, OptionalInt rules, long millis) {
         if (!rules.equals(generation) || !now.keySet().equals(counters.keySet())) {
             generation = rules;
             counters = now;
@@ -53,7 +53,7 @@ public final class DropWatch {
             passedAtMillis.put(flow, millis);
         }
         Long lastPassed = passedAtMillis.get(flow);
-        if (lastPassed != null && millis - lastPassed < PASSING_COUNTS_MILLIS) {
+        if (lastPassed != null && millis - lastPassed < RECENT_PASS_MILLIS) {
             droppedSincePassing.remove(flow);
             return false;
         }

@@ -1,17 +1,15 @@
 package dev.weft.agent.routing;
 
-import java.util.function.BiFunction;
-
-import java.util.List;
-
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Offer;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * What a router, an exit or a gateway tells the members that it cannot carry.
@@ -53,7 +51,9 @@ public record ForwardingFaults(Map<String, String> causes) {
         Map<String, String> causes = new TreeMap<>();
         for (Offer route : disconnected) {
             causes.put(
-                    disconnected.size() > MAX_RANGES ? field(Flow.Duty.ROUTE, route.range().isIpv4()) : route.key(),
+                    disconnected.size() > MAX_RANGES
+                            ? field(Flow.Duty.ROUTE, route.range().isIpv4())
+                            : route.key(),
                     DISCONNECTED);
         }
         for (boolean ipv4 : new boolean[] {true, false}) {
@@ -89,7 +89,9 @@ public record ForwardingFaults(Map<String, String> causes) {
     /** Why an offer is not carried. An exit that lacks only IPv6 still carries. */
     public Optional<String> reason(Offer offer) {
         return reason(offer.key())
-                .or(() -> reason(field(offer.isExit() ? Flow.Duty.EXIT : Flow.Duty.ROUTE, offer.range().isIpv4())));
+                .or(() -> reason(field(
+                        offer.isExit() ? Flow.Duty.EXIT : Flow.Duty.ROUTE,
+                        offer.range().isIpv4())));
     }
 
     /** The member's own words are never shown, so that it cannot put text on other machines' screens. */

@@ -52,7 +52,7 @@ public final class GuestConfiguration {
             ranges.addAll(Ranges.PRIVATE);
             addRangesInUse();
             if (!NamedEndpoint.isName(host)) {
-                spare(Endpoint.parseAddress(host.replaceAll("[\\[\\]]", "")));
+                excludeEndpoint(Endpoint.parseAddress(host.replaceAll("[\\[\\]]", "")));
             }
         }
         notes.add(dnsNote());
@@ -75,7 +75,7 @@ public final class GuestConfiguration {
      * Keeps wg-quick from routing the tunnel's own packets into it. A private range gives way to what the network uses
      * of it: its fragments around the endpoint would be narrow enough to capture the device's own network.
      */
-    private void spare(InetAddress endpoint) {
+    private void excludeEndpoint(InetAddress endpoint) {
         for (IpPrefix wide : Ranges.PRIVATE) {
             if (wide.contains(endpoint)) {
                 ranges.remove(wide);
@@ -114,7 +114,7 @@ public final class GuestConfiguration {
     }
 
     /** Everything but the private key. */
-    public String text(Gateway door, String endpoint) {
+    public String text(Gateway guestListener, String endpoint) {
         InetAddress resolver = Objects.requireNonNullElse(gateway.meshIp4(), gateway.meshIp6());
         return INTERFACE
                 + "Address = "
@@ -123,7 +123,7 @@ public final class GuestConfiguration {
                         .collect(Collectors.joining(", "))
                 + (withDns ? "\nDNS = " + resolver.getHostAddress() + ", weft" : "")
                 + "\nMTU = " + Guest.MTU
-                + "\n\n[Peer]\nPublicKey = " + door.key()
+                + "\n\n[Peer]\nPublicKey = " + guestListener.key()
                 + "\nEndpoint = " + endpoint
                 + "\nAllowedIPs = " + ranges.stream().map(Ranges::text).collect(Collectors.joining(", "))
                 // Members can reach a guest behind a NAT only while its mapping is open.

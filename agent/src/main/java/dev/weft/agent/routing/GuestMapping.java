@@ -28,7 +28,7 @@ public record GuestMapping(Optional<Endpoint> outer) {
                     .filter(text -> !text.equals(NONE))
                     .map(Endpoint::parse)));
 
-    /** Empty if the member is no gateway, or no router answers it. */
+    /** Empty if the member is not a gateway, or no router answers it. */
     public static Optional<GuestMapping> of(NodeId member, View view) {
         return view.facts().statedBy(member, TOPIC, KEY);
     }

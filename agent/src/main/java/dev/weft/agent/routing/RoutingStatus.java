@@ -1,15 +1,15 @@
 package dev.weft.agent.routing;
 
-import dev.weft.controlplane.routing.Gateway;
-import java.net.InetAddress;
-import dev.weft.controlplane.identity.IpPrefix;
-import java.util.Map;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.hosts.NamedHost;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
-import org.jspecify.annotations.Nullable;
+import dev.weft.controlplane.routing.Gateway;
+import java.net.InetAddress;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a machine does for routes, exits and guests, going by what was read back from the kernel.

@@ -1,10 +1,10 @@
 package dev.weft.agent.routing;
 
-import java.util.concurrent.CompletionException;
 import dev.weft.controlplane.ControlPlane;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.TimeUnit;
 import dev.weft.controlplane.Topic;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Writes facts into the ledger. */
 public final class Statements {

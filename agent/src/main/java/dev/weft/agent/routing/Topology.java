@@ -1,7 +1,5 @@
 package dev.weft.agent.routing;
 
-import java.net.InetAddress;
-
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -11,6 +9,7 @@ import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.MemberNames;
+import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -63,7 +62,7 @@ public record Topology(
                 .toList();
     }
 
-    /** For a machine that must not take part, since it is no member or cannot enforce the rules. */
+    /** For a machine that must not take part, since it is not a member or cannot enforce the rules. */
     public Topology empty() {
         return new Topology(self, mesh, guestRanges, List.of(), Map.of());
     }

@@ -74,7 +74,7 @@ final class AccessExplanation {
                 allowed,
                 AccessMatrix.text(incoming.from(sender)),
                 reasons.stream().map(this::json).distinct().toList(),
-                wayOut(reasons, port == 0 ? "" : " port " + asked),
+                remedy(reasons, port == 0 ? "" : " port " + asked),
                 caveats(asked),
                 destination.path());
     }
@@ -91,7 +91,7 @@ final class AccessExplanation {
                 rule != null ? rule.text(names::of) : reason.allows() ? "no line denies it" : "no line allows it");
     }
 
-    private String wayOut(List<Incoming.Reason> reasons, String onPort) {
+    private String remedy(List<Incoming.Reason> reasons, String onPort) {
         Incoming.Reason refusal =
                 reasons.stream().filter(reason -> !reason.allows()).findFirst().orElse(null);
         if (refusal == null) {

@@ -2,12 +2,11 @@ package dev.weft.agent.rules;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
+import dev.weft.agent.os.machine.Connection;
+import dev.weft.agent.reconcile.AccessControl;
 import dev.weft.agent.reconcile.InterfaceStatus;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.routing.RoutingStatus;
-
-import dev.weft.agent.os.machine.Connection;
-import dev.weft.agent.reconcile.AccessControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;

@@ -25,14 +25,14 @@ final class Fallback {
     static final long STEADY_MILLIS = 10_000;
 
     /** A link is given up if it is not open after this long, or carries no tunnel for this long. */
-    static final long FRUITLESS_MILLIS = 30_000;
+    static final long NO_PROGRESS_MILLIS = 30_000;
 
     static final long FIRST_PAUSE_MILLIS = 1_000;
     static final long MAX_PAUSE_MILLIS = 30_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Fallback.class);
 
-    private final Function<Offer, Link> dial;
+    private final Function<TcpOffer, OutgoingConnection> dial;
     private @Nullable Attempt attempt;
     private long dialAt;
 
@@ -45,21 +45,21 @@ final class Fallback {
     private String report = "";
 
     private static final class Attempt {
-        private final Offer offer;
-        private final Link link;
+        private final TcpOffer offer;
+        private final OutgoingConnection link;
         private boolean isOpen;
-        private long fruitfulAt;
+        private long lastProgressAt;
         private long withoutUdpAt;
 
-        private Attempt(Offer offer, Link link, long now) {
+        private Attempt(TcpOffer offer, OutgoingConnection link, long now) {
             this.offer = offer;
             this.link = link;
-            this.fruitfulAt = now;
+            this.lastProgressAt = now;
             this.withoutUdpAt = now;
         }
     }
 
-    Fallback(Function<Offer, Link> dial, long now) {
+    Fallback(Function<TcpOffer, OutgoingConnection> dial, long now) {
         this.dial = dial;
         this.dialAt = now + GRACE_MILLIS;
     }
@@ -74,19 +74,19 @@ final class Fallback {
         return report;
     }
 
-    void look(List<Offer> offers, Snapshot snapshot, DataPath path, long now) {
+    void update(List<TcpOffer> offers, Snapshot snapshot, DataPath path, long now) {
         if (attempt != null) {
             judge(attempt, offers, snapshot, path, now);
         } else if (offers.isEmpty()
                 || (!isBroken && offers.stream().anyMatch(offer -> hasUdp(offer.member(), snapshot, path)))) {
             rest(now);
         } else if (now >= dialAt) {
-            Offer offer = offers.get(failures % offers.size());
+            TcpOffer offer = offers.get(failures % offers.size());
             attempt = new Attempt(offer, dial.apply(offer), now);
         }
     }
 
-    private void judge(Attempt current, List<Offer> offers, Snapshot snapshot, DataPath path, long now) {
+    private void judge(Attempt current, List<TcpOffer> offers, Snapshot snapshot, DataPath path, long now) {
         NodeId member = current.offer.member();
         String whom = snapshot.view().member(member).map(Member::name).orElse("a member in the token") + " at "
                 + current.offer.url();
@@ -102,11 +102,11 @@ final class Fallback {
         // A newcomer has no tunnels before the whole ledger has arrived, and the listener ends a join that is refused.
         boolean isJoining = snapshot.standing() == Snapshot.Standing.JOINING;
         if (current.isOpen && (isJoining || session(member, snapshot, path).isPresent())) {
-            current.fruitfulAt = now;
+            current.lastProgressAt = now;
         }
         Optional<String> failure = current.link
                 .failure()
-                .or(() -> now - current.fruitfulAt < FRUITLESS_MILLIS
+                .or(() -> now - current.lastProgressAt < NO_PROGRESS_MILLIS
                         ? Optional.empty()
                         : Optional.of(current.isOpen ? "its WireGuard does not answer" : "it does not answer"));
         if (!offers.contains(current.offer) || now - current.withoutUdpAt >= STEADY_MILLIS) {
@@ -116,7 +116,7 @@ final class Fallback {
         } else if (failure.isPresent()) {
             close();
             failed(current, whom, failure.get(), offers.size(), now);
-        } else if (current.isOpen && current.fruitfulAt == now && now - dialAt >= FRUITLESS_MILLIS) {
+        } else if (current.isOpen && current.lastProgressAt == now && now - dialAt >= NO_PROGRESS_MILLIS) {
             failures = 0;
         }
     }

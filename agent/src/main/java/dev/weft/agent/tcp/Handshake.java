@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>The sealing key is HKDF(X25519 of the ephemeral key and the server's control key, domain | network). So only those
- * who know the network and that key, from a token or the ledger, get another answer than 404. The challenge's key is
+ * who know the network and that key, from a token or the ledger, get a response other than 404. The challenge's key is
  * salted with its random bytes, and makes a recorded request worthless.
  */
 record Handshake(Crypto crypto, NetworkId network, IdentityKeys keys, RandomGenerator random) {

@@ -1,9 +1,9 @@
 package dev.weft.agent.tcp;
 
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.invite.TcpUrl;
+import dev.weft.controlplane.underlay.Underlay;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to a member's WebSocket on a thread of its own, directly or through a proxy. */
-final class TcpLink implements Link {
+final class TcpLink implements OutgoingConnection {
     private static final int CONNECT_MILLIS = 4_000;
     private static final int MAX_ADDRESSES = 4;
 

@@ -176,8 +176,8 @@ final class TcpListener implements Closeable {
         return connection.isAdmitted;
     }
 
-    /** Admits the nodes that have become members, and ends the connections of those that are none. */
-    synchronized void tend() {
+    /** Admits the nodes that have become members, and ends the connections of non-members. */
+    synchronized void reviewConnections() {
         for (Connection connection : List.copyOf(pending)) {
             if (!admit(connection) && clock.monotonicMillis() - connection.sinceMillis >= PENDING_MILLIS) {
                 drop(connection);

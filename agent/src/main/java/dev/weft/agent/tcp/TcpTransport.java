@@ -1,14 +1,12 @@
 package dev.weft.agent.tcp;
 
-import dev.weft.agent.finding.Health;
-
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.TcpSettings;
 import dev.weft.agent.finding.Code;
+import dev.weft.agent.finding.Health;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.NodeId;
@@ -17,6 +15,7 @@ import dev.weft.controlplane.identity.SelfSignedTls;
 import dev.weft.controlplane.invite.Contact;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * network where nobody offers TCP, it has no timer, thread or socket.
  */
 public final class TcpTransport implements AutoCloseable {
-    private static final long LOOK_MILLIS = 1_000;
+    private static final long POLL_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
 
     private final NodePlane plane;
@@ -55,8 +54,13 @@ public final class TcpTransport implements AutoCloseable {
      * @param snapshot that of the control plane that leads
      */
     public TcpTransport(
-            NodePlane plane, Supplier<Snapshot> snapshot, AgentConfig config, Underlay underlay, Health health, Clock clock) {
- this.findings = health.register();
+            NodePlane plane,
+            Supplier<Snapshot> snapshot,
+            AgentConfig config,
+            Underlay underlay,
+            Health health,
+            Clock clock) {
+        this.findings = health.register();
         this.snapshot = snapshot;
         this.plane = plane;
         this.config = config;
@@ -80,9 +84,10 @@ public final class TcpTransport implements AutoCloseable {
         contacts = fromTokens;
         if (running == null
                 && !isClosed
-                && (config.tcp() != null || !Offer.all(snapshot.get(), contacts).isEmpty())) {
+                && (config.tcp() != null
+                        || !TcpOffer.all(snapshot.get(), contacts).isEmpty())) {
             running = new Running(worker, listener);
-            worker.scheduleWithFixedDelay(running::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            worker.scheduleWithFixedDelay(running::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -90,8 +95,6 @@ public final class TcpTransport implements AutoCloseable {
     public synchronized Optional<TcpEndpoints> endpoints() {
         return running == null ? Optional.empty() : running.fallback.endpoints();
     }
-
-    
 
     @Override
     public synchronized void close() {
@@ -104,8 +107,6 @@ public final class TcpTransport implements AutoCloseable {
         }
     }
 
-    
-
     private final class Running {
         private final ScheduledExecutorService worker;
         private final Runnable listener;
@@ -115,16 +116,16 @@ public final class TcpTransport implements AutoCloseable {
                 new BouncyCastleCrypto(), plane.snapshot().view().network(), plane.keys(), Entropy.secure());
         private @Nullable SSLSocketFactory tls;
         private @Nullable TcpListener server;
-        private String serverTrouble = "";
+        private String serverProblem = "";
 
         private Running(ScheduledExecutorService worker, Runnable listener) {
             this.worker = worker;
             this.listener = listener;
         }
 
-        private void look() {
+        private void poll() {
             try {
-                if (lookForChange()) {
+                if (pollForChange()) {
                     listener.run();
                 }
             } catch (RuntimeException e) {
@@ -133,7 +134,7 @@ public final class TcpTransport implements AutoCloseable {
             }
         }
 
-        private boolean lookForChange() {
+        private boolean pollForChange() {
             synchronized (TcpTransport.this) {
                 if (isClosed) {
                     return false;
@@ -144,16 +145,16 @@ public final class TcpTransport implements AutoCloseable {
                 }
                 Optional<TcpEndpoints> before = fallback.endpoints();
                 Snapshot now = snapshot.get();
-                fallback.look(Offer.all(now, contacts), now, path, clock.monotonicMillis());
+                fallback.update(TcpOffer.all(now, contacts), now, path, clock.monotonicMillis());
                 Code ofLink = fallback.endpoints().isPresent() ? Code.OVER_TCP : Code.TCP_FAILED;
-                findings.set(List.of(Code.TCP_NOT_ACCEPTING.found(serverTrouble), ofLink.found(fallback.report())));
+                findings.set(List.of(Code.TCP_NOT_ACCEPTING.found(serverProblem), ofLink.found(fallback.report())));
                 return !fallback.endpoints().equals(before);
             }
         }
 
         /** A port that cannot be had does not stop the agent, which the members with UDP still need. */
         private void serve(TcpSettings offered) {
-            String trouble;
+            String problem;
             try {
                 if (tls == null) {
                     tls = SelfSignedTls.context(SelfSignedTls.newKeys(), "localhost")
@@ -166,26 +167,26 @@ public final class TcpTransport implements AutoCloseable {
                             .addKeyValue("url", offered.url())
                             .log("tcp.listening");
                 }
-                server.tend();
-                trouble = server.isFull()
+                server.reviewConnections();
+                problem = server.isFull()
                         ? TcpListener.MAX_MEMBERS + " members are connected over TCP, and no more are accepted"
                         : "";
             } catch (IOException e) {
                 String reason = TcpLink.reason(e);
-                trouble = "members without UDP cannot connect: cannot listen on TCP port "
+                problem = "members without UDP cannot connect: cannot listen on TCP port "
                         + offered.listenAddress().getPort() + " (" + reason + ")";
             }
-            if (!trouble.isEmpty() && !trouble.equals(serverTrouble)) {
-                LOG.atWarn().addKeyValue("reason", trouble).log("tcp.not-accepting");
+            if (!problem.isEmpty() && !problem.equals(serverProblem)) {
+                LOG.atWarn().addKeyValue("reason", problem).log("tcp.not-accepting");
             }
-            serverTrouble = trouble;
+            serverProblem = problem;
         }
 
         private boolean isMember(NodeId node) {
-            return snapshot.get().view().member(node).filter(Offer::counts).isPresent();
+            return snapshot.get().view().member(node).filter(TcpOffer::counts).isPresent();
         }
 
-        private Link dial(Offer offer) {
+        private OutgoingConnection dial(TcpOffer offer) {
             Optional<PublicKey32> invited = contacts.stream()
                     .filter(contact -> contact.node().equals(offer.member()))
                     .map(Contact::controlKey)
@@ -195,17 +196,17 @@ public final class TcpTransport implements AutoCloseable {
                     .thenApply(known -> known.or(() -> invited).orElseThrow());
             return TcpLink.open(
                     new TcpLink.Setup(
-                            handshake, ports, underlay, System.getenv(), TcpLink::isElsewhere, this::lookSoon),
+                            handshake, ports, underlay, System.getenv(), TcpLink::isElsewhere, this::pollSoon),
                     offer.member(),
                     offer.url(),
                     key);
         }
 
-        private void lookSoon() {
+        private void pollSoon() {
             try {
-                worker.execute(this::look);
+                worker.execute(this::poll);
             } catch (RejectedExecutionException e) {
-                LOG.debug("the agent ends");
+                LOG.debug("the agent is shutting down");
             }
         }
     }

@@ -18,7 +18,7 @@ public final class TcpTunnels {
 
     /**
      * The endpoint to write now; empty to leave it. A new connection takes the session over at once. If the session
-     * then finds a way over UDP, it stays there.
+     * then finds a path over UDP, it stays there.
      *
      * @param before the desired state that was last reached
      */

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HandshakeTimes {
     /** A handshake time as reported by WireGuard and on the steady clock, with the bytes received so far. */
-    private record Seen(long toldSeconds, long steadySeconds, long receivedBytes) {}
+    private record Seen(long reportedSeconds, long steadySeconds, long receivedBytes) {}
 
     private final Map<PublicKey32, Seen> seen = new HashMap<>();
-    private long lookedSeconds = Long.MIN_VALUE / 2;
+    private long observedSeconds = Long.MIN_VALUE / 2;
 
     /**
      * Returns the peers with their handshake times on the steady clock.
@@ -35,30 +35,30 @@ public final class HandshakeTimes {
         SortedMap<PublicKey32, PeerState> steady = new TreeMap<>(peers);
         for (PeerState peer : peers.values()) {
             if (peer.hasHandshake()) {
-                Seen now = look(seen.get(peer.key()), peer, steadySeconds, aheadSeconds);
+                Seen now = observe(seen.get(peer.key()), peer, steadySeconds, aheadSeconds);
                 seen.put(peer.key(), now);
                 if (now.steadySeconds != peer.latestHandshakeSeconds()) {
                     steady.put(peer.key(), peer.withLatestHandshake(now.steadySeconds));
                 }
             }
         }
-        lookedSeconds = steadySeconds;
+        observedSeconds = steadySeconds;
         return steady;
     }
 
-    private Seen look(@Nullable Seen before, PeerState peer, long now, long aheadSeconds) {
-        long told = peer.latestHandshakeSeconds();
+    private Seen observe(@Nullable Seen before, PeerState peer, long now, long aheadSeconds) {
+        long reported = peer.latestHandshakeSeconds();
         long handshake;
-        if (before != null && before.toldSeconds == told) {
+        if (before != null && before.reportedSeconds == reported) {
             long received = peer.receivedBytes() - before.receivedBytes;
             // Incoming data proves that the session is still valid, whatever the timestamps say.
             boolean isInUse = received > 0 && !PeerState.isOnlyInitiations(received);
             boolean isOver = now - before.steadySeconds > PeerState.SESSION_SECONDS;
             handshake = isInUse && isOver ? now - PeerState.SESSION_SECONDS / 2 : before.steadySeconds;
         } else {
-            long earliest = before == null ? Long.MIN_VALUE : lookedSeconds;
-            handshake = Math.max(1, Math.min(now, Math.max(earliest, told - aheadSeconds)));
+            long earliest = before == null ? Long.MIN_VALUE : observedSeconds;
+            handshake = Math.max(1, Math.min(now, Math.max(earliest, reported - aheadSeconds)));
         }
-        return new Seen(told, handshake, peer.receivedBytes());
+        return new Seen(reported, handshake, peer.receivedBytes());
     }
 }

@@ -33,12 +33,12 @@ public final class UserSpaceAnswer {
     private @Nullable KeyPair known;
 
     /** The peers of the last response, keyed by their first line. */
-    private Map<String, Told> before = Map.of();
+    private Map<String, ParsedPeer> before = Map.of();
 
     private SortedMap<PublicKey32, PeerState> peers = new TreeMap<>();
 
     /** A peer, and the lines that it was read from. */
-    private record Told(String lines, PeerState peer) {}
+    private record ParsedPeer(String lines, PeerState peer) {}
 
     private record KeyPair(PrivateKey32 privateKey, PublicKey32 publicKey) {}
 
@@ -51,31 +51,31 @@ public final class UserSpaceAnswer {
             malformed.add("the interface with " + own.lines() + " fields");
         }
 
-        Map<String, Told> now = new HashMap<>(2 * before.size());
+        Map<String, ParsedPeer> now = new HashMap<>(2 * before.size());
         boolean isSame = true;
         for (int number = 1; end < answer.length(); number++) {
             int start = end;
             String first = answer.substring(start, Math.min(start + FIRST_LINE_CHARACTERS, answer.length()));
-            Told told = before.get(first);
-            if (told != null
-                    && answer.startsWith(told.lines, start)
-                    && UserSpacePart.beginsPeer(answer, start + told.lines.length())) {
-                end = start + told.lines.length();
+            ParsedPeer parsed = before.get(first);
+            if (parsed != null
+                    && answer.startsWith(parsed.lines, start)
+                    && UserSpacePart.beginsPeer(answer, start + parsed.lines.length())) {
+                end = start + parsed.lines.length();
             } else {
                 isSame = false;
                 UserSpacePart part = new UserSpacePart();
                 end = part.read(answer, start);
                 String lines = answer.substring(start, end);
-                told = part.peer().map(peer -> new Told(lines, peer)).orElse(null);
+                parsed = part.peer().map(peer -> new ParsedPeer(lines, peer)).orElse(null);
             }
-            if (told == null || now.putIfAbsent(first, told) != null) {
+            if (parsed == null || now.putIfAbsent(first, parsed) != null) {
                 malformed.add("peer " + number + " with "
                         + answer.substring(start, end).lines().count() + " fields");
             }
         }
         if (!isSame || now.size() != before.size()) {
             peers = new TreeMap<>();
-            now.values().forEach(told -> peers.put(told.peer.key(), told.peer));
+            now.values().forEach(parsed -> peers.put(parsed.peer.key(), parsed.peer));
         }
         before = now;
         return new WireGuardState(

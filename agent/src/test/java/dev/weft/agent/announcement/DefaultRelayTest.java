@@ -48,13 +48,13 @@ class DefaultRelayTest {
     }
 
     @Test
-    void anUpgradeTurnsNothingOnEvenOnceThereIsAPhrase() throws IOException {
+    void upgradeDoesNotEnableTheDefaultRelay() throws IOException {
         isNew = false;
         assertThat(isOffered()).isFalse();
     }
 
     @Test
-    void twoMembersNeedNone() throws IOException {
+    void twoMembersNeedNoRelay() throws IOException {
         members = 2;
         assertThat(isOffered()).isFalse();
     }

@@ -50,7 +50,7 @@ class FactsSourceTest {
     }
 
     @Test
-    void aMachineWhoseAgentStartedSlowlySaysSoUntilItIsWarm() throws IOException {
+    void slowStartIsAnnouncedUntilTheAgentHasWarmedUp() throws IOException {
         Files.writeString(file, "");
         AtomicLong uptimeMillis = new AtomicLong(8_000);
         FactsSource source = new FactsSource(
@@ -63,7 +63,7 @@ class FactsSourceTest {
     }
 
     @Test
-    void whatItSaysOfRulesTakesNoPlaceOfAService() throws IOException {
+    void meshAttributesNeverDisplaceAService() throws IOException {
         Files.writeString(file, "");
         FactsSource source = new FactsSource(AgentConfigReader.read(file, "node1"), Samples.key(1))
                 .with(() -> Map.of(
@@ -98,7 +98,7 @@ class FactsSourceTest {
     }
 
     @Test
-    void aRelaySaysWhatItPassesOn() throws IOException {
+    void relayAnnouncesTheAddressFamiliesItForwards() throws IOException {
         Files.writeString(file, "relay = true\n");
         FactsSource source = new FactsSource(AgentConfigReader.read(file, "node1"), Samples.key(1));
         assertThat(source.facts(LOCAL, Reach.NONE, List.of()).services())
@@ -122,7 +122,7 @@ class FactsSourceTest {
     }
 
     @Test
-    void whereOthersSeeItComesBeforeItsOwnAddresses() throws IOException {
+    void observedEndpointsComeBeforeLocalAddresses() throws IOException {
         Path written = Files.writeString(file, "endpoints = [\"203.0.113.7:51820\"]");
         Reach reach = new Reach(
                 List.of(Endpoint.parse("192.0.2.1:41820")),
@@ -142,7 +142,7 @@ class FactsSourceTest {
 
     /** The settings may name as many as are allowed. */
     @Test
-    void whatOthersSeeAlwaysHasAPlace() throws IOException {
+    void observedEndpointIsAnnouncedEvenWhenTheListIsFull() throws IOException {
         String many = IntStream.rangeClosed(1, LocalFacts.MAX_ENDPOINTS)
                 .mapToObj(i -> "\"203.0.113." + i + ":51820\"")
                 .collect(Collectors.joining(", ", "endpoints = [", "]"));
@@ -157,7 +157,7 @@ class FactsSourceTest {
     }
 
     @Test
-    void whoIsSeenAtAnAddressOfItsOwnIsBehindNoNat() throws IOException {
+    void machineSeenAtItsOwnAddressIsNotBehindNat() throws IOException {
         Path written = Files.writeString(file, "announceLocalAddresses = false");
         Reach reach =
                 new Reach(List.of(Endpoint.parse("198.18.0.1:51820")), List.of(), new TreeMap<>(), new TreeSet<>());
@@ -169,12 +169,12 @@ class FactsSourceTest {
     }
 
     @Test
-    void localAddressesCanBeKeptBack() throws IOException {
+    void localAddressesCanBeWithheld() throws IOException {
         assertThat(facts("announceLocalAddresses = false", LOCAL).endpoints()).isEmpty();
     }
 
     @Test
-    void noMoreAreAnnouncedThanAllowed() throws IOException {
+    void announcedEndpointsAreCappedAtTheLimit() throws IOException {
         List<InetAddress> many = IntStream.range(1, 20)
                 .mapToObj(i -> Endpoint.parseAddress("198.18.0." + i))
                 .toList();
@@ -183,7 +183,7 @@ class FactsSourceTest {
     }
 
     @Test
-    void whereTheMetricsAreIsAnnouncedBesideTheServices() throws IOException {
+    void metricsPortIsAnnouncedBesideTheServices() throws IOException {
         Path written = Files.writeString(file, "metricsPort = 9586\n");
         FactsSource source = new FactsSource(AgentConfigReader.read(written, "node1"), Samples.key(1));
         Service chat = new Service("chat", 51900, Map.of());

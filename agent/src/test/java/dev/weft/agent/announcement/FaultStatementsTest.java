@@ -1,9 +1,10 @@
 package dev.weft.agent.announcement;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.weft.agent.routing.ForwardingFaults;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class FaultStatementsTest {
     private static final ForwardingFaults BLOCKED = new ForwardingFaults(Map.of("exit4", "filter"));

@@ -1,15 +1,16 @@
 package dev.weft.agent.announcement;
 
-import dev.weft.agent.config.AgentConfigReader;
-import dev.weft.controlplane.Endpoint;
-import dev.weft.agent.testing.FakeKernel;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.nio.file.Path;
-import dev.weft.agent.testing.Samples;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.config.AgentConfigReader;
+import dev.weft.agent.testing.FakeKernel;
+import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.Endpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class OwnAddressesTest {
     private int moves;

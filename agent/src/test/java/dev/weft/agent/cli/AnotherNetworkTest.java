@@ -22,7 +22,7 @@ class AnotherNetworkTest {
     }
 
     @Test
-    void theStateOfTheOneThatWasLeftIsPutAside() throws Exception {
+    void stateOfTheFormerNetworkIsPutAside() throws Exception {
         assertThat(CommandRun.in(folder, "init", "--network", "first").exitCode())
                 .isZero();
         assertThat(CommandRun.in(folder, "init").err()).contains("already");
@@ -40,7 +40,7 @@ class AnotherNetworkTest {
     }
 
     @Test
-    void aNetworkIsCalledLikeItsInstance() {
+    void networkIsNamedAfterItsInstance() {
         CommandRun run = CommandRun.in(
                 folder,
                 "--instance",

@@ -33,7 +33,8 @@ class BadOptionsTest {
             "\u00ff\u20ac",
             "{}");
     /** Files and folders may have any name; where they lead is another test. */
-    private static final Set<String> PLACES = Set.of("--state", "--socket", "--config", "--instance", "--token-file");
+    private static final Set<String> PATH_OPTIONS =
+            Set.of("--state", "--socket", "--config", "--instance", "--token-file");
     /** These may well work: a network may have many a name. */
     private static final Set<String> HARMLESS = Set.of("completion", "hosts", "init", "take-over");
 
@@ -45,12 +46,12 @@ class BadOptionsTest {
     }
 
     @Test
-    void everyOptionOfEveryCommand() {
+    void everyOptionOfEveryCommandHandlesNonsenseCleanly() {
         int tried = 0;
         for (List<String> command : commands()) {
             CommandLine line = find(command);
             for (OptionSpec option : line.getCommandSpec().options()) {
-                if (option.arity().max() == 0 || PLACES.contains(option.longestName())) {
+                if (option.arity().max() == 0 || PATH_OPTIONS.contains(option.longestName())) {
                     continue;
                 }
                 for (String nonsense : NONSENSE) {
@@ -65,7 +66,7 @@ class BadOptionsTest {
     }
 
     @Test
-    void placesThatCannotBe() {
+    void impossiblePathsAreHandledCleanly() {
         for (List<String> command : commands()) {
             for (String place : List.of("--state", "--socket", "--config")) {
                 for (String nonsense : List.of("\u0000", "/proc/none/such", folder + "/" + "x".repeat(300))) {

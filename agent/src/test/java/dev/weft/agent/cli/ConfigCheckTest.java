@@ -35,7 +35,7 @@ class ConfigCheckTest {
     }
 
     @Test
-    void everyFaultHasALineOfItsOwn() throws IOException {
+    void everyFaultIsPrintedOnItsOwnLine() throws IOException {
         Files.writeString(file, "listenPort = \"51900\"\nrelay = maybe\n");
 
         CommandRun run = check("config", "check", file.toString());
@@ -46,7 +46,7 @@ class ConfigCheckTest {
     }
 
     @Test
-    void programsGetPlaceCauseAndExample() throws IOException {
+    void jsonOutputGivesTheLineKeyAndExampleOfAFault() throws IOException {
         Files.writeString(file, "\nlistenPort = \"51900\"\n");
 
         CommandRun run = check("config", "check", "--json", file.toString());
@@ -61,7 +61,7 @@ class ConfigCheckTest {
     }
 
     @Test
-    void aProgramForEventsMustBeThereRunAndBelongToItsOwner() throws IOException {
+    void eventProgramMustExistBeExecutableAndNotBeWorldWritable() throws IOException {
         Path program = folder.resolve("page-me");
         Files.writeString(file, "\nonEvent = \"" + program + "\"\n");
 
@@ -79,7 +79,7 @@ class ConfigCheckTest {
     }
 
     @Test
-    void theUsualFileNeedNotExistButOneThatWasAskedForMust() {
+    void defaultFileMayBeMissingButANamedFileMustExist() {
         CommandRun usual = check("config", "check");
         CommandRun asked = check("config", "check", file.toString());
         CommandRun option = check("--config", file.toString(), "hosts");

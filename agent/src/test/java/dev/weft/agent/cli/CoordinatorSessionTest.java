@@ -51,7 +51,7 @@ class CoordinatorSessionTest {
         }
     }
 
-    private static final class Telling implements CoordinatorClient.Listener {
+    private static final class RecordingListener implements CoordinatorClient.Listener {
         final CountDownLatch inStep = new CountDownLatch(1);
 
         @Override
@@ -73,7 +73,7 @@ class CoordinatorSessionTest {
     }
 
     @Test
-    void itDoesWhatTheManualSays() throws Exception {
+    void curlSessionInTheManualWorks() throws Exception {
         Path machine = folder.resolve("machine");
         NetworkId network = Enrolment.found(machine, "office", Ipv4Range.DEFAULT);
         FeedSet feeds = new FeedSet();
@@ -81,7 +81,7 @@ class CoordinatorSessionTest {
                 SqliteFeedStore.open(machine.resolve("ledger.db"), network, new BouncyCastleCrypto(), 1_024)) {
             store.load().forEach(feeds::add);
         }
-        Telling listener = new Telling();
+        RecordingListener listener = new RecordingListener();
         Path state = folder.resolve("coordinator");
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (CoordinatorService service = CoordinatorService.start(

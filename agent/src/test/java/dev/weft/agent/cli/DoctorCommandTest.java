@@ -58,7 +58,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void settingsThatCannotBeReadAreInTheWay() throws IOException {
+    void invalidSettingsAreReportedAsAProblem() throws IOException {
         Files.writeString(folder.resolve("weft.toml"), "mtu = 1\n");
 
         CommandRun run = CommandRun.in(folder, "doctor");
@@ -93,7 +93,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aCodeIsExplainedAsItIsPasted() {
+    void pastedFindingCodeIsExplained() {
         assertThat(CommandRun.in(folder, "doctor", "[disk-full]").out())
                 .contains("remedy     " + Code.DISK_FULL.remedy());
         CommandRun unknown = CommandRun.in(folder, "doctor", "disk");
@@ -142,7 +142,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aRunningAgentTellsWhatItKnows() throws IOException {
+    void doctorIncludesTheRunningAgentsFindings() throws IOException {
         FakeAgentNode agent = new FakeAgentNode();
         agent.interfaceProblem = "no such device";
         try (AgentServer server = AgentServer.start(agent, folder.resolve("run/weft.sock"))) {

@@ -52,7 +52,7 @@ class JoinByTokenTest {
     }
 
     @Test
-    void fromStandardInput() {
+    void tokenIsReadFromStandardInput() {
         CommandRun run = CommandRun.withInput(token + "\n", joiner, "join", "-");
 
         assertThat(run.exitCode()).as(run.err()).isZero();
@@ -62,7 +62,7 @@ class JoinByTokenTest {
     }
 
     @Test
-    void fromAFileOrAsAnArgument() throws IOException {
+    void tokenIsReadFromAFileOrAnArgument() throws IOException {
         Path file = Files.writeString(joiner.resolve("token"), token);
 
         assertThat(CommandRun.in(joiner, "join", "--json", "--token-file", file.toString())
@@ -93,7 +93,7 @@ class JoinByTokenTest {
     }
 
     @Test
-    void whoIsInAnotherNetworkStaysThere() {
+    void memberOfAnotherNetworkCannotJoin() {
         assertThat(CommandRun.in(joiner, "init", "--json").out()).doesNotContain(network);
 
         CommandRun run = CommandRun.withInput(token, joiner, "join", "-");
@@ -103,7 +103,7 @@ class JoinByTokenTest {
     }
 
     @Test
-    void anAgentThatStillRunsIsNotTakenForNone() {
+    void runningAgentIsNotMistakenForAStoppedOne() {
         try (AgentServer server = AgentServer.start(new FakeAgentNode(), founder.resolve("run/weft.sock"))) {
             assertThat(server).isNotNull();
             assertThat(CommandRun.in(founder, "status").exitCode()).isZero();

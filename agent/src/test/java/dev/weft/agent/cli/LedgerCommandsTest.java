@@ -62,20 +62,20 @@ class LedgerCommandsTest {
     }
 
     @Test
-    void anExplanationAsJson() throws IOException {
+    void explanationIsAvailableAsJson() throws IOException {
         assertThat(json("explain", "node2", "--json").get("entries").get(5).get("cites"))
                 .hasSize(1);
     }
 
     @Test
-    void whoIsNotThereCannotBeExplained() {
+    void explainFailsForAnUnknownMember() {
         CommandRun run = CommandRun.in(folder, "explain", "no body?");
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(run.err()).contains("'no body?'", "weft members");
     }
 
     @Test
-    void entriesForPeopleAndPrograms() throws IOException {
+    void ledgerEntriesArePrintedAsTextAndJson() throws IOException {
         List<String> lines = print("ledger").lines().toList();
         assertThat(lines).hasSize(8);
         assertThat(lines.get(0)).matches("TIME +AUTHOR +ENTRY +KIND +WHAT");
@@ -92,7 +92,7 @@ class LedgerCommandsTest {
     }
 
     @Test
-    void theMembersAsTheyWere() throws IOException {
+    void ledgerShowsTheMembersAtAPastTime() throws IOException {
         assertThat(print("ledger", "--at", "2026-01-02T04:04:10+01:00"))
                 .containsPattern("node1 +alive")
                 .containsPattern("node2 +suspect +- ");
@@ -120,7 +120,7 @@ class LedgerCommandsTest {
     }
 
     @Test
-    void whatIsNotHeldAnyMoreIsSaidToBeGone() throws IOException {
+    void prunedHistoryIsReportedAsIncomplete() throws IOException {
         agent.controlPlane.ledger = SampleLedger.pruned();
         String past = print("ledger", "--at", "2026-01-02T03:04:11Z");
         assertThat(past)
@@ -141,7 +141,7 @@ class LedgerCommandsTest {
     }
 
     @Test
-    void wrongUsageIsSaidToBeSo() {
+    void wrongUsageIsReported() {
         CommandRun both = CommandRun.in(folder, "ledger", "--at", "2026-01-02T03:04:11Z", "--kind", "dead");
         assertThat(both.exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(both.err()).contains("--at shows members");

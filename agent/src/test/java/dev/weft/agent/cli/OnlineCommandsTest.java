@@ -57,7 +57,7 @@ class OnlineCommandsTest {
     }
 
     @Test
-    void theTokenAloneIsOnStandardOutput() {
+    void invitePrintsOnlyTheTokenToStandardOutput() {
         CommandRun run = succeeds("invite", "--uses", "3", "--valid", "2d", "--admin");
 
         assertThat(run.out()).isEqualTo(FakeControlPlane.TOKEN + "\n");
@@ -68,7 +68,7 @@ class OnlineCommandsTest {
     }
 
     @Test
-    void aRefusalIsToldInTheAgentsWords() {
+    void refusalIsPrintedWithTheAgentsMessage() {
         agent.controlPlane.admin = false;
 
         CommandRun run = CommandRun.in(folder, "invite");
@@ -100,7 +100,7 @@ class OnlineCommandsTest {
     }
 
     @Test
-    void whoIsRelayedIsShownWithTheRelay() {
+    void relayedMemberIsShownWithItsRelay() {
         agent.tunnels = Map.of(
                 Samples.key(2),
                 new TunnelJson("relayed", new NamedNodeJson(Samples.node(3).toString(), "node3"), null, 14L, 0, 0));
@@ -109,7 +109,7 @@ class OnlineCommandsTest {
     }
 
     @Test
-    void theStatusTellsWhatIsWrongWithATunnelAndWhereThisMachineIsSeen() {
+    void statusShowsTunnelWarningsAndTheObservedEndpoint() {
         agent.findings = List.of(new Finding(
                 Code.TUNNEL_UNANSWERED, Samples.node(2), "node2", "node2 is alive, but its WireGuard does not answer"));
         Snapshot before = agent.controlPlane.snapshot;
@@ -126,7 +126,7 @@ class OnlineCommandsTest {
     }
 
     @Test
-    void whoHasNoPeersHasNoTunnels() {
+    void statusCountsTunnelsByState() {
         assertThat(succeeds("status").out()).contains("tunnels    1 up\n");
         agent.tunnels = Map.of();
         assertThat(succeeds("status").out()).contains("tunnels    none\n");
@@ -139,14 +139,14 @@ class OnlineCommandsTest {
     }
 
     @Test
-    void colourIsForTerminals() {
+    void colourIsUsedOnlyOnTerminals() {
         assertThat(succeeds("members").out()).doesNotContain("\u001b");
         assertThat(Style.RED.paint("x", true)).isEqualTo("\u001b[31mx\u001b[0m");
         assertThat(Style.RED.paint("x", false)).isEqualTo("x");
     }
 
     @Test
-    void membersAsJson() throws IOException {
+    void membersArePrintedAsJson() throws IOException {
         JsonNode json =
                 new ObjectMapper().readTree(succeeds("members", "--json").out());
 
@@ -155,7 +155,7 @@ class OnlineCommandsTest {
     }
 
     @Test
-    void statusForPeopleAndPrograms() throws IOException {
+    void statusIsPrintedAsTextAndJson() throws IOException {
         assertThat(succeeds("status").out())
                 .contains(
                         "node       node1 (",
@@ -185,7 +185,7 @@ class OnlineCommandsTest {
     }
 
     @Test
-    void aForkOfWhoIsRevokedNeedsNothingDone() {
+    void forkOfARevokedMemberNeedsNoAction() {
         agent.controlPlane.snapshot = Samples.snapshot(
                 Samples.member(1, "node1", MemberStatus.ALIVE), Samples.member(2, "node2", MemberStatus.REVOKED));
         agent.controlPlane.forks = List.of(new Fork(Samples.node(2), 12, List.of(Instant.EPOCH, Instant.EPOCH)));
@@ -201,7 +201,7 @@ class OnlineCommandsTest {
     }
 
     @Test
-    void aPlanIsOneLineAStep() {
+    void planPrintsOneLinePerStep() {
         agent.plan = new PlanJson(
                 List.of(
                         new PlanJson.StepJson("add-peer", "add peer K (node2)", "K", "node2"),

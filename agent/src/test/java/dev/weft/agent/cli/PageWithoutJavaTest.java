@@ -57,7 +57,7 @@ class PageWithoutJavaTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"status", "members", "status --json", "members --json"})
-    void thePageIsWhatTheCommandPrints(String words) throws Exception {
+    void launcherPrintsTheSamePageAsTheCommand(String words) throws Exception {
         String[] arguments = words.split(" ");
 
         assertThat(launched(arguments))
@@ -67,7 +67,7 @@ class PageWithoutJavaTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"plan", "status --watch", "members --jso", "--instance ../run status", "--instance status"})
-    void theRestIsJavas(String words) throws Exception {
+    void otherCommandsAreLeftToJava(String words) throws Exception {
         assertThat(launched(words.split(" "))).isEqualTo(JAVA);
     }
 
@@ -98,7 +98,7 @@ class PageWithoutJavaTest {
     }
 
     @Test
-    void whoGetsNoPageAsksJava() throws Exception {
+    void launcherFallsBackToJavaWhenNoAgentAnswers() throws Exception {
         server.close();
 
         assertThat(launched("status")).isEqualTo(JAVA);

@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlainAgentTest {
     @Test
     void theServiceNamesItsInstance() {
-        Locations places = Objects.requireNonNull(PlainAgent.asked("--instance", "lab", "agent"));
+        Locations locations = Objects.requireNonNull(PlainAgent.asked("--instance", "lab", "agent"));
 
-        assertThat(places.resolve(Map.of("WEFT_STATE", "/elsewhere")).stateFolder())
+        assertThat(locations.resolve(Map.of("WEFT_STATE", "/elsewhere")).stateFolder())
                 .isEqualTo(Path.of("/var/lib/weft/lab"));
         assertThat(PlainAgent.asked("agent")).isNotNull();
     }
@@ -40,12 +40,12 @@ class PlainAgentTest {
                 "--state /x agent",
                 "--instance lab agent --help"
             })
-    void allElseIsReadAsUsual(String arguments) {
+    void otherCommandLinesAreLeftToTheUsualParser(String arguments) {
         assertThat(PlainAgent.asked(arguments.split(" "))).isNull();
     }
 
     @Test
-    void itFailsAsItDoesWhenReadAsUsual(@TempDir Path folder) throws IOException {
+    void plainAgentFailsLikeTheUsualCommand(@TempDir Path folder) throws IOException {
         Path settings = Files.writeString(folder.resolve("weft.toml"), "listenPort = \"many\"\n");
         Map<String, String> environment = Map.of("WEFT_CONFIG", settings.toString(), "WEFT_STATE", folder.toString());
         StringWriter plain = new StringWriter();

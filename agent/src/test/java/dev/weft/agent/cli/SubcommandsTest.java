@@ -25,7 +25,7 @@ class SubcommandsTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void oneIsMadeAlone(String name) {
+    void namedSubcommandIsBuiltAloneWithTheSameHelp(String name) {
         CommandLine alone = weft(Subcommands.of("--instance", "lab", name, "--help"));
 
         assertThat(alone.getSubcommands().keySet()).containsExactly(name);
@@ -38,12 +38,12 @@ class SubcommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"help", "completion", "stauts", "--help", "--instance", ""})
-    void whatTellsOfAllHasAll(String argument) {
+    void argumentsThatDescribeAllCommandsLoadThemAll(String argument) {
         assertThat(Subcommands.of(argument)).isSameAs(Subcommands.ALL);
     }
 
     @Test
-    void withoutArgumentsThereAreAll() {
+    void emptyCommandLineLoadsAllSubcommands() {
         assertThat(Subcommands.of()).isSameAs(Subcommands.ALL);
     }
 }

@@ -44,7 +44,7 @@ class TrustCommandsTest {
     }
 
     @Test
-    void revokingSaysWhatItMeans() {
+    void revokeExplainsItsConsequences() {
         assertThat(print("revoke", "node2", "--since", "2026-01-02T04:04:09+01:00")
                         .lines())
                 .hasSize(3)
@@ -76,7 +76,7 @@ class TrustCommandsTest {
     }
 
     @Test
-    void aNameThatMeansNothingOrTwoMachinesRevokesNobody() {
+    void unknownOrAmbiguousRestoreNameAbortsTheRevocation() {
         NodeId one = new NodeId(1L << 60, 1);
         NodeId two = new NodeId(2L << 60, 2);
         agent.controlPlane.readmissions = new Readmissions(Map.of(one, "laptop", two, "laptop"), Set.of());
@@ -92,14 +92,14 @@ class TrustCommandsTest {
     }
 
     @Test
-    void revokingTellsWhoseRulesEnd() {
+    void revokeWarnsAboutRulesThatEnd() {
         assertThat(CommandRun.in(folder, "revoke", "node2", "--yes").err()).isEmpty();
         assertThat(CommandRun.in(folder, "revoke", "node1", "--yes").err())
                 .startsWith("The access rules of node1 end, which bind node2: 'weft rules --author node1' prints them");
     }
 
     @Test
-    void revokingAsJson() throws IOException {
+    void revocationIsPrintedAsJson() throws IOException {
         assertThat(new ObjectMapper()
                         .readTree(print("revoke", "node2", "--cut", "1", "--json"))
                         .get("cut")
@@ -109,7 +109,7 @@ class TrustCommandsTest {
     }
 
     @Test
-    void whatCannotBeRevokedIsSaidToBeSo() {
+    void invalidRevocationIsRefusedWithTheReason() {
         CommandRun both = CommandRun.in(folder, "revoke", "node2", "--cut", "1", "--since", "2026-01-02T03:04:05Z");
         assertThat(both.exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(CommandRun.in(folder, "revoke").exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
@@ -120,7 +120,7 @@ class TrustCommandsTest {
     }
 
     @Test
-    void invitesForPeopleAndPrograms() throws IOException {
+    void invitesAreListedAsTextAndJson() throws IOException {
         List<String> lines = print("invite", "list").lines().toList();
         assertThat(lines).hasSize(2);
         assertThat(lines.get(0)).matches("NAME +STATE +USED +ADMIN +EXPIRES +ISSUED BY +JOINED");
@@ -135,7 +135,7 @@ class TrustCommandsTest {
     }
 
     @Test
-    void withdrawingNamesWhoStays() {
+    void withdrawalNamesTheInviteesWhoAlreadyJoined() {
         assertThat(print("invite", "withdraw", FakeControlPlane.INVITE_NAME.substring(0, 5)))
                 .contains("Withdrew the invite " + FakeControlPlane.INVITE_NAME)
                 .contains("Already joined with it and not affected: node2.");
@@ -145,7 +145,7 @@ class TrustCommandsTest {
     }
 
     @Test
-    void aPlaceNamedBeforeAPartOfACommandCounts() {
+    void socketOptionBeforeASubcommandApplies() {
         CommandRun elsewhere = CommandRun.in(
                 folder, "invite", "--socket", folder.resolve("none").toString(), "list");
         assertThat(elsewhere.exitCode()).isEqualTo(ExitCode.FAILED);

@@ -29,7 +29,7 @@ class WhoamiTest {
     }
 
     @Test
-    void aMachineWithoutANetworkIsInNoneAndStaysAsItIs() throws IOException {
+    void machineWithoutANetworkIsReportedAndLeftUntouched() throws IOException {
         JsonNode answer = answer();
 
         assertThat(answer.get("inNetwork").asBoolean()).isFalse();
@@ -41,7 +41,7 @@ class WhoamiTest {
     }
 
     @Test
-    void withoutAnAgentTheStateFolderTellsTheNetwork() throws IOException {
+    void networkIsReadFromTheStateFolderWithoutAnAgent() throws IOException {
         String network = new ObjectMapper()
                 .readTree(CommandRun.in(folder, "init", "--json").out())
                 .get("networkId")
@@ -57,7 +57,7 @@ class WhoamiTest {
     }
 
     @Test
-    void aDamagedMembershipIsNotTakenForNone() throws IOException {
+    void damagedMembershipFileIsAnError() throws IOException {
         CommandRun.in(folder, "init");
         Files.writeString(folder.resolve("state/network.json"), "{");
 
@@ -69,7 +69,7 @@ class WhoamiTest {
     }
 
     @Test
-    void anAgentKnowsMore() throws IOException {
+    void runningAgentAddsTheStanding() throws IOException {
         FakeAgentNode agent = new FakeAgentNode();
         Snapshot member = Samples.snapshot();
         try (AgentServer server = AgentServer.start(agent, folder.resolve("run/weft.sock"))) {

@@ -169,7 +169,7 @@ class AgentConfigReaderTest {
     }
 
     @Test
-    void whoGetsInIsATableOfItsOwn() throws IOException {
+    void accessRulesAreReadFromTheirOwnTable() throws IOException {
         assertThat(read("mtu = 0\n[rules]\nallow = [\"laptop port 22\", \"tag:admins\"]\ndeny = [\"printer\"]\n")
                         .rules())
                 .isEqualTo(new OwnRules(List.of("laptop port 22", "tag:admins"), List.of("printer")));
@@ -181,7 +181,7 @@ class AgentConfigReaderTest {
     }
 
     @Test
-    void filesOfVersion01MeanTheSame() {
+    void version01FilesKeepTheirMeaning() {
         AgentConfig sample = AgentConfigReader.read(OfferOfVersion01.file("weft.toml"), "myhost");
         assertThat(sample).usingRecursiveComparison().ignoringFields("nat").isEqualTo(DEFAULTS);
         assertThat(sample.nat()).as("its 'relay = false' stays a refusal").isEqualTo(new NatSettings(false, true));
@@ -207,7 +207,7 @@ class AgentConfigReaderTest {
     }
 
     @Test
-    void theReadOnlyInterfaceIsOffOrOnThisMachineAlone() throws IOException {
+    void readOnlyListenerMustBeOffOrOnLoopback() throws IOException {
         assertThat(read("httpListen = \"off\"").httpListen()).isNull();
         refuses("httpListen = \"0.0.0.0:51822\"", "line 1", "httpListen", "loopback", "off");
         refuses("httpListen = \"192.0.2.1:51822\"", "httpListen", "loopback");
@@ -231,7 +231,7 @@ class AgentConfigReaderTest {
     }
 
     @Test
-    void whatIsNoTomlIsNamedWithItsLine() {
+    void invalidTomlIsReportedWithItsLine() {
         refuses("name = \"a\"\nlistenPort = = 7\n", "line 2", "not valid TOML");
     }
 
@@ -276,7 +276,7 @@ class AgentConfigReaderTest {
 
     @ParameterizedTest
     @EnumSource
-    void nonsenseOfEveryKindIsTakenOrNamed(ConfigKey key) {
+    void arbitraryValuesAreAcceptedOrRefusedWithTheirLine(ConfigKey key) {
         int refused = 0;
         for (String value : List.of(
                 "7",
@@ -311,12 +311,12 @@ class AgentConfigReaderTest {
     }
 
     @Test
-    void oneSocketCannotHaveTwoUses() {
+    void listenPortAndControlPortMustDiffer() {
         refuses("listenPort = 7\ncontrolPort = 7\n", "listenPort and controlPort", "7");
     }
 
     @Test
-    void aDnsNameAmongTheEndpointsIsPointedToPublicEndpoint() {
+    void dnsNameAmongTheEndpointsSuggestsPublicEndpoint() {
         String remedy = "publicEndpoint = \"home.example.org:51820\"";
         refuses("endpoints = [\"home.example.org:51820\"]", remedy);
         refuses("controlEndpoints = [\"192.0.2.1:7\", \"home.example.org:51821\"]", remedy);
@@ -343,7 +343,7 @@ class AgentConfigReaderTest {
     }
 
     @Test
-    void aKeyThatIsThereTwiceIsFoundWhereItStands() throws IOException {
+    void duplicateKeyIsReportedWithBothLines() throws IOException {
         refuses("relay = true\nrelay = false\nmtu = 1280\n", " line 2: relay: set a second time, after line 1");
         refuses("relay = true\n# relay = 1\nmtu = 1300\n \"relay\"=false # no\n\n\n", " line 4: relay", "after line 1");
     }

@@ -32,7 +32,7 @@ class SettingsFaultsTest {
     }
 
     @Test
-    void allFaultsAreToldAtOnceInTheOrderOfTheFile() throws IOException {
+    void allFaultsAreReportedAtOnceInFileOrder() throws IOException {
         ConfigException e = refused("""
                 relay = yes
                 listenPort = "51900"
@@ -64,7 +64,7 @@ class SettingsFaultsTest {
                     endpoints = [192.0.2.1:7, [::1]:8] | endpoints = ["192.0.2.1:7"]
                     logLevel = DEBUG                  | logLevel = "debug"
                     """)
-    void aSlipIsShownAsItWouldBeRight(String written, String right) throws IOException {
+    void typoIsShownWithItsCorrection(String written, String right) throws IOException {
         ConfigException e = refused(written);
 
         assertThat(e.faults()).hasSize(1);
@@ -75,7 +75,7 @@ class SettingsFaultsTest {
     }
 
     @Test
-    void quotesAroundANumberAreNamedAsTheTrouble() throws IOException {
+    void quotesAroundANumberAreNamedAsTheCause() throws IOException {
         assertThat(refused("listenPort = \"51900\""))
                 .hasMessageStartingWith(file + " line 1: listenPort cannot be \"51900\": the quotes make it a string")
                 .hasMessageEndingWith("; for example: listenPort = 51900");
@@ -116,9 +116,9 @@ class SettingsFaultsTest {
     }
 
     @Test
-    void aFileThatWasAskedForHasToBeThere() {
+    void explicitlyNamedFileMustExist() {
         assertThatExceptionOfType(ConfigException.class)
-                .isThrownBy(() -> AgentConfigReader.readThere(file, "h"))
+                .isThrownBy(() -> AgentConfigReader.readRequired(file, "h"))
                 .withMessage(file + ": there is no such file");
     }
 }

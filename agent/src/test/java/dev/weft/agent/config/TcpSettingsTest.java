@@ -30,7 +30,7 @@ class TcpSettingsTest {
     }
 
     @Test
-    void itListensOnlyWithAUrl() throws IOException {
+    void listenerRequiresAUrl() throws IOException {
         assertThat(read("relay = true").tcp()).isNull();
         assertThat(listen("tcpUrl = 'mesh.test:8443'")).isEqualTo(new InetSocketAddress(8443));
         assertThat(listen("tcpUrl = 'mesh.test';tcpListen = '127.0.0.1:7'"))

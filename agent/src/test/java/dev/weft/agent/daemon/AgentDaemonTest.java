@@ -1,34 +1,16 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
-import java.util.concurrent.CopyOnWriteArrayList;
-import dev.weft.controlplane.identity.Entropy;
-import dev.weft.agent.reconcile.Eventually;
-import dev.weft.agent.testing.FakeKernel;
-import java.nio.file.Files;
-import dev.weft.agent.finding.Health;
-import dev.weft.controlplane.identity.IdentityKeys;
-import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.agent.reconcile.LocalSettings;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.os.MachineException;
-import dev.weft.controlplane.identity.PrivateKey32;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.agent.reconcile.Reconciler;
-import java.util.Set;
-import dev.weft.controlplane.View;
-import dev.weft.agent.reconcile.Worlds;
-
-import dev.weft.agent.announcement.FactsSource;
-import dev.weft.agent.endpoint.EndpointHints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
+import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.finding.Health;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.client.AgentClient;
@@ -36,10 +18,18 @@ import dev.weft.agent.http.connection.ListenAddresses;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.netlink.Netlink;
+import dev.weft.agent.reconcile.Eventually;
+import dev.weft.agent.reconcile.LocalSettings;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.reconcile.Worlds;
 import dev.weft.agent.testing.FakeControlPlane;
+import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.FakePlanes;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.ControlPlaneException;
@@ -47,17 +37,26 @@ import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.Entropy;
+import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -103,11 +102,13 @@ class AgentDaemonTest {
                                 new HostsKeeper(folder.resolve("hosts"), folder.resolve("run/hosts"), Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, controlPlane::governance),
-                                Optional::empty, health),
+                                Optional::empty,
+                                health),
                         new EndpointHints(
                                 List::of,
                                 (stored, resolved) -> CompletableFuture.completedFuture(stored),
-                                host -> new InetAddress[0], health),
+                                host -> new InetAddress[0],
+                                health),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         Path.of("no-such-phrase"),
                         text -> {}),
@@ -123,19 +124,18 @@ class AgentDaemonTest {
 
     private NodePlane.KeyChange drawKey() {
         events.add("file has key 9");
-        return new NodePlane.KeyChange(
-                Samples.key(1), Samples.key(9), () -> events.add("file has key 1 again"));
+        return new NodePlane.KeyChange(Samples.key(1), Samples.key(9), () -> events.add("file has key 1 again"));
     }
 
     @Test
-    void aNewKeyIsInItsFileBeforeItIsAnnouncedAndStays() {
+    void newKeyIsSavedBeforeItIsAnnouncedAndThenKept() {
         try (AgentDaemon daemon = start()) {
             events.clear();
 
-            RotationJson told = daemon.rotateKey().join();
+            RotationJson reported = daemon.rotateKey().join();
 
-            assertThat(told.wireguardKey()).isEqualTo(Samples.key(9).toString());
-            assertThat(told.previousKey()).isEqualTo(Samples.key(1).toString());
+            assertThat(reported.wireguardKey()).isEqualTo(Samples.key(9).toString());
+            assertThat(reported.previousKey()).isEqualTo(Samples.key(1).toString());
             assertThat(events).containsExactly("file has key 9");
             daemon.announceServices(List.of()).join();
             assertThat(controlPlane.announced.stream().map(LocalFacts::wireguardKey))
@@ -151,9 +151,7 @@ class AgentDaemonTest {
 
             assertThat(daemon.rotateKey()).isCompletedExceptionally();
 
-            assertThat(events)
-                    .containsExactly(
-                            "file has key 9", "file has key 1 again");
+            assertThat(events).containsExactly("file has key 9", "file has key 1 again");
             controlPlane.announceFailure = null;
             daemon.announceServices(List.of()).join();
             assertThat(controlPlane
@@ -167,7 +165,7 @@ class AgentDaemonTest {
     }
 
     @Test
-    void whoIsNoMemberChangesNoKey() {
+    void nonMemberCannotRotateItsKey() {
         try (AgentDaemon daemon = start()) {
             Snapshot now = daemon.controlPlane().snapshot();
             for (Snapshot.Standing standing : List.of(Snapshot.Standing.JOINING, Snapshot.Standing.REVOKED)) {
@@ -180,7 +178,7 @@ class AgentDaemonTest {
     }
 
     @Test
-    void theLastKnownPeersAreThereBeforeAnybodyIsHeard() {
+    void lastKnownPeersAreAppliedBeforeTheControlPlaneStarts() {
         try (AgentDaemon daemon = start()) {
             assertThat(daemon.version()).isEqualTo("1.2.3");
             assertThat(events).containsExactly("control plane started with 2 peers");
@@ -188,7 +186,7 @@ class AgentDaemonTest {
     }
 
     @Test
-    void itAnnouncesNameKeyAddressesAndTheServicesOfItsFormerLife() {
+    void agentAnnouncesNameKeyAddressesAndItsPreviousServices() {
         start().close();
 
         assertThat(controlPlane.announced)
@@ -201,7 +199,7 @@ class AgentDaemonTest {
     }
 
     @Test
-    void servicesAreAnnouncedWithAllElse() {
+    void servicesAreAnnouncedWithTheOtherFacts() {
         Service web = new Service("web", 80, Map.of());
         try (AgentDaemon daemon = start()) {
             daemon.announceServices(List.of(web)).join();
@@ -213,7 +211,7 @@ class AgentDaemonTest {
     }
 
     @Test
-    void whenServicesCannotBeAnnouncedThoseBeforeStay() {
+    void failedAnnouncementKeepsThePreviousServices() {
         try (AgentDaemon daemon = start()) {
             List<Service> before = daemon.services();
             controlPlane.announceFailure = new ControlPlaneException("too large");
@@ -225,7 +223,7 @@ class AgentDaemonTest {
 
     @Test
     @Timeout(20)
-    void namesComeWithTheViewAndGoWithDown() throws java.io.IOException {
+    void namesAreWrittenWithTheViewAndRemovedByDown() throws java.io.IOException {
         Path hosts = folder.resolve("hosts");
         Files.writeString(hosts, "127.0.0.1 localhost\n");
         try (AgentDaemon daemon = start()) {
@@ -266,27 +264,27 @@ class AgentDaemonTest {
         }
     }
 
-    /** What a service manager is told waits for the interface. */
+    /** The service manager is notified only once the interface is up. */
     @Test
     @Timeout(20)
-    void itIsReadyOnlyWhenItsInterfaceIs() {
-        AtomicInteger told = new AtomicInteger();
+    void agentIsReadyOnlyOnceItsInterfaceIsUp() {
+        AtomicInteger reported = new AtomicInteger();
         kernel.takenPorts.add(51_820);
         try (AgentDaemon daemon = start()) {
-            daemon.onInterfaceUp(told::incrementAndGet);
-            assertThat(told).hasValue(0);
+            daemon.onInterfaceUp(reported::incrementAndGet);
+            assertThat(reported).hasValue(0);
             kernel.takenPorts.clear();
-            while (told.get() == 0) {
+            while (reported.get() == 0) {
                 Thread.onSpinWait();
             }
-            daemon.onInterfaceUp(told::incrementAndGet);
-            assertThat(told).hasValue(2);
+            daemon.onInterfaceUp(reported::incrementAndGet);
+            assertThat(reported).hasValue(2);
         }
     }
 
     @Test
     @Timeout(20)
-    void downTakesTheInterfaceAwayAndEnds() throws InterruptedException {
+    void downRemovesTheInterfaceAndStopsTheAgent() throws InterruptedException {
         AgentDaemon daemon = start();
 
         new AgentClient(socket).post("/v1/down", Map.of(), StatusJson.class);
@@ -300,7 +298,7 @@ class AgentDaemonTest {
 
     @Test
     @Timeout(20)
-    void leavingSpreadsFirst() throws InterruptedException {
+    void leaveIsAnnouncedAndTheInterfaceTornDown() throws InterruptedException {
         AgentDaemon daemon = start();
 
         new AgentClient(socket).post("/v1/leave", Map.of(), StatusJson.class);
@@ -312,7 +310,7 @@ class AgentDaemonTest {
     }
 
     @Test
-    void aCleanEndLeavesTheInterfaceAndRemovesTheSocket() {
+    void cleanShutdownKeepsTheInterfaceAndRemovesTheSocket() {
         AgentDaemon daemon = start();
         assertThat(socket).exists();
 
@@ -324,17 +322,19 @@ class AgentDaemonTest {
     }
 
     @Test
-    void whenAPartDoesNotStartTheOthersAreStopped() {
+    void partThatFailsToStartStopsTheOthers() {
         kernel.plugIn("eth1", "10.86.0.1/24");
 
-        assertThatExceptionOfType(MachineException.class).isThrownBy(this::start).withMessageContaining("overlaps");
+        assertThatExceptionOfType(MachineException.class)
+                .isThrownBy(this::start)
+                .withMessageContaining("overlaps");
         assertThat(controlPlane.closed).isTrue();
         assertThat(controlPlane.announced).isEmpty();
         assertThat(socket).doesNotExist();
     }
 
     @Test
-    void aSecondAgentOnTheSocketIsRefusedAndTheFirstGoesOn() {
+    void secondAgentOnTheSocketIsRefusedAndTheFirstKeepsRunning() {
         try (AgentDaemon first = start()) {
             assertThatExceptionOfType(SocketException.class)
                     .isThrownBy(this::start)

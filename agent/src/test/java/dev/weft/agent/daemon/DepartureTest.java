@@ -29,7 +29,7 @@ class DepartureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{\"networkName\":\"off", "\0\0\0", "{}", "null"})
-    void aDamagedNoteIsRefusedByName(String text) {
+    void damagedNoteIsRefusedWithItsFileName(String text) {
         Path file = state.resolve("left.json");
         SecretFiles.write(file, text.getBytes(StandardCharsets.UTF_8));
         assertThatExceptionOfType(AgentException.class)

@@ -1,21 +1,15 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.agent.testing.FakeKernel;
-import dev.weft.agent.finding.Health;
-import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.reconcile.Reconciler;
-import dev.weft.agent.reconcile.Worlds;
-
-import dev.weft.agent.announcement.FactsSource;
-import dev.weft.agent.endpoint.EndpointHints;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.diagnosis.RouteWatch;
 import dev.weft.agent.dns.NameService;
+import dev.weft.agent.endpoint.EndpointHints;
+import dev.weft.agent.finding.Health;
 import dev.weft.agent.hosts.HostKeyPublisher;
 import dev.weft.agent.hosts.HostsKeeper;
 import dev.weft.agent.http.client.AgentClient;
@@ -24,9 +18,14 @@ import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.netlink.Netlink;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.FakePlanes;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.Ipv4Range;
@@ -80,13 +79,15 @@ class SecretsTest {
         Machine machine = kernel.machine();
         Health health = new Health();
         Path keyFile = state.resolve(IdentityKeys.FOLDER).resolve(IdentityKeys.WIREGUARD_FILE);
-        InterfaceConfig mesh = new InterfaceConfig("wg0", 51_820, keyFile, 1_420, plane.wireguardPublicKey(), 25, false);
+        InterfaceConfig mesh =
+                new InterfaceConfig("wg0", 51_820, keyFile, 1_420, plane.wireguardPublicKey(), 25, false);
         return AgentDaemon.start(
                 new AgentDaemon.Parts(
                         plane,
                         plane::start,
                         machine,
-                        new Reconciler(machine, Worlds.settings(mesh), health, Clock.system(), Reconciler.DEFAULT_POLL_MILLIS),
+                        new Reconciler(
+                                machine, Worlds.settings(mesh), health, Clock.system(), Reconciler.DEFAULT_POLL_MILLIS),
                         health,
                         facts,
                         plane::changeWireguardKey,
@@ -95,11 +96,13 @@ class SecretsTest {
                                 new HostsKeeper(null, state, Clock.system()),
                                 null,
                                 new HostKeyPublisher(null, plane::governance),
-                                Optional::empty, health),
+                                Optional::empty,
+                                health),
                         new EndpointHints(
                                 List::of,
                                 (stored, resolved) -> CompletableFuture.completedFuture(stored),
-                                host -> new InetAddress[0], health),
+                                host -> new InetAddress[0],
+                                health),
                         new RouteWatch(new Netlink(), ProcessRunner.local(), "weft-absent"),
                         Path.of("no-such-phrase"),
                         text -> {}),
@@ -111,7 +114,9 @@ class SecretsTest {
 
     private List<String> privateKeys() throws IOException {
         try (Stream<Path> files = Files.list(state.resolve(IdentityKeys.FOLDER))) {
-            return files.filter(file -> file.toString().endsWith(".key")).map(SecretsTest::text).toList();
+            return files.filter(file -> file.toString().endsWith(".key"))
+                    .map(SecretsTest::text)
+                    .toList();
         }
     }
 
@@ -148,7 +153,7 @@ class SecretsTest {
     }
 
     @Test
-    void nobodyElseCanReadAPrivateKey() throws IOException {
+    void privateKeysAreReadableOnlyByTheirOwner() throws IOException {
         Enrolment.found(state, "office", Ipv4Range.DEFAULT);
 
         try (Stream<Path> files = Files.walk(state.resolve(IdentityKeys.FOLDER))) {

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What is shown of tunnels, and what is warned of. */
+/** How tunnels are shown, and which of them cause warnings. */
 class TunnelFindingsTest {
     private static final TunnelJson UP = new TunnelJson("up", null, "2026-01-02T03:04:06Z", null, 10, 20);
     private static final TunnelJson DOWN = new TunnelJson("down", null, null, null, 0, 20);
@@ -39,7 +39,7 @@ class TunnelFindingsTest {
             Samples.member(3, "node3", MemberStatus.DEAD));
 
     @Test
-    void aTunnelThatWorksIsNoWarningAndHasARoundTrip() {
+    void workingTunnelHasARoundTripAndNoWarning() {
         TunnelJson tunnel = view(UP, ANSWERED);
         assertThat(tunnel.state()).isEqualTo("up");
         assertThat(tunnel.roundTripMillis()).isEqualTo(7);
@@ -47,7 +47,7 @@ class TunnelFindingsTest {
     }
 
     @Test
-    void aSessionThroughWhichNothingComesIsDown() {
+    void sessionThatReceivesNothingIsDown() {
         TunnelJson tunnel = view(UP, SILENT);
         assertThat(tunnel.state()).isEqualTo("down");
         assertThat(tunnel.roundTripMillis()).isNull();
@@ -58,7 +58,7 @@ class TunnelFindingsTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsNamedWithWhatWasTriedAndTheLikelyCauses() {
+    void unresponsivePeerIsReportedWithEndpointsAndLikelyCauses() {
         assertThat(warnings(DOWN, Set.of(TWO))).singleElement().satisfies(warning -> {
             assertThat(warning.member()).isEqualTo(TWO);
             assertThat(warning.evidence()).contains("node2", "198.18.0.2:51820", "firewall", "NAT", "relay = true");
@@ -66,12 +66,12 @@ class TunnelFindingsTest {
     }
 
     @Test
-    void whoIsBeingTriedOnlyNowIsNoWarning() {
+    void peerThatIsStillBeingTriedCausesNoWarning() {
         assertThat(warnings(DOWN, Set.of())).isEmpty();
     }
 
     @Test
-    void theDeadAreNotWarnedOf() {
+    void deadMembersCauseNoTunnelWarning() {
         assertThat(findings(snapshot, Map.of(Samples.key(3), DOWN), Set.of(Samples.node(3)), 51820))
                 .isEmpty();
     }
@@ -112,7 +112,7 @@ class TunnelFindingsTest {
     }
 
     @Test
-    void whatThisMachineItselfDoesNotLetOutIsNoTunnel() {
+    void unreachedPeerWithUnknownTunnelStateIsShownAsDown() {
         TunnelJson unknown = new TunnelJson(TunnelJson.UNKNOWN, null, null, null, 0, 0);
         Map<PublicKey32, TunnelJson> wireguard = Map.of(Samples.key(2), unknown);
         assertThat(TunnelView.of(wireguard, snapshot, Map.of(), Set.of())).isEqualTo(wireguard);
@@ -126,7 +126,7 @@ class TunnelFindingsTest {
     }
 
     @Test
-    void whenNoTunnelWorksTheOwnPortIsTheFirstToLookAt() {
+    void ownPortIsSuspectedFirstWhenNoTunnelWorks() {
         Snapshot three = Samples.snapshot(
                 Samples.member(1, "node1", MemberStatus.ALIVE),
                 Samples.member(2, "node2", MemberStatus.ALIVE),

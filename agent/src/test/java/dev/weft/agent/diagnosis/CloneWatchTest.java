@@ -23,7 +23,7 @@ class CloneWatchTest {
     private static List<Boolean> verdicts(int... counts) {
         CloneWatch watch = new CloneWatch();
         return IntStream.of(counts)
-                .mapToObj(count -> watch.look(Map.of(CloneWarning.NAME, (long) count)))
+                .mapToObj(count -> watch.check(Map.of(CloneWarning.NAME, (long) count)))
                 .toList();
     }
 }

@@ -12,7 +12,7 @@ class LoopWatchTest {
     private final LoopWatch watch = new LoopWatch(clock);
 
     @Test
-    void whatIsAnsweredIsMeasured() {
+    void eventLoopWaitIsMeasured() {
         long asked = watch.asked();
         clock.nowMillis += 20;
         watch.answered(asked);
@@ -30,7 +30,7 @@ class LoopWatchTest {
     }
 
     @Test
-    void aLoopThatDoesNotAnswerIsAFailureThatEnds() {
+    void stuckLoopIsAFailureUntilItAnswers() {
         long first = watch.asked();
         clock.nowMillis += LoopWatch.STUCK_AFTER_MILLIS;
         assertThat(watch.failures()).isEmpty();

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 
 class MemberFindingsTest {
     @Test
-    void aMeshInWhichAllIsWellHasNone() {
+    void healthyMeshHasNoFindings() {
         assertThat(MemberFindings.of(Samples.snapshot(), List.of())).isEmpty();
     }
 
     @Test
-    void aSharedNameIsToldWithWhatEachIsCalledInstead() {
+    void sharedNameIsReportedWithEachMembersFallbackName() {
         Snapshot snapshot = Samples.snapshot(
                 Samples.member(1, "node1", MemberStatus.ALIVE),
                 Samples.member(2, "web", MemberStatus.ALIVE),
@@ -40,7 +40,7 @@ class MemberFindingsTest {
     }
 
     @Test
-    void whoWasLeftOutIsToldAndSoIsAFileThatCannotBeWritten() {
+    void skippedMemberAndUnwritableHostsFileAreReported() {
         List<Finding> warnings = new Diagnosis(Samples.snapshot())
                 .add(MemberFindings.of(
                         Samples.snapshot(), List.of("node2 (aaaabbbb): it claims the WireGuard key of another member")))
@@ -58,7 +58,7 @@ class MemberFindingsTest {
     }
 
     @Test
-    void aRelayForIpv4OnlyIsToldToWhoNeedsItWithTheWayOut() {
+    void ipv4OnlyRelayIsReportedToItsUsersWithTheRemedy() {
         assertThat(relayed(Service.IPV4_AND_IPV6)).isEmpty();
         assertThat(relayed(Service.IPV4_ONLY)).singleElement().satisfies(warning -> {
             assertThat(warning.name()).isEqualTo("node2");
@@ -68,7 +68,7 @@ class MemberFindingsTest {
     }
 
     @Test
-    void ipv6ThatDoesNotGetThroughIsOneLine() {
+    void blockedIpv6IsReportedInOneFinding() {
         Snapshot all = Samples.snapshot();
         Reach reach = new Reach(
                 List.of(),
@@ -84,7 +84,7 @@ class MemberFindingsTest {
     }
 
     @Test
-    void manyAreOnlyCounted() {
+    void findingsBeyondTheLimitAreOnlyCounted() {
         List<String> skipped = IntStream.range(0, Diagnosis.MAX_PER_CODE + 5)
                 .mapToObj(number -> "node" + number)
                 .toList();

@@ -9,7 +9,7 @@ import dev.weft.controlplane.identity.NodeId;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What is said of control planes that get no answer. */
+/** The findings for control planes that get no response. */
 class PortFindingsTest {
     private static final NodeId TWO = Samples.node(2);
     private static final NodeId THREE = Samples.node(3);
@@ -20,7 +20,7 @@ class PortFindingsTest {
             Samples.member(3, "node3", MemberStatus.ALIVE));
 
     @Test
-    void whoIsBehindAFirewallIsNamedWithAddressAndPort() {
+    void firewalledMemberIsReportedWithAddressAndPort() {
         assertThat(PortFindings.of(alive, Set.of(TWO))).singleElement().satisfies(warning -> {
             assertThat(warning.member()).isEqualTo(TWO);
             assertThat(warning.evidence()).contains("node2", "UDP 198.18.0.2:51821", "firewall");
@@ -29,7 +29,7 @@ class PortFindingsTest {
     }
 
     @Test
-    void whenNobodyAnswersTheOwnPortIsTheFirstToLookAt() {
+    void ownPortIsSuspectedWhenNoMemberAnswers() {
         assertThat(PortFindings.of(alive, Set.of(TWO, THREE))).singleElement().satisfies(warning -> {
             assertThat(warning.member()).isNull();
             assertThat(warning.evidence()).contains("this machine", "UDP port 51821", "198.18.0.3:51821");
@@ -37,7 +37,7 @@ class PortFindingsTest {
     }
 
     @Test
-    void whoSeesOnlyDeadMembersIsToldWhatWasTried() {
+    void isolatedMachineReportsTheEndpointsItTried() {
         Snapshot cutOff = Samples.snapshot(
                 Samples.member(1, "node1", MemberStatus.ALIVE),
                 Samples.member(2, "node2", MemberStatus.DEAD),

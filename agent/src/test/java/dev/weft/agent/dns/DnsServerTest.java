@@ -7,8 +7,8 @@ import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -121,7 +121,7 @@ class DnsServerTest {
     }
 
     @Test
-    void forwardsOnlyForThoseItServes() throws IOException {
+    void queriesAreForwardedOnlyForServedClients() throws IOException {
         try (DatagramSocket world = new DatagramSocket(UPSTREAM);
                 DatagramSocket guest = new DatagramSocket(0, GUEST)) {
             assertThat(ask(MEMBER, "refused.example")).isEqualTo("REFUSED");
@@ -137,7 +137,7 @@ class DnsServerTest {
 
     @ParameterizedTest
     @CsvSource({"SERVFAIL, NOERROR", "REFUSED, NXDOMAIN", "NOTIMP, NOERROR", "SERVFAIL, REFUSED"})
-    void aServerThatFailsOrRefusesIsFollowedByTheNext(String first, String second) throws IOException {
+    void failingOrRefusingUpstreamFallsBackToTheNext(String first, String second) throws IOException {
         try (DatagramSocket broken = new DatagramSocket(UPSTREAM.getPort(), own(5));
                 DatagramSocket world = new DatagramSocket(UPSTREAM);
                 DatagramSocket guest = new DatagramSocket(0, GUEST)) {
@@ -163,7 +163,7 @@ class DnsServerTest {
     }
 
     @Test
-    void aMissingNameIsNotAskedForAgain() throws IOException {
+    void missingNameIsNotRetriedAtTheNextUpstream() throws IOException {
         try (DatagramSocket first = new DatagramSocket(UPSTREAM.getPort(), own(5));
                 DatagramSocket second = new DatagramSocket(UPSTREAM);
                 DatagramSocket guest = new DatagramSocket(0, GUEST)) {
@@ -179,7 +179,7 @@ class DnsServerTest {
     }
 
     @Test
-    void failsWhenNoServerAnswersAndGoesOnWithItsOwnNames() throws IOException {
+    void deadUpstreamYieldsServfailWhileMeshNamesStillResolve() throws IOException {
         assertThat(ask(GUEST, "other.example")).isEqualTo("SERVFAIL");
         assertThat(ask(GUEST, "node2.weft")).isEqualTo("NOERROR 10.86.0.18");
     }
@@ -204,15 +204,15 @@ class DnsServerTest {
     }
 
     @Test
-    void takesAPortOnceItIsFree() throws IOException {
+    void serverBindsAPortOnceItIsFree() throws IOException {
         InetSocketAddress other = new InetSocketAddress(own(6), address.getPort());
         try (ServerSocket holder = new ServerSocket(other.getPort(), 1, other.getAddress())) {
             server.serve(directory, List.of(address, (InetSocketAddress) holder.getLocalSocketAddress()));
             assertThat(ask(MEMBER, "node1.weft")).startsWith("NOERROR");
-            assertThat(server.trouble()).contains(other.getHostString(), "in use");
+            assertThat(server.problem()).contains(other.getHostString(), "in use");
         }
         server.serve(directory, List.of(other));
-        assertThat(server.trouble()).isEmpty();
+        assertThat(server.problem()).isEmpty();
 
         try (Socket client = new Socket(other.getAddress(), other.getPort())) {
             TcpMessages.write(client, query("node1.weft"));
@@ -221,7 +221,7 @@ class DnsServerTest {
     }
 
     @Test
-    void answersOnlyTheNetwork() {
+    void serverAnswersOnlyClientsOfTheNetwork() {
         assertThat(List.of("10.86.3.4", "10.99.0.2", "10.99.1.2", "192.168.1.5", "fd00:1::5", "::1"))
                 .filteredOn(source -> directory.answers(Endpoint.parseAddress(source)))
                 .containsExactly("10.86.3.4", "10.99.0.2", "::1");
@@ -242,7 +242,7 @@ class DnsServerTest {
     }
 
     @Test
-    void readsResolvConfAsItIsWritten() throws IOException {
+    void resolvConfIsParsedAsWritten() throws IOException {
         Files.writeString(resolvConf, """
                 # nameserver 192.0.2.9\r
                 search lan

@@ -112,12 +112,12 @@ class ResponderTest {
             weft.example              | A    | REFUSED
             weft                      | AXFR | REFUSED
             """)
-    void answers(String name, String type, String expected) throws IOException {
+    void queriesGetTheExpectedAnswers(String name, String type, String expected) throws IOException {
         assertThat(ask(name, Type.value(type))).isEqualTo(expected);
     }
 
     @Test
-    void anIpv6AddressHasItsName() throws IOException {
+    void ipv6AddressHasAReverseRecord() throws IOException {
         Name name = ReverseMap.fromAddress(
                 Samples.member(2, "node2", MemberStatus.ALIVE).meshIp6());
 
@@ -125,7 +125,7 @@ class ResponderTest {
     }
 
     @Test
-    void aMemberCannotTakeOtherNamesByItsOwn() throws IOException {
+    void memberCannotShadowOtherNamesWithItsOwn() throws IOException {
         zone = new Zone(
                 Samples.snapshot(
                         Samples.member(1, "node1", MemberStatus.ALIVE),
@@ -168,7 +168,7 @@ class ResponderTest {
     /** A validating client takes a server that drops them for one that cannot do DNSSEC. */
     @ParameterizedTest
     @CsvSource({"node1.weft, true", "nobody.weft, true", "other.example, true", "node1.weft, false"})
-    void theBitsOfDnssecAreCopied(String name, boolean isSet) throws IOException {
+    void dnssecBitsAreCopied(String name, boolean isSet) throws IOException {
         Message query = query(name, Type.A);
         int flags = isSet ? ExtendedFlags.DO : 0;
         query.addRecord(new OPTRecord(1_232, 0, 0, flags | 1), Section.ADDITIONAL);
@@ -183,7 +183,7 @@ class ResponderTest {
     }
 
     @Test
-    void onlyOtherDomainsArePassedOn() {
+    void onlyOtherDomainsAreForwarded() {
         assertThat(List.of("other.example", "nobody.weft", "99.0.86.10.in-addr.arpa", "1.0.18.198.in-addr.arpa"))
                 .filteredOn(name -> Responder.reply(query(name, Type.PTR).toWire(), zone, true, false)
                         .orElseThrow()
@@ -192,7 +192,7 @@ class ResponderTest {
     }
 
     @Test
-    void whatIsNotAPlainQuestionIsTurnedDown() throws IOException {
+    void unsupportedOrMalformedMessagesAreRejected() throws IOException {
         Message message = query("node1.weft", Type.A);
         message.addRecord(new OPTRecord(512, 0, 1), Section.ADDITIONAL);
         assertThat(ask(message, false).getRcode()).isEqualTo(Rcode.BADVERS);

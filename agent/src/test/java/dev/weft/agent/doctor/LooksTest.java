@@ -24,24 +24,24 @@ class LooksTest {
     }
 
     @Test
-    void newsFromTheFutureMeansThatAClockIsWrong() {
+    void timestampFromTheFutureIndicatesAWrongClock() {
         ClockCheck clock = new ClockCheck(new PrintingRunner(Map.of()), NOW);
 
-        assertThat(clock.look(List.of(member("a", NOW.plusSeconds(30)))).state())
+        assertThat(clock.check(List.of(member("a", NOW.plusSeconds(30)))).state())
                 .isEqualTo(Check.State.FINE);
-        assertThat(clock.look(List.of(member("a", NOW), member("b", NOW.plusSeconds(600)))))
+        assertThat(clock.check(List.of(member("a", NOW), member("b", NOW.plusSeconds(600)))))
                 .matches(check -> check.state() == Check.State.TROUBLE)
                 .matches(check -> check.text().contains("wrote at 2026-12-18T10:40:00Z"));
     }
 
     @Test
-    void membersAreAskedInsideAndOutside() {
+    void membersArePingedInsideAndOutsideTheMesh() {
         List<KnownMember> others = List.of(member("gate", NOW), member("desk", NOW));
 
-        assertThat(new Reachability(MESH::equals).look(others).text()).isEqualTo("gate, desk answer through the mesh");
-        assertThat(new Reachability(OUTSIDE::equals).look(others).text())
+        assertThat(new Reachability(MESH::equals).check(others).text()).isEqualTo("gate, desk answer through the mesh");
+        assertThat(new Reachability(OUTSIDE::equals).check(others).text())
                 .isEqualTo("gate, desk answer outside of the mesh");
-        assertThat(new Reachability(address -> false).look(others).state()).isEqualTo(Check.State.TROUBLE);
+        assertThat(new Reachability(address -> false).check(others).state()).isEqualTo(Check.State.TROUBLE);
     }
 
     @Test
@@ -49,7 +49,7 @@ class LooksTest {
         Path release = Files.createDirectory(modules.resolve("6.1"));
         Files.writeString(release.resolve("modules.dep"), "kernel/drivers/net/wireguard/wireguard.ko.xz: x.ko\n");
 
-        assertThat(Programs.isModuleThere(modules, "6.1")).isTrue();
-        assertThat(Programs.isModuleThere(modules, "6.2")).isFalse();
+        assertThat(Programs.hasModule(modules, "6.1")).isTrue();
+        assertThat(Programs.hasModule(modules, "6.2")).isFalse();
     }
 }

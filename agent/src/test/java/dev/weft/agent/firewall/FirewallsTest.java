@@ -164,7 +164,7 @@ class FirewallsTest {
     }
 
     @Test
-    void dockersUnitKeepsEarlierRulesAndGainsNoneTwice() throws IOException {
+    void dockerUnitKeepsEarlierRulesWithoutDuplicates() throws IOException {
         Files.createFile(
                 Files.createDirectories(root.resolve("lib/systemd/system")).resolve("docker.service"));
         Path dropIn = Files.createDirectories(root.resolve("etc/systemd/system/docker.service.d"))

@@ -37,11 +37,11 @@ class EventHookTest {
 
     EventHookTest(@TempDir Path folder) throws IOException {
         this.folder = folder;
-        // The program runs as somebody else.
+        // The program runs as another user.
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
     }
 
-    /** Each look at it is a minute later. */
+    /** Each reading advances it by a minute. */
     private static Clock fastClock() {
         AtomicLong minutes = new AtomicLong();
         return new Clock() {
@@ -58,8 +58,8 @@ class EventHookTest {
     }
 
     @Test
-    void itIsToldWhoFailedButNotWhoIsSuspected() throws InterruptedException {
-        BlockingQueue<EventMessage> told = new LinkedBlockingQueue<>();
+    void hookRunsForDeadMembersButNotForSuspects() throws InterruptedException {
+        BlockingQueue<EventMessage> messages = new LinkedBlockingQueue<>();
         Starter starter = new Starter() {
             @Override
             public boolean isFree() {
@@ -68,19 +68,19 @@ class EventHookTest {
 
             @Override
             public void start(EventMessage message) {
-                told.add(message);
+                messages.add(message);
             }
         };
         try (EventHook hook = new EventHook(starter, fastClock())) {
             hook.changed(SNAPSHOT, List.of(new MembershipEvent(Kind.SUSPECTED, NODE2)));
             hook.changed(SNAPSHOT, List.of(new MembershipEvent(Kind.DEAD, NODE2)));
 
-            EventMessage message = told.poll(10, TimeUnit.SECONDS);
+            EventMessage message = messages.poll(10, TimeUnit.SECONDS);
 
             assertThat(message).isNotNull();
             assertThat(message.text()).isEqualTo("office: node2 is dead");
             assertThat(message.node()).isEqualTo("node1");
-            assertThat(told).isEmpty();
+            assertThat(messages).isEmpty();
         }
     }
 
@@ -97,7 +97,7 @@ class EventHookTest {
     }
 
     @Test
-    void rootStartsItAsAUserWithoutPrivileges() throws IOException {
+    void rootRunsTheProgramAsAnUnprivilegedUser() throws IOException {
         Assumptions.assumeTrue(FolderOwner.isRoot(), "only root can start a program as another user");
         Path program = program(
                 "cd " + folder,
@@ -134,7 +134,7 @@ class EventHookTest {
 
     /** As systemd does it, which opens the file and removes it afterwards. */
     @Test
-    void othersLeaveItForTheUnit() throws IOException, InterruptedException {
+    void unprivilegedAgentHandsTheEventToTheUnit() throws IOException, InterruptedException {
         Path program = program("cd " + folder, "cat >input", "echo \"$WEFT_TEXT\" >text");
         Path file = folder.resolve("event");
         HandOver handOver = new HandOver(program, file);

@@ -23,7 +23,7 @@ class EventQueueTest {
     }
 
     @Test
-    void whatBelongsTogetherGoesIntoOneRun() {
+    void eventsCloseTogetherShareOneRun() {
         queue.add(event("member-dead", "a"), 1_000);
         queue.add(event("member-dead", "b"), 2_500);
 
@@ -34,18 +34,18 @@ class EventQueueTest {
     }
 
     @Test
-    void runsKeepTheirDistance() {
+    void runsKeepAMinimumInterval() {
         queue.add(event("member-dead", "a"), 0);
         queue.take(2_000);
 
         queue.add(event("member-recovered", "a"), 2_100);
 
-        assertThat(queue.waitMillis(2_100)).isEqualTo(EventQueue.MIN_DISTANCE_MILLIS - 100);
+        assertThat(queue.waitMillis(2_100)).isEqualTo(EventQueue.MIN_INTERVAL_MILLIS - 100);
         assertThat(queue.waitMillis(20_000)).isZero();
     }
 
     @Test
-    void theNewestAreKeptAndTheOthersCounted() {
+    void newestEventsAreKeptAndTheRestCounted() {
         IntStream.rangeClosed(1, EventQueue.MAX_EVENTS + 5)
                 .forEach(number -> queue.add(event("member-dead", "n" + number), 0));
 
@@ -61,7 +61,7 @@ class EventQueueTest {
     }
 
     @Test
-    void aNewcomerIsCalledByTheNameThatItHasToldSince() {
+    void newMemberIsShownByItsLatestName() {
         EventQueue.Batch batch = new EventQueue.Batch(List.of(event("member-joined", "mmjkq7rz")), 0);
 
         assertThat(EventMessage.of(Samples.snapshot(Samples.member(3, "node3", MemberStatus.ALIVE)), batch)
@@ -70,7 +70,7 @@ class EventQueueTest {
     }
 
     @Test
-    void aNameCannotBeginALine() {
+    void nameCannotInjectALineBreak() {
         EventQueue.Batch batch = new EventQueue.Batch(List.of(event("member-joined", "x\n$(reboot)\u001b[2J")), 0);
 
         assertThat(EventMessage.of(Samples.snapshot(Samples.member(1, "node1", MemberStatus.ALIVE)), batch)

@@ -58,7 +58,7 @@ class HostKeysTest {
     }
 
     @Test
-    void aKeyCountsOnlyForTheNamesThatItsAuthorHasAlone() {
+    void keyAppliesOnlyToItsAuthorsUnambiguousNames() {
         Snapshot snapshot = Samples.snapshot(
                 Samples.member(1, "twin", MemberStatus.ALIVE),
                 Samples.member(2, "node2", MemberStatus.DEAD),
@@ -72,7 +72,7 @@ class HostKeysTest {
     }
 
     @Test
-    void theFileKeepsOtherNetworksAndGoesWithTheLast() throws IOException {
+    void fileKeepsOtherNetworksAndIsRemovedWithTheLast() throws IOException {
         KnownHostsKeeper keeper = new KnownHostsKeeper(hosts, wanted, new FakeClock());
         keeper.update(Samples.snapshot());
         assertThat(known).doesNotExist();
@@ -128,11 +128,11 @@ class HostKeysTest {
         publisher.update(Samples.snapshot());
         publisher.update(Samples.snapshot());
         assertThat(stated).containsExactly(KEY, "null");
-        assertThat(publisher.trouble()).contains("not a public key").doesNotContain("BEGIN");
+        assertThat(publisher.problem()).contains("not a public key").doesNotContain("BEGIN");
     }
 
     @Test
-    void switchedOffItWithdrawsTheKey() {
+    void disabledPublisherWithdrawsTheKey() {
         new HostKeyPublisher(null, this::governance).update(withKey(Samples.snapshot(), 1, KEY));
 
         assertThat(stated).containsExactly("null");

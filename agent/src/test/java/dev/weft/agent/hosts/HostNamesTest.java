@@ -32,7 +32,7 @@ class HostNamesTest {
     }
 
     @Test
-    void theDeadKeepTheirNamesAndWhoIsGoneForGoodHasNone() {
+    void deadMembersKeepTheirNamesAndFormerMembersLoseThem() {
         HostNames names = names(
                 Samples.member(1, "a", MemberStatus.SUSPECT),
                 Samples.member(2, "b", MemberStatus.DEAD),
@@ -45,7 +45,7 @@ class HostNamesTest {
     }
 
     @Test
-    void ofTwoWithOneNameNoneHasItAlone() {
+    void sharedNameResolvesToNeitherMember() {
         Member one = Samples.member(1, "node", MemberStatus.ALIVE);
         Member two = Samples.member(2, "node", MemberStatus.DEAD);
 
@@ -66,7 +66,7 @@ class HostNamesTest {
     }
 
     @Test
-    void whoTakesTheNameThatAnotherGotInsteadGetsNothingOfIt() {
+    void memberCannotTakeOverAnotherMembersFallbackName() {
         Member one = Samples.member(1, "node", MemberStatus.ALIVE);
         Member two = Samples.member(2, "node", MemberStatus.ALIVE);
         String instead = "node-" + one.id().shortText();
@@ -80,7 +80,7 @@ class HostNamesTest {
     }
 
     @Test
-    void theLongestNameStaysALabel() {
+    void longestNameRemainsAValidLabel() {
         String longest = "n".repeat(63);
         HostNames names =
                 names(Samples.member(1, longest, MemberStatus.ALIVE), Samples.member(2, longest, MemberStatus.ALIVE));
@@ -93,7 +93,7 @@ class HostNamesTest {
     }
 
     @Test
-    void whatTheRelayOnTheWayDoesNotPassOnHasNoName() {
+    void ipv6AddressBehindAnIpv4OnlyRelayGetsNoName() {
         Member relay = relay(Service.IPV4_ONLY);
         Member far = Samples.member(3, "far", MemberStatus.ALIVE);
         assertThat(relayed(far, relay))
@@ -105,7 +105,7 @@ class HostNamesTest {
     }
 
     @Test
-    void whatAFirewallDropsHasNoName() {
+    void ipv6AddressBlockedByAFirewallGetsNoName() {
         Member near = Samples.member(2, "near", MemberStatus.ALIVE);
         Member far = Samples.member(3, "far", MemberStatus.ALIVE);
         Snapshot all = Samples.snapshot(near, far);

@@ -57,12 +57,12 @@ class HostsKeeperTest {
         return new HostsKeeper(hosts, wanted, clock);
     }
 
-    private String told() {
+    private String logged() {
         return log.toString(StandardCharsets.UTF_8);
     }
 
     @Test
-    void namesComeAndGoAndTheFileKeepsItsRights() throws IOException {
+    void namesAreAddedAndRemovedAndTheFileKeepsItsPermissions() throws IOException {
         Files.setPosixFilePermissions(hosts, PosixFilePermissions.fromString("rw-rw-r--"));
         HostsKeeper keeper = keeper();
 
@@ -71,7 +71,7 @@ class HostsKeeperTest {
 
         assertThat(Files.readString(hosts)).startsWith(BEFORE).contains(" node2.weft ");
         assertThat(Files.getPosixFilePermissions(hosts)).isEqualTo(PosixFilePermissions.fromString("rw-rw-r--"));
-        assertThat(told()).containsOnlyOnce("names.written");
+        assertThat(logged()).containsOnlyOnce("names.written");
         try (var left = Files.list(folder)) {
             assertThat(left).containsExactly(hosts);
         }
@@ -82,24 +82,24 @@ class HostsKeeperTest {
     }
 
     @Test
-    void eachChangeIsToldWithTheEntryThatCausedIt() throws IOException {
+    void eachChangeIsLoggedWithTheEntryThatCausedIt() throws IOException {
         HostsKeeper keeper = keeper();
         keeper.update(snapshot);
-        assertThat(told()).contains("lines=6 cause=start");
+        assertThat(logged()).contains("lines=6 cause=start");
 
         Member fourth = Samples.member(4, "node4", MemberStatus.ALIVE);
         List<Member> members = new ArrayList<>(snapshot.view().members());
         members.add(fourth);
         keeper.update(Samples.snapshot(members.toArray(Member[]::new)));
-        assertThat(told()).contains("lines=8 cause=" + fourth.cause().shortText());
+        assertThat(logged()).contains("lines=8 cause=" + fourth.cause().shortText());
 
         Files.writeString(hosts, BEFORE);
         keeper.update(Samples.snapshot(members.toArray(Member[]::new)));
-        assertThat(told()).contains("lines=8 cause=drift");
+        assertThat(logged()).contains("lines=8 cause=drift");
     }
 
     @Test
-    void whatAnotherProgramTookAwayComesBack() throws IOException {
+    void namesRemovedByAnotherProgramAreRestored() throws IOException {
         HostsKeeper keeper = keeper();
         keeper.update(snapshot);
         Files.writeString(hosts, "10.0.0.1 new\n");
@@ -110,7 +110,7 @@ class HostsKeeperTest {
     }
 
     @Test
-    void whoIsOutHasNoNames() {
+    void revokedMemberLosesAllNames() {
         HostsKeeper keeper = keeper();
         keeper.update(snapshot);
         keeper.update(new Snapshot(9, snapshot.self(), Snapshot.Standing.REVOKED, snapshot.view()));
@@ -119,7 +119,7 @@ class HostsKeeperTest {
     }
 
     @Test
-    void switchedOffNothingIsWritten() {
+    void disabledKeeperWritesNothing() {
         HostsKeeper keeper = new HostsKeeper(null, wanted, clock);
         keeper.update(snapshot);
         keeper.remove(snapshot);
@@ -129,7 +129,7 @@ class HostsKeeperTest {
     }
 
     @Test
-    void aLinkIsFollowedAndAMissingFileIsMade() throws IOException {
+    void symlinkIsFollowedAndAMissingFileIsCreated() throws IOException {
         Path link = folder.resolve("link");
         Files.createSymbolicLink(link, hosts);
         new HostsKeeper(link, wanted, clock).update(snapshot);
@@ -143,7 +143,7 @@ class HostsKeeperTest {
     }
 
     @Test
-    void whileAnotherAgentWritesThisOneWaitsButNotForOneThatWasKilled() throws IOException {
+    void keeperWaitsForAnotherWriterUntilItsLockIsStale() throws IOException {
         Path fresh = folder.resolve(".hosts.weft");
         Files.writeString(fresh, "half");
         Files.setLastModifiedTime(fresh, FileTime.fromMillis(clock.epochSeconds() * 1000));
@@ -158,13 +158,13 @@ class HostsKeeperTest {
     }
 
     @Test
-    void anAgentThatMayNotWriteLeavesTheNamesForSomebodyWhoMay() throws IOException {
+    void agentWithoutWriteAccessHandsTheNamesOver() throws IOException {
         // Where no file can be made, not even by root.
         Path forbidden = folder.resolve("none/hosts");
         HostsKeeper keeper = new HostsKeeper(forbidden, wanted, clock);
         keeper.update(snapshot);
-        assertThat(told()).doesNotContain("names.missing");
-        assertThat(keeper.trouble()).isEmpty();
+        assertThat(logged()).doesNotContain("names.missing");
+        assertThat(keeper.problem()).isEmpty();
 
         assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("lines of network");
         assertThat(Files.readString(hosts)).startsWith(BEFORE).contains(" node2.weft ");
@@ -172,11 +172,11 @@ class HostsKeeperTest {
         assertThat(WantedNames.inFile(hosts, snapshot.view().network()))
                 .isEqualTo(HostNames.of(snapshot.view()).lines());
 
-        clock.nowMillis += HostsKeeper.TAKEN_WITHIN_MILLIS;
+        clock.nowMillis += HostsKeeper.HAND_OVER_TIMEOUT_MILLIS;
         keeper.update(snapshot);
         keeper.update(snapshot);
-        assertThat(told()).containsOnlyOnce("names.missing").contains("weft-hosts@NAME.path");
-        assertThat(keeper.trouble()).contains(forbidden.toString(), "nobody took the names", "weft hosts --apply");
+        assertThat(logged()).containsOnlyOnce("names.missing").contains("weft-hosts@NAME.path");
+        assertThat(keeper.problem()).contains(forbidden.toString(), "nobody took the names", "weft hosts --apply");
 
         keeper.remove(snapshot);
         assertThat(WantedNames.apply(wanted, hosts, ShortNames.NONE)).contains("0 lines");
@@ -185,7 +185,7 @@ class HostsKeeperTest {
 
     /** The clock was set back, and an agent had been killed before. */
     @Test
-    void aLockThatIsDatedInTheFutureKeepsNobodyOut() throws IOException {
+    void lockDatedInTheFutureIsIgnored() throws IOException {
         Path fresh = folder.resolve(".hosts.weft");
         Files.writeString(fresh, "half");
         Files.setLastModifiedTime(fresh, FileTime.fromMillis((clock.epochSeconds() + 3_600) * 1000));
@@ -208,7 +208,7 @@ class HostsKeeperTest {
     }
 
     @Test
-    void whatAnAgentLeavesIsNotTrusted() throws IOException {
+    void namesHandedOverByAnAgentAreValidated() throws IOException {
         String network = snapshot.view().network().toString();
         for (String text : List.of(
                 "",

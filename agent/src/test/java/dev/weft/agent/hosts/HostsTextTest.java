@@ -44,7 +44,7 @@ class HostsTextTest {
                 "# caf\u00e9 \u00ff\u0000\u0001\n\t 10.0.0.1\tprinter # old\n\n\n",
                 "# weft is nice\n10.9.9.9 by-hand.weft\n"
             })
-    void withTheBlockTakenOutTheFileIsAsItWasToTheByte(String before) {
+    void removingTheBlockRestoresTheFileByteForByte(String before) {
         String with = set(before, OFFICE, NAMES);
 
         assertThat(with).startsWith(before).contains("\n" + NAMES.get(0) + "\n" + NAMES.get(1) + "\n");
@@ -55,7 +55,7 @@ class HostsTextTest {
     }
 
     @Test
-    void eachNetworkHasItsOwnBlockAndTheyComeAndGoInAnyOrder() {
+    void eachNetworkHasABlockThatIsAddedAndRemovedIndependently() {
         for (String before : List.of("127.0.0.1 localhost\n", "127.0.0.1 localhost")) {
             String office = set(before, OFFICE, NAMES);
             List<String> other = List.of("10.87.1.1 till.weft till.shop.weft");
@@ -69,7 +69,7 @@ class HostsTextTest {
     }
 
     @Test
-    void whatSomebodyWroteAroundTheBlockStays() {
+    void linesAroundTheBlockArePreserved() {
         String with = set("127.0.0.1 localhost", OFFICE, NAMES) + "10.0.0.1 printer";
 
         String changed = set(with, OFFICE, NAMES.subList(0, 1));
@@ -79,7 +79,7 @@ class HostsTextTest {
     }
 
     @Test
-    void aBlockWithoutItsEndLosesNoLineOfOthers() {
+    void blockWithoutAnEndMarkerLosesNoForeignLines() {
         String with = set("127.0.0.1 localhost\n", OFFICE, NAMES);
         String torn = with.substring(0, with.lastIndexOf("# weft")) + "10.0.0.1 printer\n10.9.9.9 mine.example\n";
 
@@ -88,7 +88,7 @@ class HostsTextTest {
     }
 
     @Test
-    void ofACopiedBlockOneStays() {
+    void duplicatedBlockIsReducedToOne() {
         String with = set("127.0.0.1 localhost\n", OFFICE, NAMES);
         String twice = with + with;
 
@@ -109,13 +109,13 @@ class HostsTextTest {
                 "# weft",
                 "%eth0 node.weft"
             })
-    void nothingButANameInTheMeshsOwnDomainGetsIn(String line) {
+    void onlyNamesInTheMeshDomainAreAccepted(String line) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> HostsText.parse(bytes(""), OFFICE).with(List.of(line)));
     }
 
     @Test
-    void noFileBreaksIt() {
+    void blockIsWrittenCorrectlyIntoArbitraryFiles() {
         List<String> pieces = List.of(
                 BEGIN + REMARK + "\n",
                 BEGIN + " after an unended line" + REMARK + "\n",

@@ -71,7 +71,7 @@ class ResolvedKeeperTest {
     }
 
     @Test
-    void withoutResolvedNothingRuns() throws IOException {
+    void keeperRunsNoCommandWithoutResolved() throws IOException {
         isRunning = false;
 
         assertThat(wishes(3)).isZero();
@@ -79,18 +79,18 @@ class ResolvedKeeperTest {
     }
 
     @Test
-    void theWishIsRepeatedUntilItShowsAndAfterItWasUndone() throws IOException {
+    void requestIsRepeatedUntilAppliedAndAfterBeingUndone() throws IOException {
         assertThat(wishes(20)).isEqualTo(ResolvedKeeper.MAX_QUICK_TRIES + 1);
-        assertThat(keeper.trouble()).contains("nobody gave");
+        assertThat(keeper.problem()).contains("nobody gave");
         servers = "a(iayqs) 1 2 4 10 86 0 217 61053 \"\"";
         assertThat(wishes(40)).isZero();
-        assertThat(keeper.trouble()).isEmpty();
+        assertThat(keeper.problem()).isEmpty();
         servers = "a(iayqs) 0";
         assertThat(wishes(30)).isPositive();
     }
 
     @Test
-    void aWishThatWasTakenBackDoesNotStayForTheUnit() {
+    void withdrawnRequestIsNotLeftForTheUnit() {
         servers = "a(iayqs) 1 2 4 10 86 0 217 61053 \"\"";
         keeper.update(OWN, EXIT);
         assertThat(file.resolveSibling(WantedNames.SIGNAL)).exists();
@@ -102,7 +102,7 @@ class ResolvedKeeperTest {
     }
 
     @Test
-    void theUnitLeavesOtherServersAloneAndChecksTheWish() throws IOException {
+    void unitLeavesOtherServersAloneAndValidatesTheRequest() throws IOException {
         servers = "a(iayqs) 1 2 4 192 168 1 1 0 \"\"";
         keeper.update(OWN, null);
         assertThatThrownBy(() -> ResolvedLink.apply(file, bus)).hasMessageContaining("another program");

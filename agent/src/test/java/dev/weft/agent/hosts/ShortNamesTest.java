@@ -42,7 +42,7 @@ class ShortNamesTest {
     }
 
     @Test
-    void aShortNameGoesWithItsSettingAndWithItsBlock() throws IOException {
+    void shortNameIsRemovedWithItsSettingOrItsBlock() throws IOException {
         apply(LISTED, CLOUD, MAIL);
         assertThat(apply(ShortNames.NONE, CLOUD, MAIL)).containsExactly(CLOUD, MAIL);
 

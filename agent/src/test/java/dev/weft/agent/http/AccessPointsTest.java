@@ -65,7 +65,7 @@ class AccessPointsTest {
         "GET, /v1/members, evil.example, 403",
         "GET, /v1/members, 127.0.0.1.evil.example, 403",
     })
-    void theLocalPortIsForReading(String method, String path, String host, int status) throws IOException {
+    void localPortIsReadOnly(String method, String path, String host, int status) throws IOException {
         InetAddress loopback = Endpoint.parseAddress("127.0.0.1");
         InetSocketAddress address = new InetSocketAddress(loopback, freePort(loopback));
         try (AgentServer server = AgentServer.start(agent, new ListenAddresses(socket, address, 0))) {
@@ -97,7 +97,7 @@ class AccessPointsTest {
     }
 
     @Test
-    void aPortThatIsTakenIsHadWhenItIsFree() throws IOException {
+    void occupiedPortIsBoundOnceItIsFree() throws IOException {
         InetAddress loopback = Endpoint.parseAddress("127.0.0.1");
         ServerSocket other = new ServerSocket(0, 1, loopback);
         InetSocketAddress address = new InetSocketAddress(loopback, other.getLocalPort());

@@ -85,7 +85,7 @@ class AgentPagePastTest extends PageInBrowser {
     }
 
     @Test
-    void whatIsNoLongerKnownIsNotInvented() {
+    void prunedHistoryIsShownAsIncomplete() {
         agent.controlPlane.ledger = SampleLedger.pruned();
         agent.controlPlane.snapshot = SampleLedger.snapshot(agent.controlPlane.ledger);
         open("?at=2026-01-02T03:04:11Z");

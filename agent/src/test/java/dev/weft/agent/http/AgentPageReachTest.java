@@ -68,7 +68,7 @@ class AgentPageReachTest extends PageInBrowser {
     }
 
     @Test
-    void threeHundredMembersFitIntoASquareAndTheExceptionsAreSaid() throws Exception {
+    void threeHundredMembersFitIntoTheGridAndExceptionsAreListed() throws Exception {
         MadeUpMesh mesh = new MadeUpMesh("plant", "gate", Instant.now().minus(Duration.ofDays(9)));
         for (int number = 2; number <= MEMBERS; number++) {
             mesh.join("sensor-" + number);
@@ -77,7 +77,9 @@ class AgentPageReachTest extends PageInBrowser {
         List<Member> members = agent.controlPlane.snapshot.view().members();
         agent.controlPlane.tunnelReports = reports(members);
         open("");
-        assertThat(agent.controlPlane.surveys).as("nobody looks yet").hasValue(0);
+        assertThat(agent.controlPlane.surveys)
+                .as("no survey before the view is opened")
+                .hasValue(0);
         browser.click("#who");
         browser.awaitText("#told", "299 of 300 members reported");
         browser.awaitText(
@@ -97,7 +99,9 @@ class AgentPageReachTest extends PageInBrowser {
         browser.click("#who");
         int before = agent.controlPlane.surveys.get();
         browser.await("await new Promise(done => setTimeout(done, 3500))");
-        assertThat(agent.controlPlane.surveys).as("nobody looks any more").hasValue(before);
+        assertThat(agent.controlPlane.surveys)
+                .as("no survey after the view is closed")
+                .hasValue(before);
         assertThat(browser.console()).isEmpty();
     }
 }

@@ -34,7 +34,7 @@ class AgentPageTest extends PageInBrowser {
     }
 
     @Test
-    void whatIsWrongStandsFirstAndFollowsTheEvents() throws Exception {
+    void problemsAreShownFirstAndFollowEvents() throws Exception {
         MadeUpMesh mesh = office();
         show(mesh, TUNNELS);
         agent.findings = List.of(Code.TUNNEL_SILENT.found(
@@ -80,7 +80,7 @@ class AgentPageTest extends PageInBrowser {
     }
 
     @Test
-    void theTableIsSortedFilteredAndWalkedByKeyboard() {
+    void tableIsSortedFilteredAndNavigatedByKeyboard() {
         show(office(), TUNNELS);
         open("");
         browser.awaitText("#members tbody", "camera");
@@ -102,11 +102,11 @@ class AgentPageTest extends PageInBrowser {
                 .startsWith("build-1");
         browser.run("document.getElementById('query').value = ''");
         browser.click("#views button:last-child");
-        Await.until("only who left", () -> names().equals(List.of("printer")));
+        Await.until("only the member that left", () -> names().equals(List.of("printer")));
     }
 
     @Test
-    void theTableHasWhatAnAdminLooksUpAlsoOnAPhone() throws Exception {
+    void tableShowsAdminDetailsOnAPhoneToo() throws Exception {
         MadeUpMesh mesh = new MadeUpMesh("lab", "node1", Instant.now().minusSeconds(60));
         Service version = new Service(Service.MESH, 51820, Map.of(Service.MESH_VERSION, "7.1.0"));
         mesh.announce(mesh.join("node2"), "node2", List.of(version));
@@ -183,24 +183,24 @@ class AgentPageTest extends PageInBrowser {
     }
 
     @Test
-    void aTabInTheBackgroundAsksNothing() {
+    void backgroundTabSendsNoRequests() {
         show(office(), TUNNELS);
         open("");
         String page = browser.newTab();
-        int before = agent.looks.get();
+        int before = agent.statusRequests.get();
         agent.controlPlane.change(
                 agent.controlPlane.snapshot,
                 List.of(new MembershipEvent(
                         MembershipEvent.Kind.RECOVERED, Samples.member(4, "build-2", MemberStatus.ALIVE))));
         browser.await("await new Promise(done => setTimeout(done, 6000))");
-        assertThat(agent.looks).hasValue(before);
+        assertThat(agent.statusRequests).hasValue(before);
         browser.closeTab();
         browser.toTab(page);
-        Await.until("asks again", () -> agent.looks.get() > before);
+        Await.until("asks again", () -> agent.statusRequests.get() > before);
     }
 
     @Test
-    void textStaysText() {
+    void markupInNamesAndMessagesIsShownAsText() {
         agent.controlPlane.snapshot = Samples.snapshot(
                 Samples.member(1, "node1", MemberStatus.ALIVE), Samples.member(2, SCRIPT, MemberStatus.DEAD));
         agent.controlPlane.note = SCRIPT;
@@ -217,7 +217,7 @@ class AgentPageTest extends PageInBrowser {
     }
 
     @Test
-    void threeHundredMembersFitAndSoDoesAPhone() throws Exception {
+    void threeHundredMembersFitOnDesktopAndPhone() throws Exception {
         LedgerCopy recorded = RecordedView.read();
         Instant newest = recorded.view().members().stream()
                 .map(Member::since)

@@ -122,7 +122,7 @@ class AgentServerTest {
     }
 
     @Test
-    void aNameThatIsAnothersIdHidesNobody() throws IOException {
+    void nameEqualToAnotherMembersIdDoesNotShadowIt() throws IOException {
         String id = Samples.node(2).toString();
         agent.controlPlane.snapshot = Samples.snapshot(
                 Samples.member(1, id, MemberStatus.ALIVE), Samples.member(2, "node2", MemberStatus.ALIVE));
@@ -132,7 +132,7 @@ class AgentServerTest {
     }
 
     @Test
-    void aForkIsToldWithItsNumberAndTimes() throws IOException {
+    void forkIsReportedWithItsNumberAndTimes() throws IOException {
         agent.controlPlane.forks =
                 List.of(new Fork(Samples.node(3), 12, List.of(Instant.parse("2026-01-02T03:04:05Z"), Instant.EPOCH)));
 
@@ -152,7 +152,7 @@ class AgentServerTest {
     }
 
     @Test
-    void aNameThatTwoHaveIsAProblem() throws IOException {
+    void ambiguousNameIsAProblem() throws IOException {
         agent.controlPlane.snapshot = Samples.snapshot(
                 Samples.member(1, "twin", MemberStatus.ALIVE), Samples.member(2, "twin", MemberStatus.ALIVE));
 
@@ -183,7 +183,7 @@ class AgentServerTest {
     }
 
     @Test
-    void anInviteIsAsAskedFor() throws IOException {
+    void inviteUsesTheRequestedTerms() throws IOException {
         HttpReply reply = post("/v1/invites", "{\"validitySeconds\":60,\"uses\":7,\"admin\":true}");
 
         assertThat(reply.status()).isEqualTo(200);
@@ -191,7 +191,7 @@ class AgentServerTest {
     }
 
     @Test
-    void whoIsNoAdminIsToldSo() throws IOException {
+    void nonAdminCannotInvite() throws IOException {
         agent.controlPlane.admin = false;
 
         isProblem(post("/v1/invites", "{}"), 409, "only an admin");
@@ -244,7 +244,7 @@ class AgentServerTest {
     }
 
     @Test
-    void leavingSpreadsThenTakesDownThenEnds() throws Exception {
+    void leaveIsAnnouncedThenTheAgentTearsDownAndStops() throws Exception {
         StatusJson last = Json.read(post("/v1/leave", "{}").body(), StatusJson.class);
 
         assertThat(last.node().standing()).isEqualTo("left");
@@ -264,7 +264,7 @@ class AgentServerTest {
     }
 
     @Test
-    void whatIsNotThereIsAProblem() throws IOException {
+    void unknownPathIsNotFound() throws IOException {
         isProblem(get("/v2/nothing"), 404, "GET /v2/nothing");
         isProblem(get("/assets/"), 404);
     }
@@ -286,7 +286,7 @@ class AgentServerTest {
                 "GET /%zz HTTP/1.1\r\nHost: a\r\n\r\n",
                 "GET /v1/../../etc/passwd HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n"
             })
-    void garbageGetsAnErrorAndTheServerGoesOn(String garbage) throws IOException {
+    void garbageGetsAnErrorAndTheServerKeepsServing(String garbage) throws IOException {
         assertThat(send(garbage).status()).isBetween(400, 505);
         assertThat(get("/v1/status").status()).isEqualTo(200);
     }
@@ -297,7 +297,7 @@ class AgentServerTest {
     }
 
     @Test
-    void aClientThatSaysNothingBlocksNobody() throws IOException {
+    void silentClientDoesNotBlockOthers() throws IOException {
         try (var silent = java.nio.channels.SocketChannel.open(java.net.UnixDomainSocketAddress.of(socket))) {
             assertThat(silent.isConnected()).isTrue();
             assertThat(get("/v1/status").status()).isEqualTo(200);
@@ -315,7 +315,7 @@ class AgentServerTest {
     }
 
     @Test
-    void theSocketStandsInAFolderOfItsOwnAndGoesWithTheServer() throws IOException {
+    void socketHasAPrivateFolderAndIsRemovedOnClose() throws IOException {
         assertThat(Files.getPosixFilePermissions(socket.toAbsolutePath().getParent())
                         .toString())
                 .doesNotContain("OTHERS");
@@ -325,9 +325,9 @@ class AgentServerTest {
         assertThat(socket).doesNotExist();
     }
 
-    /** The end of the agent waits for it, and so does whoever leaves or restarts. */
+    /** The agent's shutdown waits for it, and so does every leave or restart. */
     @Test
-    void nothingThatIsDueLaterHoldsUpTheEnd(@TempDir Path folder) {
+    void scheduledWorkDoesNotDelayShutdown(@TempDir Path folder) {
         long shortestMillis = Long.MAX_VALUE;
         for (int round = 0; round < 3; round++) {
             Path own = folder.resolve(round + "/weft.sock");

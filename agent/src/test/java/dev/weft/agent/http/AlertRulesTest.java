@@ -29,7 +29,7 @@ class AlertRulesTest {
             Path.of("../target/prometheus/usr/bin/promtool").toAbsolutePath().normalize();
 
     @Test
-    void theyAskForMetricsThatExist(@TempDir Path folder) throws IOException {
+    void alertsAndDashboardUseOnlyExistingMetrics(@TempDir Path folder) throws IOException {
         TestHttp http = new TestHttp(folder.resolve("run/weft.sock"));
         Set<String> asked = Pattern.compile("weft_[a-z_]+")
                 .matcher(Files.readString(RULES) + Files.readString(DASHBOARD))
@@ -47,7 +47,7 @@ class AlertRulesTest {
     }
 
     @Test
-    void eachComesAfterItsTimeAndEndsWithItsCause() throws Exception {
+    void eachAlertFiresAfterItsDelayAndClearsWithItsCause() throws Exception {
         Assumptions.assumeTrue(Files.isExecutable(PROMTOOL), "no Prometheus here: ./run test fetches it");
         Process promtool = new ProcessBuilder(
                         PROMTOOL.toString(), "test", "rules", "src/test/prometheus/weft-alerts-test.yml")

@@ -5,10 +5,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for a condition, with a deadline. The longer it waits, the less often it looks. */
+/** Waits for a condition, with a deadline. The longer it waits, the less often it polls. */
 public final class Await {
     private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private Await() {}
@@ -20,7 +20,7 @@ public final class Await {
             if (System.nanoTime() - end > 0) {
                 throw new AssertionError("not within " + LIMIT.toSeconds() + " s: " + what);
             }
-            LockSupport.parkNanos(Math.min(MAX_PAUSE_NANOS, Math.max(LOOK_NANOS, (System.nanoTime() - start) / 10)));
+            LockSupport.parkNanos(Math.min(MAX_PAUSE_NANOS, Math.max(POLL_NANOS, (System.nanoTime() - start) / 10)));
         }
     }
 }

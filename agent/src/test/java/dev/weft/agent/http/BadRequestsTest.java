@@ -118,7 +118,7 @@ class BadRequestsTest {
     }
 
     @Test
-    void nonsenseInPathsAndParameters() throws IOException {
+    void nonsenseInPathsAndParametersIsHandledCleanly() throws IOException {
         int asked = 0;
         for (Route route : routes()) {
             if (route.path().equals("/v1/events")) {
@@ -138,11 +138,11 @@ class BadRequestsTest {
             }
         }
         assertThat(asked).isGreaterThan(200);
-        goesOn();
+        assertStillServing();
     }
 
     @Test
-    void nonsenseInBodies() throws IOException {
+    void nonsenseInBodiesIsHandledCleanly() throws IOException {
         int asked = 0;
         for (Route route : routes()) {
             if (!route.changes() || route.method().equals("DELETE")) {
@@ -166,11 +166,11 @@ class BadRequestsTest {
             isRefused(http.send(route.method(), path, "{}" + " ".repeat(AgentServer.MAX_BODY_BYTES)), path);
         }
         assertThat(asked).isGreaterThan(300);
-        goesOn();
+        assertStillServing();
     }
 
     @Test
-    void theWrongMethodOnEveryRoute() throws IOException {
+    void everyRouteRefusesWrongMethods() throws IOException {
         for (Route route : routes()) {
             for (String method : List.of("GET", "POST", "PUT", "DELETE", "PATCH", "TRACE", "OPTIONS", "BREW")) {
                 boolean known = routes().stream()
@@ -182,14 +182,14 @@ class BadRequestsTest {
                 }
             }
         }
-        goesOn();
+        assertStillServing();
     }
 
     private static String start(String text) {
         return text.substring(0, Math.min(40, text.length()));
     }
 
-    /** Some nonsense makes sense somewhere; whatever comes is no failure. */
+    /** Some of the nonsense is valid in places; the response just must not be a server error. */
     private static void isAnswered(HttpReply reply, String what) throws IOException {
         assertThat(reply.status()).as(start(what)).isIn(200, 400, 404, 414, 431);
         if (reply.status() != 200) {
@@ -204,7 +204,7 @@ class BadRequestsTest {
                 .doesNotContain("dev.weft", "java.", "`");
     }
 
-    private void goesOn() {
+    private void assertStillServing() {
         assertThat(agent.down).isFalse();
         assertThat(agent.services).isEmpty();
         assertThat(agent.controlPlane.left).isFalse();

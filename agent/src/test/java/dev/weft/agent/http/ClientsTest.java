@@ -79,13 +79,13 @@ class ClientsTest {
     }
 
     @Test
-    void headOfTheEventsHasNoEndlessBody() throws IOException, InterruptedException {
+    void headRequestForEventsOpensNoStream() throws IOException, InterruptedException {
         assertThat(ask("HEAD", "/v1/events").statusCode()).isEqualTo(200);
         assertThat(server.eventListeners()).isZero();
     }
 
     @Test
-    void anOldClientNamesNoHost() throws IOException {
+    void http10RequestWithoutAHostIsServed() throws IOException {
         try (Socket client = new Socket(address.getAddress(), address.getPort())) {
             client.setSoTimeout(10_000);
             client.getOutputStream().write("GET /healthz HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -97,7 +97,7 @@ class ClientsTest {
     }
 
     @Test
-    void answersSayWhenTheyWereMadeAndWhatTheyDependOn() throws IOException, InterruptedException {
+    void responsesCarryDateAndVaryHeaders() throws IOException, InterruptedException {
         HttpResponse<String> plain = ask("GET", "/openapi.json");
         HttpResponse<String> small = ask("GET", "/metrics", "Accept-Encoding", "gzip");
 
@@ -109,14 +109,14 @@ class ClientsTest {
 
     @ParameterizedTest
     @CsvSource({"DELETE, /v1/status, 'GET, HEAD'", "GET, /v1/leave, POST", "PATCH, /v1/invites, 'GET, HEAD, POST'"})
-    void aWrongMethodIsToldTheRightOnes(String method, String path, String allowed) throws IOException {
+    void wrongMethodErrorListsTheAllowedOnes(String method, String path, String allowed) throws IOException {
         byte[] reply = socket.send(method, path, "").body();
 
         assertThat(new String(reply, StandardCharsets.UTF_8)).contains(path + " takes " + allowed + ", not " + method);
     }
 
     @Test
-    void aKeyThatIsThereTwiceIsNamed() throws IOException {
+    void duplicateJsonKeyIsReported() throws IOException {
         ProblemJson problem = TestHttp.problem(
                 socket.send("POST", "/v1/invites", "{\"uses\":1,\"uses\":100}"), 400, "'uses'", "twice");
 
@@ -134,14 +134,14 @@ class ClientsTest {
         "/v1/status, Sec-Fetch-Site, none, 200",
         "/v1/status, Sec-Fetch-Site, same-origin, 200",
     })
-    void aPageOfAnotherSiteGetsNothingAndHoldsNothing(String path, String header, String value, int status)
+    void crossSitePageGetsNoDataAndHoldsNoStream(String path, String header, String value, int status)
             throws IOException, InterruptedException {
         assertThat(ask("GET", path, header, value).statusCode()).isEqualTo(status);
         assertThat(server.eventListeners()).isZero();
     }
 
     @Test
-    void aLinkThatAPersonFollowsWorksExceptToTheEvents() throws IOException, InterruptedException {
+    void followedLinkWorksExceptToTheEventStream() throws IOException, InterruptedException {
         String[] followed = {"Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"};
 
         assertThat(ask("GET", "/v1/status", followed).statusCode()).isEqualTo(200);

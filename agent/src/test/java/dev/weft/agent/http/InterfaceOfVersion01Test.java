@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs and dashboards that were made for version 0.1 go on working; that the description is true, others test. */
+/** Programs and dashboards that were made for version 0.1 keep working; other tests check the description itself. */
 class InterfaceOfVersion01Test {
     /** One for each family that the control plane's counters have. */
     static final Map<String, Long> COUNTERS =
@@ -30,14 +30,14 @@ class InterfaceOfVersion01Test {
     }
 
     @Test
-    void everyRouteAndFieldIsThere() throws IOException {
+    void everyRouteAndFieldStillExists() throws IOException {
         JsonNode document = Json.tree(http.get("/openapi.json").body());
 
         OfferOfVersion01.assertKept("routes.txt", DescribedRoutes.of(document));
     }
 
     @Test
-    void everyMetricIsThere() throws IOException {
+    void everyMetricStillExists() throws IOException {
         agent.controlPlane.counters = COUNTERS;
 
         PrometheusText metrics = PrometheusText.parse(TestHttp.text(http.get("/metrics")));

@@ -48,7 +48,7 @@ class LedgerRoutesTest {
     }
 
     @Test
-    void allEntriesInTheOrderOfTheirTimes() {
+    void entriesAreListedInTimeOrder() {
         LedgerJson ledger = ledger("");
 
         assertThat(kinds(ledger))
@@ -77,7 +77,7 @@ class LedgerRoutesTest {
     }
 
     @Test
-    void authorAndKindNarrow() {
+    void authorAndKindFilterTheEntries() {
         assertThat(kinds(ledger("?author=node2"))).containsExactly("admission", "announced");
         assertThat(kinds(ledger("?author=" + copy.self() + "&kind=dead"))).containsExactly("dead");
         assertThat(kinds(ledger("?kind=kind-99"))).isEmpty();
@@ -85,7 +85,7 @@ class LedgerRoutesTest {
     }
 
     @Test
-    void atATimeTheViewIsWhatItWas() {
+    void viewIsReconstructedForAPastTime() {
         assertThat(statusAt("2026-01-02T03:04:07Z")).containsExactly("node1 alive");
         assertThat(statusAt("2026-01-02T03:04:09Z")).containsExactlyInAnyOrder("node1 alive", "node2 alive");
         assertThat(statusAt("2026-01-02T03:04:10Z")).containsExactlyInAnyOrder("node1 alive", "node2 suspect");
@@ -94,7 +94,7 @@ class LedgerRoutesTest {
     }
 
     @Test
-    void whatIsNotKnownAnyMoreIsNotInvented() {
+    void prunedHistoryIsReportedAsUnknown() {
         assertThat(ledger("?at=2026-01-02T03:04:11Z").unknown()).isEmpty();
         assertThat(ledger("?at=2026-01-02T03:04:11Z").wholeSince()).isNull();
         agent.controlPlane.ledger = SampleLedger.pruned();
@@ -132,7 +132,7 @@ class LedgerRoutesTest {
         "newest=perhaps, true or false",
         "colour=red, unknown parameters: colour",
     })
-    void whatCannotBeAskedIsAProblem(String parameters, String inDetail) {
+    void invalidQueryIsABadRequest(String parameters, String inDetail) {
         assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> ledger("?" + parameters))
                 .withMessageContaining(inDetail)
@@ -165,7 +165,7 @@ class LedgerRoutesTest {
     }
 
     @Test
-    void whatWasDoneToThePeerStandsBehindItsCause() {
+    void peerChangesAreListedAfterTheirCauses() {
         String verdict = copy.self().shortText() + "/5";
         agent.peerChanges = List.of(
                 new ExplanationJson.PeerChangeJson("2026-01-02T03:04:10Z", "local", "by its time"),
@@ -178,7 +178,7 @@ class LedgerRoutesTest {
     }
 
     @Test
-    void aVerdictThatIsNotYetCheckedIsSaidToBeSo() {
+    void unverifiedVerdictIsMarkedAsSuch() {
         agent.controlPlane.snapshot = shownAsSuspect();
 
         ExplanationJson explanation = client.get("/v1/members/node2/explain", ExplanationJson.class);
@@ -197,7 +197,7 @@ class LedgerRoutesTest {
     }
 
     @Test
-    void nobodyIsExplainedWhoIsNotThere() {
+    void explainingAnUnknownMemberIsNotFound() {
         assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> client.get("/v1/members/nobody/explain", ExplanationJson.class))
                 .satisfies(e -> assertThat(e.status()).isEqualTo(404));

@@ -145,7 +145,7 @@ class OpenApiTest {
                 new Snapshot(before.version(), before.self(), before.standing(), before.view(), reach);
     }
 
-    /** Method, template, path, body. What ends the agent only seems to: it is a stand-in. */
+    /** Method, template, path, body. The agent is a fake, so calls that stop it have no effect. */
     private static List<String[]> calls() {
         return Stream.of(
                         "GET|/v1/status|/v1/status|",
@@ -307,7 +307,7 @@ class OpenApiTest {
     }
 
     @Test
-    void aWrongAnswerIsFound() throws IOException {
+    void responseThatViolatesTheSchemaIsDetected() throws IOException {
         JsonNode described = Json.tree("{\"$ref\":\"#/components/schemas/Tunnel\"}".getBytes(StandardCharsets.UTF_8));
         for (String wrong : List.of(
                 "{}",

@@ -91,7 +91,7 @@ class PageRoutesTest {
     }
 
     @Test
-    void whoeverHasNoPortForBrowsersIsToldWhy() throws IOException {
+    void missingBrowserPortIsExplained() throws IOException {
         try (AgentServer server = AgentServer.start(agent, socket.socket())) {
             TestHttp.problem(socket.get("/v1/page"), 409, "httpListen");
             assertThat(server).isNotNull();

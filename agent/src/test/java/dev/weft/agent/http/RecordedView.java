@@ -36,7 +36,7 @@ final class RecordedView {
             }
             Ledger ledger = new Ledger(network, new StandInCrypto(), self);
             StoredEntries.fill(ledger, entries).ifPresent(misfit -> {
-                throw new AssertionError("recorded, and not taken: " + misfit);
+                throw new AssertionError("a recorded entry was rejected: " + misfit);
             });
             return new LedgerCopy(self, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
         }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * unchecked. It is stricter in one respect: undescribed properties are rejected.
  */
 final class Schema {
-    private static final Set<String> SAYS_NOTHING = Set.of("description", "default", "required");
+    private static final Set<String> IGNORED_KEYWORDS = Set.of("description", "default", "required");
 
     private final JsonNode document;
     /** The properties encountered so far, in the form {@code Member.name}. */
@@ -75,7 +75,7 @@ final class Schema {
             return;
         }
         for (Map.Entry<String, JsonNode> keyword : schema.properties()) {
-            if (!SAYS_NOTHING.contains(keyword.getKey())) {
+            if (!IGNORED_KEYWORDS.contains(keyword.getKey())) {
                 require(holds(keyword.getKey(), keyword.getValue(), schema, value, path), path, keyword, value);
             }
         }

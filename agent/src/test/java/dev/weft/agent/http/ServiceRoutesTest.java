@@ -48,12 +48,12 @@ class ServiceRoutesTest {
     }
 
     @Test
-    void whatIsNotAnnouncedCannotBeWithdrawn() throws IOException {
+    void unannouncedServiceCannotBeWithdrawn() throws IOException {
         TestHttp.problem(http.send("DELETE", "/v1/services/chat", ""), 404, "'chat'");
     }
 
     @Test
-    void thereAreAtMostEight() throws IOException {
+    void ninthServiceIsRefused() throws IOException {
         for (int number = 0; number < 8; number++) {
             assertThat(put("s" + number, "{\"port\":1}").status()).isEqualTo(200);
         }
@@ -62,14 +62,14 @@ class ServiceRoutesTest {
     }
 
     @Test
-    void whatTheControlPlaneRefusesIsSaid() throws IOException {
+    void controlPlaneRefusalIsPassedToTheClient() throws IOException {
         agent.refusal = new ControlPlaneException("this node's announcement takes too many bytes");
 
         TestHttp.problem(put("chat", "{\"port\":1}"), 409, "too many bytes");
     }
 
     @Test
-    void whatFollowsTheSettingsIsLeftToThem() throws IOException {
+    void servicesDerivedFromSettingsCannotBeOverwritten() throws IOException {
         TestHttp.problem(put("weft-metrics", "{\"port\":1}"), 409, "metricsPort");
         TestHttp.problem(put("weft-mesh", "{\"port\":1}"), 409, "announced by the agent itself");
     }
@@ -91,7 +91,7 @@ class ServiceRoutesTest {
                 "-|{\"port\":1}|name",
                 "%2e%2e%00|{\"port\":1}|name",
             })
-    void whatIsWrongIsNamed(String name, String body, String field) throws IOException {
+    void invalidServiceIsRefusedWithTheFieldName(String name, String body, String field) throws IOException {
         HttpReply reply = put(name, body);
 
         assertThat(reply.status()).isEqualTo(400);
@@ -102,7 +102,7 @@ class ServiceRoutesTest {
     }
 
     @Test
-    void aFormIsNoJson() throws IOException {
+    void formEncodedBodyIsRefused() throws IOException {
         TestHttp.problem(
                 http.send("PUT", "/v1/services/chat", "port=1", "application/x-www-form-urlencoded"),
                 415,

@@ -87,7 +87,7 @@ class SlowClientsTest {
     }
 
     @Test
-    void bodiesThatTrickleInHoldNobodyUp() {
+    void slowRequestBodiesDoNotBlockOtherClients() {
         for (int number = 0; number < 4 * HttpServer.MAX_THREADS; number++) {
             begin("POST /v1/invites HTTP/1.1\r\nHost: weft\r\nContent-Length: 1000\r\n\r\n{");
         }
@@ -100,7 +100,7 @@ class SlowClientsTest {
     }
 
     @Test
-    void answersThatNobodyReadsHoldNobodyUp() {
+    void unreadResponsesDoNotBlockOtherClients() {
         agent.controlPlane.snapshot = Samples.snapshot(IntStream.rangeClosed(1, 200)
                 .mapToObj(number -> Samples.member(number, "node" + number, MemberStatus.ALIVE))
                 .toArray(Member[]::new));
@@ -116,7 +116,7 @@ class SlowClientsTest {
     }
 
     @Test
-    void whoAsksInTimeKeepsItsConnection() throws IOException {
+    void promptClientKeepsItsConnection() throws IOException {
         SocketChannel client = begin("GET /v1/status HTTP/1.1\r\nHost: weft\r\n\r\n");
         ByteBuffer answer = ByteBuffer.allocate(4096);
 

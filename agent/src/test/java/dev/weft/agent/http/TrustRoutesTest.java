@@ -68,7 +68,7 @@ class TrustRoutesTest {
     }
 
     @Test
-    void whoIsInNoViewAfterwardsIsOutBecauseOfIt() {
+    void membersThatDropOutOfTheViewAreListedAsAlsoOut() {
         LedgerCopy revoked = SampleLedger.revoked();
         agent.controlPlane.afterRevoke = plane -> {
             plane.ledger = revoked;
@@ -81,7 +81,7 @@ class TrustRoutesTest {
     }
 
     @Test
-    void aTimeBecomesTheNumberOfTheLastEntryUntilThen() {
+    void sinceTimeIsConvertedToTheLastEntryNumber() {
         revoke(Map.of("node", "node2", "since", "2026-01-02T03:04:08.5Z"));
         assertThat(agent.controlPlane.revoked.get(second)).hasValue(1);
         revoke(Map.of("node", second.shortText(), "since", "2026-02-02T03:04:08Z"));
@@ -102,7 +102,7 @@ class TrustRoutesTest {
                 "{'node':'node2','since':'2025-01-02T03:04:05Z'}; 400; had not joined",
                 "{'node':'node2','cut':'few'}; 400; cut: a whole number",
             })
-    void whatCannotBeRevokedIsAProblem(String body, int status, String inDetail) {
+    void invalidRevocationIsAProblem(String body, int status, String inDetail) {
         Object json = parse(body);
         assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> revoke(json))
@@ -120,7 +120,7 @@ class TrustRoutesTest {
     }
 
     @Test
-    void whoMayNotRevokeIsToldWhoMay() {
+    void unauthorisedRevocationNamesWhoMayRevoke() {
         agent.controlPlane.admin = false;
         assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> revoke(Map.of("node", "node2")))
@@ -147,7 +147,7 @@ class TrustRoutesTest {
     }
 
     @Test
-    void anInviteIsWithdrawnByTheBeginningOfItsName() {
+    void inviteIsWithdrawnByAPrefixOfItsName() {
         WithdrawalJson done = client.delete(
                 "/v1/invites/" + FakeControlPlane.INVITE_NAME.substring(0, 4).toUpperCase(java.util.Locale.ROOT),
                 WithdrawalJson.class);

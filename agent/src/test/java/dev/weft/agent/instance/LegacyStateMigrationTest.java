@@ -37,44 +37,44 @@ class LegacyStateMigrationTest {
     }
 
     @Test
-    void allOfItMovesAndNothingElse() throws IOException {
-        assertThat(state.isThere()).isTrue();
+    void migrationMovesAllStateAndNothingElse() throws IOException {
+        assertThat(state.hasLegacyState()).isTrue();
 
         state.moveTo(weft, Optional.empty());
 
-        assertThat(state.isThere()).isFalse();
+        assertThat(state.hasLegacyState()).isFalse();
         assertThat(base).isDirectoryNotContaining("glob:**/{keys,ledger.db*,network.json,lock,.taking-over}");
         assertThat(base.resolve("notes.txt")).hasContent("not Weft's");
-        theNetworkIsWhole();
+        assertNetworkIsIntact();
         assertThat(open(base.resolve("lab")).view().network().toString())
                 .isEqualTo(StateOfVersion01.NETWORK_OF_INSTANCE_LAB);
     }
 
     @Test
-    void aPowerCutAfterAnyStepIsMadeGood() throws IOException {
+    void migrationRecoversFromAPowerCutAfterAnyStep() throws IOException {
         for (int moved = 0; moved <= LegacyStateMigration.FILES.size(); moved++) {
             Path cut = base.resolveSibling("cut" + moved);
             StateOfVersion01.copy("weft", cut);
-            Path onTheWay = Files.createDirectory(
-                    cut.resolve(LegacyStateMigration.ON_THE_WAY),
+            Path staging = Files.createDirectory(
+                    cut.resolve(LegacyStateMigration.STAGING),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             for (String name : LegacyStateMigration.FILES.subList(0, moved)) {
                 if (Files.exists(cut.resolve(name))) {
-                    Files.move(cut.resolve(name), onTheWay.resolve(name));
+                    Files.move(cut.resolve(name), staging.resolve(name));
                 }
             }
             LegacyStateMigration half = new LegacyStateMigration(cut);
-            assertThat(half.isThere()).as("after %d", moved).isTrue();
+            assertThat(half.hasLegacyState()).as("after %d", moved).isTrue();
 
             half.moveTo(cut.resolve("weft"), Optional.empty());
 
-            assertThat(half.isThere()).isFalse();
+            assertThat(half.hasLegacyState()).isFalse();
             assertThat(open(cut.resolve("weft")).view().members()).hasSize(StateOfVersion01.MEMBERS.size());
         }
     }
 
     @Test
-    void whileAnOldAgentRunsEverythingStays() {
+    void migrationIsRefusedWhileAnOldAgentRuns() {
         try (NodePlane running = NodePlane.open(base, loopback())) {
             assertThat(running).isNotNull();
             assertThatThrownBy(() -> state.moveTo(weft, Optional.empty()))
@@ -83,7 +83,7 @@ class LegacyStateMigrationTest {
         }
         assertThat(weft).doesNotExist();
         state.moveTo(weft, Optional.empty());
-        theNetworkIsWhole();
+        assertNetworkIsIntact();
     }
 
     @Test
@@ -101,16 +101,16 @@ class LegacyStateMigrationTest {
     }
 
     @Test
-    void whatAnEnrolmentThatWasCutOffLeftIsPutAside() throws IOException {
+    void remainsOfAnInterruptedEnrolmentArePutAside() throws IOException {
         Files.createDirectories(weft.resolve("keys"));
 
         state.moveTo(weft, Optional.empty());
 
-        theNetworkIsWhole();
+        assertNetworkIsIntact();
         assertThat(base.resolve(".weft.old/keys")).exists();
     }
 
-    private void theNetworkIsWhole() {
+    private void assertNetworkIsIntact() {
         Snapshot snapshot = open(weft);
         assertThat(snapshot.standing()).isEqualTo(Snapshot.Standing.MEMBER);
         try (NodePlane plane = NodePlane.open(weft, loopback())) {

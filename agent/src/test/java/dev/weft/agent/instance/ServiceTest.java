@@ -33,7 +33,7 @@ class ServiceTest {
     });
 
     @Test
-    void aServiceThatWasJustAskedForHasNotEnded() {
+    void serviceWithAQueuedStartHasNotEnded() {
         shown = "Job=17\nActiveState=inactive\nSubState=dead\n";
         assertThat(service.state().hasEnded()).isFalse();
         shown = "ActiveState=activating\nSubState=start\n";
@@ -43,7 +43,7 @@ class ServiceTest {
     }
 
     @Test
-    void oneThatFailedOrIsTriedAgainHas() {
+    void failedOrRestartingServiceHasEnded() {
         shown = "ActiveState=failed\nSubState=failed\n";
         assertThat(service.state().hasEnded()).isTrue();
         shown = "ActiveState=activating\nSubState=auto-restart\n";
@@ -52,7 +52,7 @@ class ServiceTest {
     }
 
     @Test
-    void aStartDoesNotWaitForTheNextTurnOfOneThatIsTriedAgain() {
+    void startDoesNotWaitForAPendingAutoRestart() {
         shown = "ActiveState=activating\nSubState=auto-restart\n";
         service.start();
         assertThat(commands)
@@ -64,13 +64,13 @@ class ServiceTest {
     }
 
     @Test
-    void theReasonIsTheLastThatTheProgramSaid() {
+    void failureReasonIsTheProgramsLastErrorLine() {
         log =
                 "weft: the old reason\nts=x level=error event=odd\nweft: port 51820 is taken\nMain process exited, code=exited\n";
-        assertThat(service.lastWords()).isEqualTo("port 51820 is taken");
+        assertThat(service.exitReason()).isEqualTo("port 51820 is taken");
         log = "Starting\nts=x level=error event=odd\nts=x level=info event=fine\n";
-        assertThat(service.lastWords()).isEqualTo("ts=x level=error event=odd");
+        assertThat(service.exitReason()).isEqualTo("ts=x level=error event=odd");
         log = "";
-        assertThat(service.lastWords()).isEmpty();
+        assertThat(service.exitReason()).isEmpty();
     }
 }

@@ -1,21 +1,22 @@
 package dev.weft.agent.kernel;
 
-import dev.weft.controlplane.Endpoint;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.reconcile.Worlds;
 import dev.weft.agent.reconcile.tunnel.EndpointTries;
+import dev.weft.agent.wireguard.PeerState;
+import dev.weft.agent.wireguard.WireGuardState;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.weft.agent.wireguard.PeerState;
-import dev.weft.controlplane.identity.PublicKey32;
 import java.util.Set;
 import java.util.SortedSet;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.weft.agent.wireguard.WireGuardState;
-import dev.weft.agent.reconcile.Worlds;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 /** What the planner does with peers. {@code ConvergenceTest} covers whole states. */
 class PlannerTest {
@@ -68,8 +69,8 @@ class PlannerTest {
 
     /** An interface whose one peer has the first key, and is somewhere else than it has announced. */
     private static ActualInterface roamed(long handshakeSeconds) {
-        PeerState peer =
-                new PeerState(Worlds.key(1), Optional.of(Endpoint.parse(ROAMED)), ADDRESSES, handshakeSeconds, 0, 0, 25);
+        PeerState peer = new PeerState(
+                Worlds.key(1), Optional.of(Endpoint.parse(ROAMED)), ADDRESSES, handshakeSeconds, 0, 0, 25);
         WireGuardState state = new WireGuardState(
                 Optional.of(CONFIG.ownKey()), CONFIG.listenPort(), new TreeMap<>(Map.of(peer.key(), peer)), List.of());
         return new ActualInterface(true, true, CONFIG.mtu(), true, new TreeSet<>(), new TreeSet<>(), state, "");
@@ -80,7 +81,8 @@ class PlannerTest {
                 new DesiredPeer(Worlds.key(wantedKey), "node1", ADDRESSES, List.of(Endpoint.parse(ANNOUNCED)), 25);
         DesiredInterface mesh = DesiredInterface.of(CONFIG, new TreeMap<>(Map.of(peer.key(), peer)));
         return Planner.plan(
-                new KernelState(Map.of("wg0", mesh), Map.of(), new TreeSet<>(), Map.of(), new TreeSet<>(), Set.of(), Set.of()),
+                new KernelState(
+                        Map.of("wg0", mesh), Map.of(), new TreeSet<>(), Map.of(), new TreeSet<>(), Set.of(), Set.of()),
                 new ActualKernel(
                         Map.of("wg0", actual),
                         Map.of(),

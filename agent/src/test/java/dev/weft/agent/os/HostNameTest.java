@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class HostNameTest {
     @Test
-    void theKernelSaysTheSameOnBothWays() {
+    void systemCallAndProcFileGiveTheSameHostName() {
         assertThat(HostName.ask()).isNotEmpty().isEqualTo(HostName.read());
     }
 }

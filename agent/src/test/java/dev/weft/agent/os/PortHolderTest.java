@@ -46,7 +46,7 @@ class PortHolderTest {
     }
 
     @Test
-    void nobodyOrNoAnswerIsNobody() {
+    void freePortOrMissingOutputYieldsNoHolder() {
         assertThat(holder.ofUdp(51820, "wg0")).isEmpty();
         answers.put("ss", "\n");
         assertThat(holder.ofUdp(51820, "wg0")).isEmpty();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 class ProcessExecTest {
     /** Java reads the limits of its control group in this way while it runs. */
     @RepeatedTest(3)
-    void whatAnotherThreadOpensMeanwhileIsNotInherited() {
+    void filesOpenedByAnotherThreadAreNotInherited() {
         String output = ProcessRunner.local()
                 .run(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

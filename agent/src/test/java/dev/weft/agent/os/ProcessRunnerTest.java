@@ -14,7 +14,7 @@ class ProcessRunnerTest {
     private final ProcessRunner runner = ProcessRunner.local();
 
     @Test
-    void givesStdoutAndTakesStdin() {
+    void runnerFeedsStdinAndReturnsStdout() {
         assertThat(runner.run(List.of("cat"), "a line\n")).isEqualTo("a line\n");
         assertThat(runner.run(List.of("true"), "nobody reads this".repeat(100_000)))
                 .isEmpty();
@@ -44,7 +44,7 @@ class ProcessRunnerTest {
     /** Whether that is an error depends on who is first: the JDK closes the pipes of a process that ended. */
     @Test
     @Timeout(10)
-    void aChildInTheBackgroundThatHoldsTheOutputDoesNotHangUs() {
+    void backgroundChildHoldingTheOutputDoesNotHangTheRunner() {
         try {
             assertThat(runner.withTimeLimit(300).run(List.of("sh", "-c", "sleep 15 & exit 0")))
                     .isEmpty();
@@ -70,7 +70,7 @@ class ProcessRunnerTest {
     }
 
     @Test
-    void missingPrivilegesNameTheWayOut() {
+    void missingPrivilegesAreReportedWithTheRemedy() {
         Privileges.requireNetAdmin("Name:\tjava\nCapEff:\t0000000000001000\n");
         assertThatThrownBy(() -> Privileges.requireNetAdmin("Name:\tjava\nCapEff:\t0000000000000fff\n"))
                 .isInstanceOf(MachineException.class)

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(20)
 class ServiceManagerTest {
     @Test
-    void whatIsToldArrives(@TempDir Path folder) {
+    void notificationsReachTheSocket(@TempDir Path folder) {
         String name = folder.resolve("notify").toString();
         int socket = listen(name.getBytes(StandardCharsets.UTF_8), 1);
         ServiceManager manager = ServiceManager.of(Map.of("NOTIFY_SOCKET", name));
@@ -40,7 +40,7 @@ class ServiceManagerTest {
     }
 
     @Test
-    void nobodyAskedOrNobodyListens() {
+    void missingOrUnusableNotifySocketIsIgnored() {
         assertThatCode(() -> {
                     ServiceManager.of(Map.of()).ready("");
                     ServiceManager.of(Map.of("NOTIFY_SOCKET", "")).alive();

@@ -10,7 +10,6 @@ import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.service.CoordinatorService;
 import dev.weft.controlplane.coordinator.service.CoordinatorSettings;
@@ -27,6 +26,7 @@ import dev.weft.controlplane.nodeplane.NodePlane;
 import dev.weft.controlplane.nodeplane.NodePlaneConfig;
 import dev.weft.controlplane.planes.PlaneChoice;
 import dev.weft.controlplane.planes.PlaneKind;
+import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Machines over loopback that come by invites, led by a coordinator from their first moment on. */
+/** Invitees on loopback that use a coordinator from the start. */
 @Tag("slow")
 class InvitedPlaneTest {
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -125,7 +125,7 @@ class InvitedPlaneTest {
     }
 
     @Test
-    void whoJoinsIsLedByTheCoordinatorOfTheInviteAndTellsWhoTakesItsPlace() throws Exception {
+    void inviteeUsesTheInvitesCoordinatorAndDetectsAnImpostor() throws Exception {
         NetworkId network = Enrolment.found(folder.resolve("node1"), "office", Ipv4Range.DEFAULT);
         PlaneKeeper first = start("node1");
         CoordinatorService service = serve("coordinator", network, 0);
@@ -140,18 +140,18 @@ class InvitedPlaneTest {
                     .isEqualTo(network);
             PlaneKeeper second = start("node2");
             assertThat(second.state().plane()).isEqualTo("coordinator");
-            await(() -> allSeeAlive(2) && second.trouble().isEmpty());
+            await(() -> allSeeAlive(2) && second.problem().isEmpty());
         }
         try (CoordinatorService impostor = serve("impostor", network, port)) {
-            await(() -> running.stream().allMatch(keeper -> keeper.trouble().contains("distrusted")));
-            assertThat(first.trouble())
+            await(() -> running.stream().allMatch(keeper -> keeper.problem().contains("distrusted")));
+            assertThat(first.problem())
                     .contains("127.0.0.1:" + port, "is not the coordinator", impostor.key(), "members are shown as of");
             assertThat(allSeeAlive(2)).isTrue();
         }
     }
 
     @Test
-    void settingsOverruleTheInviteAndAnAddressOfNoUseIsRefusedBefore() throws Exception {
+    void settingsOverrideTheInviteAndAnUnusableAddressIsRefused() throws Exception {
         Enrolment.found(folder.resolve("node1"), "office", Ipv4Range.DEFAULT);
         InviteToken token;
         try (NodePlane node =

@@ -44,7 +44,7 @@ class StoredPlaneChoiceTest {
     }
 
     @Test
-    void theLastChoiceOutlastsARestartUntilTheSettingsSaySomethingNew() {
+    void lastChoiceSurvivesARestartUntilTheSettingsChange() {
         assertThat(StoredPlaneChoice.read(state, PlaneSettings.DEFAULT).choice())
                 .isEqualTo(PlaneChoice.GOSSIP);
         PlaneOrder order = PlaneOrder.of(COORDINATOR, 7);
@@ -57,7 +57,7 @@ class StoredPlaneChoiceTest {
         StoredPlaneChoice after = StoredPlaneChoice.read(state, changed);
         assertThat(after.choice()).isEqualTo(PlaneChoice.ofFile(Path.of("/media/members")));
         assertThat(after.followedMillis())
-                .as("what all were told before is older")
+                .as("the earlier order for all machines is older")
                 .isEqualTo(7);
         assertThat(after.order()).isEqualTo(order);
     }
@@ -72,12 +72,12 @@ class StoredPlaneChoiceTest {
                 "plane=gossip\nmembersFile=/media/members\nsettings=\nfollowedMillis=0\n",
                 "plane=gossip\nsettings=\nfollowedMillis=0\norder.allUse=gossip\n",
             })
-    void aNoteThatMakesNoSenseIsRefused(String text) {
+    void malformedFileIsRefused(String text) {
         assertRefused(text.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
-    void soIsOneThatEndsAnywhereBeforeItsEnd() throws IOException {
+    void truncatedFileIsRefused() throws IOException {
         StoredPlaneChoice.of(COORDINATOR, PlaneSettings.DEFAULT, 7, PlaneOrder.of(COORDINATOR, 7))
                 .write(state);
         byte[] whole = Files.readAllBytes(state.resolve("plane.properties"));
@@ -110,7 +110,7 @@ class StoredPlaneChoiceTest {
     }
 
     @Test
-    void theLatestWordOfAnAdminCountsAndNobodyElses() {
+    void latestOrderOfAnAdminWinsAndOthersAreIgnored() {
         List<Member> members = List.of(
                 says(1, true, PlaneOrder.of(PlaneChoice.GOSSIP, 5)),
                 says(2, true, PlaneOrder.of(COORDINATOR, 6)),

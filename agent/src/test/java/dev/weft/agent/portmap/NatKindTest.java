@@ -24,7 +24,7 @@ class NatKindTest {
     }
 
     @Test
-    void claimsOnlyWhatThePeersReportsShow() {
+    void natKindClaimsOnlyWhatPeerReportsShow() {
         assertThat(kind(PortMapping.NONE)).isEmpty();
         assertThat(kind(PortMapping.NONE, 51820)).contains("its own port");
         assertThat(kind(PortMapping.NONE, 4000)).contains("takes a second peer");

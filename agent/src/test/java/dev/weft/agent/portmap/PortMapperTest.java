@@ -27,7 +27,7 @@ class PortMapperTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PCP", "NAT-PMP", "UPnP"})
-    void mapsBothPortsAndARestartedAgentFindsAndReleasesThem(String protocol) {
+    void bothPortsAreMappedAndARestartedAgentFindsAndReleasesThem(String protocol) {
         FakeRouter router = new FakeRouter(OWN, protocol);
 
         PortMapping mapping = mapper(router).step(false, 0);
@@ -67,7 +67,7 @@ class PortMapperTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PCP", "NAT-PMP", "UPnP"})
-    void aRefusalIsNamedAndLeavesNoHalfOfAMapping(String protocol) {
+    void refusalIsReportedAndLeavesNoPartialMapping(String protocol) {
         FakeRouter router = new FakeRouter(OWN, protocol);
         router.forbidden = 51821;
 
@@ -114,7 +114,7 @@ class PortMapperTest {
     }
 
     @Test
-    void renewsAtHalfTheLeaseAndFollowsTheRoutersAddress() {
+    void mappingIsRenewedAtHalfTheLeaseAndFollowsTheRoutersAddress() {
         FakeRouter router = new FakeRouter(OWN, "PCP", "UPnP");
         router.leaseSeconds = 120;
         PortMapper mapper = mapper(router);
@@ -154,7 +154,7 @@ class PortMapperTest {
     }
 
     @Test
-    void aMappingThatLetsNobodyInIsMadeAnewWithGrowingPauses() {
+    void mappingWithoutInboundTrafficIsRecreatedWithBackOff() {
         FakeRouter router = new FakeRouter(OWN, "PCP");
         PortMapper mapper = mapper(router);
 
@@ -268,7 +268,7 @@ class PortMapperTest {
     }
 
     @Test
-    void theErrorsOfMiniupnpdBehindASecondNatAreNamedAsThat() {
+    void miniupnpdErrorsBehindASecondNatAreReportedAsDoubleNat() {
         FakeRouter router = new FakeRouter(OWN, "PCP", "NAT-PMP");
         router.errors.putAll(Map.of("PCP", 8, "NAT-PMP", 3));
 

@@ -35,7 +35,7 @@ class AccessNamespaceTest extends NamespaceMesh {
     private Reconciler first;
     private final SettableClock clock = new SettableClock();
     private long signed;
-    private final List<Doors> doors = new ArrayList<>();
+    private final List<EchoServers> echoServers = new ArrayList<>();
 
     AccessNamespaceTest(@TempDir Path folder) {
         super(folder);
@@ -44,7 +44,7 @@ class AccessNamespaceTest extends NamespaceMesh {
     @BeforeEach
     void begin() {
         first = node(1).reconciler(
-                node(1).config(KEEPALIVE_SECONDS), node(1).machine(), clock, Reconciler.DEFAULT_POLL_MILLIS);
+                        node(1).config(KEEPALIVE_SECONDS), node(1).machine(), clock, Reconciler.DEFAULT_POLL_MILLIS);
         reconcilers.add(first);
         first.view(snapshot(1, Map.of()));
         first.start();
@@ -56,17 +56,17 @@ class AccessNamespaceTest extends NamespaceMesh {
 
     @AfterEach
     void close() throws IOException {
-        for (Doors each : doors) {
+        for (EchoServers each : echoServers) {
             each.close();
         }
     }
 
-    private Snapshot saying(String... lines) {
-        return Worlds.saying(snapshot(1, Map.of()), ++signed, lines);
+    private Snapshot withRules(String... lines) {
+        return Worlds.withRules(snapshot(1, Map.of()), ++signed, lines);
     }
 
     private void rule(String... lines) {
-        Snapshot snapshot = saying(lines);
+        Snapshot snapshot = withRules(lines);
         first.view(snapshot);
         Eventually.within(REPAIRED_WITHIN_MILLIS, "enforced", () -> first.plan().isEmpty());
     }
@@ -76,8 +76,8 @@ class AccessNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void whatIsOpenIsWhatTheRulesSay() throws Exception {
-        doors.add(new Doors(node(1), PORTS));
+    void openPortsMatchTheRules() throws Exception {
+        echoServers.add(new EchoServers(node(1), PORTS));
         for (String[] rules : new String[][] {
             {"allow " + SECOND + " to " + SELF + " port 5001-5002"},
             {"deny " + THIRD + " to all port 5002"},
@@ -87,7 +87,7 @@ class AccessNamespaceTest extends NamespaceMesh {
             {""}
         }) {
             rule(rules);
-            Snapshot snapshot = saying(rules);
+            Snapshot snapshot = withRules(rules);
             for (int from : List.of(2, 3)) {
                 PortSet open =
                         first.access().rulebook(snapshot).into(snapshot.self()).from(Worlds.node(from));
@@ -95,10 +95,10 @@ class AccessNamespaceTest extends NamespaceMesh {
                     String what = String.join("; ", rules) + ": " + from + " to " + to;
                     assertThat(node(from).pings(to)).as(what).isEqualTo(!open.isEmpty());
                     for (int port : PORTS) {
-                        assertThat(Doors.tcp(node(from), to, port))
+                        assertThat(EchoServers.tcp(node(from), to, port))
                                 .as(what + " tcp " + port)
                                 .isEqualTo(open.contains(Protocol.TCP, port));
-                        assertThat(Doors.udp(node(from), to, port))
+                        assertThat(EchoServers.udp(node(from), to, port))
                                 .as(what + " udp " + port)
                                 .isEqualTo(open.contains(Protocol.UDP, port));
                     }
@@ -109,33 +109,33 @@ class AccessNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void openConnectionsThatAreForbiddenEndAndTheOthersGoOn() throws Exception {
-        doors.add(new Doors(node(1), PORTS));
-        doors.add(new Doors(node(2), 6_001));
+    void forbiddenOpenConnectionsEndAndTheOthersContinue() throws Exception {
+        echoServers.add(new EchoServers(node(1), PORTS));
+        echoServers.add(new EchoServers(node(2), 6_001));
         try (Socket kept = connect(2, 5_001);
                 Socket cut = connect(2, 5_002);
-                Socket outgoing =
-                        Doors.connect(node(1), Objects.requireNonNull(member(2).meshIp4()), 6_001)) {
-            assertThat(List.of(kept, cut, outgoing)).allMatch(Doors::answers);
+                Socket outgoing = EchoServers.connect(
+                        node(1), Objects.requireNonNull(member(2).meshIp4()), 6_001)) {
+            assertThat(List.of(kept, cut, outgoing)).allMatch(EchoServers::answers);
 
             rule("allow " + SECOND + " to " + SELF + " port 5001");
 
-            assertThat(Doors.answers(cut)).isFalse();
-            assertThat(List.of(kept, outgoing)).allMatch(Doors::answers);
+            assertThat(EchoServers.answers(cut)).isFalse();
+            assertThat(List.of(kept, outgoing)).allMatch(EchoServers::answers);
             rule("allow " + SECOND + " to " + SELF + " port 5001", "allow all to all port 5003");
-            assertThat(List.of(kept, outgoing)).allMatch(Doors::answers);
+            assertThat(List.of(kept, outgoing)).allMatch(EchoServers::answers);
             rule("allow all to all port 5003");
-            assertThat(Doors.answers(kept)).isFalse();
-            assertThat(Doors.answers(outgoing)).isTrue();
+            assertThat(EchoServers.answers(kept)).isFalse();
+            assertThat(EchoServers.answers(outgoing)).isTrue();
         }
     }
 
     private Socket connect(int from, int port) throws IOException {
-        return Doors.connect(node(from), Objects.requireNonNull(member(1).meshIp4()), port);
+        return EchoServers.connect(node(from), Objects.requireNonNull(member(1).meshIp4()), port);
     }
 
     @Test
-    void whatOthersDoToTheTableIsRepairedAndTheirsIsLeftAlone() {
+    void foreignChangesToTheTableAreRepairedAndOtherTablesKept() {
         node(1).run("nft", "add table inet other");
         rule("deny " + SECOND + " to all");
         assertThat(tables()).containsExactlyInAnyOrder("table inet other", "table inet weft_wg0");
@@ -153,7 +153,7 @@ class AccessNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void aFirewallThatLetsInAnswersOnlySeesWhatTheTunnelSends() {
+    void statefulFirewallStillTracksTheTunnelsPackets() {
         rule("deny " + THIRD + " to all");
         Eventually.within(REPAIRED_WITHIN_MILLIS, "enforced", () -> !pings(3, 1));
         assertThat(pings(2, 1)).isTrue();
@@ -184,7 +184,7 @@ class AccessNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void aTrialOfAnHourEndsAtOnceWhereTheClockIsSetAhead() {
+    void hourLongTrialEndsAtOnceWhenTheClockIsSetAhead() {
         first.view(Worlds.trying(snapshot(1, Map.of()), ++signed, 3_600_000, "deny " + SECOND + " to all"));
         Eventually.within(REPAIRED_WITHIN_MILLIS, "closed", () -> !pings(2, 1));
 
@@ -212,16 +212,16 @@ class AccessNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void anotherNameOfTheInterfaceLeavesNoTableBehind() {
+    void renamingTheInterfaceLeavesNoTableBehind() {
         rule("deny " + SECOND + " to all");
         first.close();
         Reconciler renamed = node(1).reconciler(
-                node(1).config("mesh0", KEEPALIVE_SECONDS),
-                node(1).machine(),
-                Clock.system(),
-                Reconciler.DEFAULT_POLL_MILLIS);
+                        node(1).config("mesh0", KEEPALIVE_SECONDS),
+                        node(1).machine(),
+                        Clock.system(),
+                        Reconciler.DEFAULT_POLL_MILLIS);
         reconcilers.add(renamed);
-        renamed.view(saying("deny " + SECOND + " to all"));
+        renamed.view(withRules("deny " + SECOND + " to all"));
         renamed.start();
         Eventually.within(
                 REPAIRED_WITHIN_MILLIS, "enforced there", () -> renamed.plan().isEmpty());

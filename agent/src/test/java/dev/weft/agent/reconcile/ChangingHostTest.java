@@ -1,26 +1,27 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.finding.Code;
-import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.identity.Entropy;
-import dev.weft.agent.testing.FakeKernel;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.weft.agent.testing.KernelText;
-import java.util.List;
-import dev.weft.controlplane.Member;
-import dev.weft.controlplane.routing.Offer;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import dev.weft.controlplane.identity.PrivateKey32;
-import dev.weft.agent.os.network.Rule;
-import java.util.Set;
-import dev.weft.controlplane.Snapshot;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.weft.controlplane.View;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.testing.FakeKernel;
+import dev.weft.agent.testing.KernelText;
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.Entropy;
+import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.routing.Offer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The desired state follows what happens to the machine: cables, other VPNs, another name, a reboot. */
 class ChangingHostTest {
@@ -138,7 +139,8 @@ class ChangingHostTest {
     void onlyMembersInsideASiteAreMasqueraded() {
         TestAgent agent = start();
         View view = agent.snapshot.view();
-        Member inside = view.member(Role.THIRD).orElseThrow().withEndpoints(List.of(Endpoint.parse("192.168.1.5:51820")));
+        Member inside =
+                view.member(Role.THIRD).orElseThrow().withEndpoints(List.of(Endpoint.parse("192.168.1.5:51820")));
         List<Member> members = List.of(view.members().get(0), view.members().get(1), inside);
         agent.snapshot = Role.routing(
                 new Snapshot(2, Role.SELF, Snapshot.Standing.MEMBER, view.withMembers(members)),
@@ -199,7 +201,9 @@ class ChangingHostTest {
 
         kernel.observer = change -> {};
         agent.assume(Set.of(Role.EXIT_USER, Role.DOWN)).run(1);
-        assertThat(folder.resolve(BootFile.FILE)).as("the next boot starts the agent").hasContent(saved);
+        assertThat(folder.resolve(BootFile.FILE))
+                .as("the next boot starts the agent")
+                .hasContent(saved);
         start(Role.DOWN);
         assertThat(folder.resolve(BootFile.FILE)).doesNotExist();
     }

@@ -1,18 +1,19 @@
 package dev.weft.agent.reconcile;
 
-import java.util.ArrayList;
-import java.util.EnumSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.os.MachineException;
 import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.KernelText;
-import java.util.List;
-import dev.weft.agent.os.MachineException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import java.util.TreeSet;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Walks through random roles on the fake kernel, with drift, restarts and failing changes. {@code -Dwalk.seeds=N} runs
@@ -26,7 +27,17 @@ class ConvergenceTest {
 
     /** Each makes one kind of change fail for a while. */
     private static final List<String> BROKEN = List.of(
-            "nft", ".routing", "wg ", "remove", "rule add", "rule del", "route", "link", "forwarding", "guests", "addr");
+            "nft",
+            ".routing",
+            "wg ",
+            "remove",
+            "rule add",
+            "rule del",
+            "route",
+            "link",
+            "forwarding",
+            "guests",
+            "addr");
 
     @TempDir
     private Path folder;
@@ -37,7 +48,7 @@ class ConvergenceTest {
     @Test
     void passesConvergeWithoutOpeningAnythingAndDownLeavesNoTrace() {
         int first = Integer.getInteger("walk.seed", 0);
- for (int seed = first; seed < first + Integer.getInteger("walk.seeds", 40); seed++) {
+        for (int seed = first; seed < first + Integer.getInteger("walk.seeds", 40); seed++) {
             new Walk(seed).run();
         }
     }
@@ -108,7 +119,10 @@ class ConvergenceTest {
             allowed.addAll(Exposure.of(fresh()));
             kernel.observer = change -> {
                 story.add("  " + change);
-                assertThat(Exposure.of(kernel)).as(this::describe).filteredOn(open -> !allowed.contains(open)).isEmpty();
+                assertThat(Exposure.of(kernel))
+                        .as(this::describe)
+                        .filteredOn(open -> !allowed.contains(open))
+                        .isEmpty();
             };
         }
 
@@ -138,8 +152,11 @@ class ConvergenceTest {
             FakeKernel fresh = fresh();
             assertThat(KernelText.of(kernel, kernel)).as(this::describe).isEqualTo(KernelText.of(fresh, fresh));
             fresh.filterTables()
-                    .forEach(name -> assertThat(kernel.table(name)).as(this::describe).isEqualTo(fresh.table(name)));
-            if (!roles.contains(Role.DOWN)) { assertThat(agent.warnings()).as(this::describe).isEmpty(); }
+                    .forEach(name ->
+                            assertThat(kernel.table(name)).as(this::describe).isEqualTo(fresh.table(name)));
+            if (!roles.contains(Role.DOWN)) {
+                assertThat(agent.warnings()).as(this::describe).isEmpty();
+            }
 
             int changes = story.size();
             agent.run(1);
@@ -147,7 +164,8 @@ class ConvergenceTest {
         }
 
         private String describe() {
-            return "seed " + seed + ":\n" + String.join("\n", story.subList(Math.max(0, story.size() - 90), story.size()));
+            return "seed " + seed + ":\n"
+                    + String.join("\n", story.subList(Math.max(0, story.size() - 90), story.size()));
         }
     }
 }

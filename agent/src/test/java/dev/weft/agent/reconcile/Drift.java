@@ -1,8 +1,8 @@
 package dev.weft.agent.reconcile;
 
-import java.util.ArrayList;
-import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.os.network.Link;
+import dev.weft.agent.testing.FakeKernel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;

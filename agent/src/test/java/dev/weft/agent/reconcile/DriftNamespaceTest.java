@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** What somebody changes by hand is repaired within two seconds and told in the log, with the poll that agents have. */
+/** What somebody changes by hand is repaired within two seconds and logged, at the agent's usual poll interval. */
 @Tag("lab")
 @Tag("timing")
 @Timeout(120)
@@ -48,7 +48,7 @@ class DriftNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void whatTheKernelTellsOfIsRepairedAtOnce() {
+    void driftReportedByTheKernelIsRepairedAtOnce() {
         start(NO_POLL_MILLIS);
         String address6 = Objects.requireNonNull(member(1).meshIp6()).getHostAddress();
 
@@ -64,7 +64,7 @@ class DriftNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void whatOnlyWireGuardKnowsIsFoundByThePoll() {
+    void wireGuardDriftIsFoundByPolling() {
         start(Reconciler.DEFAULT_POLL_MILLIS);
         start(2);
         start(3);
@@ -113,8 +113,8 @@ class DriftNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void onceWhatWasInTheWayIsGoneItIsTriedAtOnce() {
-        takeThePlace(start(NO_POLL_MILLIS));
+    void repairIsRetriedAsSoonAsTheObstacleIsGone() {
+        occupyInterfaceName(start(NO_POLL_MILLIS));
         Eventually.within(
                 15_000,
                 "the next try is far away",
@@ -126,8 +126,8 @@ class DriftNamespaceTest extends NamespaceMesh {
         System.out.println("measured: what was in the way is gone: repaired after " + millis + " ms");
     }
 
-    /** On the reconciler's own thread: it would else win the race for the name, and use up its repairs. */
-    private void takeThePlace(Reconciler reconciler) {
+    /** On the reconciler's own thread: otherwise it would win the race for the name, and use up its repairs. */
+    private void occupyInterfaceName(Reconciler reconciler) {
         reconciler.onPass(millis -> {
             reconciler.onPass(later -> {});
             node(1).runner().run(List.of("ip", "-batch", "-"), "link delete wg0\nlink add wg0 type bridge\n");

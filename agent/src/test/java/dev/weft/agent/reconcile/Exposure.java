@@ -1,13 +1,13 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.os.network.Ipv4Settings;
-import java.util.List;
-import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.testing.FakeKernel;
+import dev.weft.agent.wireguard.PeerState;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A model of what a kernel lets happen, as a set of sentences. It knows the tables only by what they mention, and uses
@@ -52,16 +52,21 @@ final class Exposure {
             add(!isRestricted || !access.contains("refused on"), peer.key() + " reaches port 22");
             add(forwards && !isGuarded, peer.key() + " is forwarded anywhere");
             add(
-                    admits && routing.contains(OWN_LAN + " } meta mark set") && !(isRestricted && access.contains(OWN_LAN)),
+                    admits
+                            && routing.contains(OWN_LAN + " } meta mark set")
+                            && !(isRestricted && access.contains(OWN_LAN)),
                     peer.key() + " reaches the LAN");
-            add(admits && routing.contains("ct status dnat accept\n    masquerade"), peer.key() + " reaches the internet");
+            add(
+                    admits && routing.contains("ct status dnat accept\n    masquerade"),
+                    peer.key() + " reaches the internet");
         }
     }
 
     private void addNeighbours() {
         for (String device : List.of("eth0", "lan0")) {
             boolean isFiltered = tables().anyMatch(text -> text.lines()
-                    .anyMatch(line -> line.contains("nfproto ipv4 iifname") && line.contains(device) && line.endsWith("drop")));
+                    .anyMatch(line ->
+                            line.contains("nfproto ipv4 iifname") && line.contains(device) && line.endsWith("drop")));
             add(forwards(device) && !isFiltered, "the neighbours on " + device + " are forwarded");
         }
     }
@@ -70,7 +75,8 @@ final class Exposure {
         add(
                 !hasRule("", Rule.PROHIBIT) && tables().noneMatch(text -> text.contains("chain confine")),
                 "traffic leaves beside an exit");
-        boolean isRouted = Stream.of(kernel.unreachableRoutes(), kernel.routesThrough("wg0"), kernel.routesThrough("mesh0"))
+        boolean isRouted = Stream.of(
+                        kernel.unreachableRoutes(), kernel.routesThrough("wg0"), kernel.routesThrough("mesh0"))
                 .flatMap(List::stream)
                 .anyMatch(route ->
                         route.destination().equals(Role.REMOTE_LAN.range()) && hasRule("", "lookup " + route.table()));
@@ -87,7 +93,9 @@ final class Exposure {
 
     private boolean hasRule(String input, String effect) {
         return kernel.rules().stream()
-                .anyMatch(rule -> rule.ipv4() && rule.input().equals(input) && rule.effect().startsWith(effect));
+                .anyMatch(rule -> rule.ipv4()
+                        && rule.input().equals(input)
+                        && rule.effect().startsWith(effect));
     }
 
     private void add(boolean holds, String sentence) {

@@ -1,10 +1,9 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.finding.Code;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.machine.Machine;
@@ -72,7 +71,7 @@ class FailClosedNamespaceTest extends NamespaceMesh {
 
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
     private Reconciler first;
-    private Doors doors;
+    private EchoServers echoServers;
     private long signed;
 
     FailClosedNamespaceTest(@TempDir Path folder) {
@@ -84,13 +83,13 @@ class FailClosedNamespaceTest extends NamespaceMesh {
         first = startFirst(snapshot(1, Map.of()));
         start(2);
         start(3);
-        doors = new Doors(node(1), 5_001, 5_002);
+        echoServers = new EchoServers(node(1), 5_001, 5_002);
         await("the tunnels are up", () -> pings(2, 1) && pings(3, 1));
     }
 
     @AfterEach
     void close() throws IOException {
-        doors.close();
+        echoServers.close();
     }
 
     /** As with the kernel's WireGuard, peers can be changed only by {@code wg}. */
@@ -108,7 +107,8 @@ class FailClosedNamespaceTest extends NamespaceMesh {
             }
         };
         Machine machine = new Machine(runner, node(1).network(), addresses -> {}, new UserSpaceWireGuard(folder));
-        Reconciler reconciler = node(1).reconciler(node(1).config(KEEPALIVE_SECONDS), machine, Clock.system(), POLL_MILLIS);
+        Reconciler reconciler =
+                node(1).reconciler(node(1).config(KEEPALIVE_SECONDS), machine, Clock.system(), POLL_MILLIS);
         reconcilers.add(reconciler);
         reconciler.view(snapshot);
         reconciler.start();
@@ -120,7 +120,7 @@ class FailClosedNamespaceTest extends NamespaceMesh {
     }
 
     private Snapshot enforce(String... lines) {
-        Snapshot snapshot = Worlds.saying(snapshot(1, Map.of()), ++signed, lines);
+        Snapshot snapshot = Worlds.withRules(snapshot(1, Map.of()), ++signed, lines);
         enforce(snapshot);
         return snapshot;
     }
@@ -135,7 +135,7 @@ class FailClosedNamespaceTest extends NamespaceMesh {
     }
 
     private boolean reaches(int from, int port) {
-        return Doors.tcp(node(from), address(1), port);
+        return EchoServers.tcp(node(from), address(1), port);
     }
 
     private DatagramSocket udp(int node, int port) throws IOException {
@@ -184,7 +184,7 @@ class FailClosedNamespaceTest extends NamespaceMesh {
     @Test
     void aTcpConnectionEndsWithTheRuleThatForbidsItEvenIfTheServerSendsNext() throws IOException {
         ServerSocket listener = node(1).network().inside(() -> new ServerSocket(5_003));
-        try (Socket client = Doors.connect(node(2), address(1), 5_003);
+        try (Socket client = EchoServers.connect(node(2), address(1), 5_003);
                 Socket server = listener.accept()) {
             listener.close();
             server.setSoTimeout(1_000);
@@ -234,15 +234,15 @@ class FailClosedNamespaceTest extends NamespaceMesh {
                   type nat hook prerouting priority -100; tcp dport 80 redirect to 5001
                 }
                 }""");
-        try (Socket connection = Doors.connect(node(2), address(1), 80)) {
+        try (Socket connection = EchoServers.connect(node(2), address(1), 80)) {
             connection.setSoTimeout(5_000);
             for (String ports : List.of("80", "80,81")) {
                 enforce("allow " + SECOND + " to " + SELF + " port " + ports);
-                assertThat(Doors.answers(connection)).as(ports).isTrue();
+                assertThat(EchoServers.answers(connection)).as(ports).isTrue();
             }
 
             enforce("allow " + SECOND + " to " + SELF + " port 5001");
-            assertThat(Doors.answers(connection)).isFalse();
+            assertThat(EchoServers.answers(connection)).isFalse();
         }
     }
 
@@ -294,7 +294,7 @@ class FailClosedNamespaceTest extends NamespaceMesh {
     void aTableThatNftRejectsLeavesNoRestrictedMemberItsTunnel() {
         failing.add("nft");
 
-        first.view(Worlds.saying(snapshot(1, Map.of()), ++signed, "deny " + THIRD + " to all port 5002"));
+        first.view(Worlds.withRules(snapshot(1, Map.of()), ++signed, "deny " + THIRD + " to all port 5002"));
 
         await("the restricted member is cut off", () -> node(1).peer(node(3)).isEmpty());
         await("the other gets in", () -> reaches(2, 5_002));
@@ -315,7 +315,9 @@ class FailClosedNamespaceTest extends NamespaceMesh {
         assertThat(node(1).health.evidence(Code.ENFORCEMENT_FAILED)).contains("switched wg0 off");
 
         failing.clear();
-        await("the others are back", () -> pings(1, 2) && !first.status().applied().isFailing());
+        await(
+                "the others are back",
+                () -> pings(1, 2) && !first.status().applied().isFailing());
         assertThat(node(1).peer(node(3))).isEmpty();
     }
 }

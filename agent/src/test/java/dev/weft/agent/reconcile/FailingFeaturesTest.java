@@ -1,29 +1,30 @@
 package dev.weft.agent.reconcile;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.agent.diagnosis.RoutingFindings;
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.testing.FakeKernel;
-import java.nio.file.Files;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.kernel.Plan;
+import dev.weft.agent.kernel.Step;
+import dev.weft.agent.testing.FakeKernel;
+import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import java.io.IOException;
-import dev.weft.controlplane.identity.IdentityKeys;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import dev.weft.agent.kernel.Plan;
-import java.nio.file.attribute.PosixFilePermissions;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.agent.diagnosis.RoutingFindings;
 import java.util.Set;
-import dev.weft.agent.kernel.Step;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** What each failure costs, and that the agent claims only what it has read back. */
 class FailingFeaturesTest {
@@ -56,7 +57,8 @@ class FailingFeaturesTest {
         agent.passAtOnce();
 
         // Only tables share a change, or take several.
-        List<Step> steps = plan.where(action -> !(action.step() instanceof Step.SetTable)).steps();
+        List<Step> steps =
+                plan.where(action -> !(action.step() instanceof Step.SetTable)).steps();
         changes.removeIf(change -> change.startsWith("nft"));
         assertThat(changes).hasSameSizeAs(steps);
         for (int index = 0; index < steps.size(); index++) {
@@ -70,7 +72,8 @@ class FailingFeaturesTest {
     @Test
     void damagedGuestKeyCostsOnlyTheGuests() throws IOException {
         Files.writeString(folder.resolve(IdentityKeys.GUESTS_FILE), "damaged");
-        Files.setPosixFilePermissions(folder.resolve(IdentityKeys.GUESTS_FILE), PosixFilePermissions.fromString("rw-------"));
+        Files.setPosixFilePermissions(
+                folder.resolve(IdentityKeys.GUESTS_FILE), PosixFilePermissions.fromString("rw-------"));
         TestAgent agent = start(Role.GATEWAY, Role.ROUTER);
 
         assertThat(agent.passAtOnce()).isTrue();
@@ -108,8 +111,10 @@ class FailingFeaturesTest {
 
         kernel.takenPorts.clear();
         kernel.fails = change -> change.contains(Worlds.key(108).toString());
-        Gateway gateway = Objects.requireNonNull(
-                agent.assume(Set.of(Role.GATEWAY, Role.SECOND_GUEST)).run(1).routing().gateway());
+        Gateway gateway = Objects.requireNonNull(agent.assume(Set.of(Role.GATEWAY, Role.SECOND_GUEST))
+                .run(1)
+                .routing()
+                .gateway());
         assertThat(agent.routing().topology().ownGuests())
                 .filteredOn(gateway::receives)
                 .extracting(Guest::name)

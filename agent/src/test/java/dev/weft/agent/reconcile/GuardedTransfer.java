@@ -51,7 +51,10 @@ public final class GuardedTransfer extends NamespaceMesh implements AutoCloseabl
                         + (7_000 + number % 7) + "-" + (7_010 + number % 11))
                 .toArray(String[]::new);
         receiver = node(1).reconciler(
-                node(1).config(KEEPALIVE_SECONDS), node(1).machine(), Clock.system(), Reconciler.DEFAULT_POLL_MILLIS);
+                        node(1).config(KEEPALIVE_SECONDS),
+                        node(1).machine(),
+                        Clock.system(),
+                        Reconciler.DEFAULT_POLL_MILLIS);
         reconcilers.add(receiver);
         receiver.view(open);
         receiver.start();
@@ -62,7 +65,7 @@ public final class GuardedTransfer extends NamespaceMesh implements AutoCloseabl
 
     /** Starts sending and continues until this object is closed. */
     public void send() throws IOException {
-        Doors.background(() -> {
+        EchoServers.background(() -> {
             try (Socket connection = server.accept()) {
                 byte[] buffer = new byte[BUFFER_BYTES];
                 for (int count = 0;
@@ -72,8 +75,9 @@ public final class GuardedTransfer extends NamespaceMesh implements AutoCloseabl
                 }
             }
         });
-        Socket sender = Doors.connect(node(2), Objects.requireNonNull(member(1).meshIp4()), PORT);
-        Doors.background(() -> {
+        Socket sender =
+                EchoServers.connect(node(2), Objects.requireNonNull(member(1).meshIp4()), PORT);
+        EchoServers.background(() -> {
             try (sender) {
                 while (true) {
                     sender.getOutputStream().write(new byte[BUFFER_BYTES]);
@@ -97,7 +101,7 @@ public final class GuardedTransfer extends NamespaceMesh implements AutoCloseabl
             return 0;
         }
         guarded = on;
-        receiver.view(on ? Worlds.saying(open, ++signed, rules) : open);
+        receiver.view(on ? Worlds.withRules(open, ++signed, rules) : open);
         InterfaceStatus.Rules wanted = on ? InterfaceStatus.Rules.ENFORCED : InterfaceStatus.Rules.ABLE;
         long start = System.nanoTime();
         while (receiver.status().rules() != wanted || (!on && isGuarded())) {

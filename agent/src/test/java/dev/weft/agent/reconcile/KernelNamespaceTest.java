@@ -1,22 +1,23 @@
 package dev.weft.agent.reconcile;
 
-import org.junit.jupiter.api.AutoClose;
-import java.util.EnumSet;
-import dev.weft.agent.testing.FakeKernel;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.weft.agent.testing.KernelText;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.weft.agent.os.MachineException;
-import java.nio.file.Path;
-import java.util.Random;
 import dev.weft.agent.os.network.Route;
-import java.util.Set;
 import dev.weft.agent.os.network.TableRoute;
+import dev.weft.agent.testing.FakeKernel;
+import dev.weft.agent.testing.KernelText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The fake kernel and a real one are given the same commands and the same agent, and must never differ. */
 @Tag("lab")
@@ -115,7 +116,8 @@ class KernelNamespaceTest {
 
         Route dead = new Route(Role.OWN_LAN.lan(), "lan0", TableRoute.MAIN, false);
         assertThat(fake.routes()).contains(dead);
-        Eventually.within(5_000, "the route has no carrier", () -> node.network().routes().contains(dead));
+        Eventually.within(
+                5_000, "the route has no carrier", () -> node.network().routes().contains(dead));
     }
 
     @Test
@@ -129,16 +131,26 @@ class KernelNamespaceTest {
             TestAgent onFake = new TestAgent(fake.machine(), fakeFolder, roles).run(1);
             TestAgent onReal = new TestAgent(node.machine(), realFolder, roles).run(1);
             assertSame(roles.toString());
-            assertThat(onReal.warnings()).as(onReal.health.findings().toString()).isEmpty();
+            assertThat(onReal.warnings())
+                    .as(onReal.health.findings().toString())
+                    .isEmpty();
             if (Files.exists(realFolder.resolve(BootFile.FILE))) {
-                node.run("nft", "--check", "-f", realFolder.resolve(BootFile.FILE).toString());
+                node.run(
+                        "nft",
+                        "--check",
+                        "-f",
+                        realFolder.resolve(BootFile.FILE).toString());
             }
 
             type(Drift.random(fake, random));
             onFake.run(1);
             onReal.run(1);
             assertSame(roles + " and drift");
-            assertThat(roles.contains(Role.DOWN) || onReal.pass.plan(onReal.snapshot).withoutEndpointHints().isEmpty())
+            assertThat(roles.contains(Role.DOWN)
+                            || onReal.pass
+                                    .plan(onReal.snapshot)
+                                    .withoutEndpointHints()
+                                    .isEmpty())
                     .isTrue();
         }
         new TestAgent(node.machine(), realFolder, EnumSet.of(Role.DOWN)).run(1);

@@ -26,10 +26,9 @@ class ManyPeersNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void fewProcessesAndOnePeerMoreTouchesOnePeer() {
+    void manyPeersCostFewProcessesAndAddingOneTouchesOnlyThatPeer() {
         start(2);
-        ReconcilePass reconcilePass =
-                node(1).reconcilePass(node(1).config(KEEPALIVE_SECONDS));
+        ReconcilePass reconcilePass = node(1).reconcilePass(node(1).config(KEEPALIVE_SECONDS));
         node(1).commands.clear();
         reconcilePass.check(mesh(PEERS));
         reconcilePass.pass(mesh(PEERS));

@@ -50,8 +50,9 @@ abstract class NamespaceMesh {
     }
 
     Reconciler reconciler(int number) {
-        Reconciler reconciler = node(number).reconciler(
-                node(number).config(KEEPALIVE_SECONDS), node(number).machine(), Clock.system(), POLL_MILLIS);
+        Reconciler reconciler = node(number)
+                .reconciler(
+                        node(number).config(KEEPALIVE_SECONDS), node(number).machine(), Clock.system(), POLL_MILLIS);
         reconcilers.add(reconciler);
         reconciler.view(snapshot(number, Map.of()));
         return reconciler;

@@ -1,6 +1,5 @@
 package dev.weft.agent.reconcile;
 
-import java.util.Set;
 import com.sun.jna.Native;
 import dev.weft.agent.os.netlink.Netlink;
 import dev.weft.agent.os.network.Ipv4Settings;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;

@@ -1,22 +1,21 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Health;
-import dev.weft.controlplane.identity.IdentityKeys;
-import dev.weft.agent.os.SteadyTime;
-
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.machine.UserSpaceWireGuard;
-import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.agent.wireguard.WireGuardDump;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.io.IOException;
@@ -24,7 +23,6 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,7 +78,10 @@ final class NamespaceNode implements AutoCloseable {
         key = PublicKey32.parse(
                 ProcessRunner.local().run(List.of("wg", "pubkey"), privateKey).strip());
         keyFile = Files.createFile(
-                Files.createDirectories(folder.resolve("node" + number), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))).resolve(IdentityKeys.WIREGUARD_FILE),
+                Files.createDirectories(
+                                folder.resolve("node" + number),
+                                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")))
+                        .resolve(IdentityKeys.WIREGUARD_FILE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(keyFile, privateKey + "\n", StandardCharsets.US_ASCII);
         run("ip", "link", "set", "lo", "up");

@@ -104,7 +104,7 @@ class NetlinkNamespaceTest {
     }
 
     @Test
-    void theKernelTellsWhatKindALinkIsAndWhichAddressesPass() {
+    void kernelReportsLinkKindsAndTransientAddresses() {
         node.run("ip", "link", "add", "inner", "type", "bridge");
         node.run("ip", "link", "set", "other", "master", "inner");
         node.run("ip", "addr", "add", "2001:db8::2/64", "dev", "one", "preferred_lft", "0");
@@ -113,18 +113,18 @@ class NetlinkNamespaceTest {
         assertThat(link("other").kind()).isEqualTo("veth");
         assertThat(link("other").toString())
                 .contains("isPairHere=true", "master=" + link("inner").index());
-        // The others pass too until the kernel has looked for a second owner, which takes it a second or two.
+        // The others are transient too until duplicate address detection ends, which takes a second or two.
         Eventually.within(
                 10_000,
                 "only the deprecated address passes",
-                () -> link("one").toString().contains("passing=[2001:db8:0:0:0:0:0:2/64]"));
+                () -> link("one").toString().contains("transientAddresses=[2001:db8:0:0:0:0:0:2/64]"));
         assertThat(link("one").carriesIpv6()).isTrue();
         node.run("sysctl", "-q", "net.ipv6.conf.one.disable_ipv6=1");
         assertThat(link("one").carriesIpv6()).isFalse();
     }
 
     @Test
-    void theKernelPassesOnIpv6ByTheSettingOfAllInterfaces() {
+    void ipv6ForwardingFollowsTheSettingForAllInterfaces() {
         node.run("sysctl", "-q", "net.ipv6.conf.one.forwarding=1");
         assertThat(node.machine().passesIpv6()).isFalse();
         node.run("sysctl", "-q", "net.ipv6.conf.all.forwarding=1");
@@ -132,7 +132,7 @@ class NetlinkNamespaceTest {
     }
 
     @Test
-    void theKernelTellsHowLargeAPacketToSomebodyMayBe() {
+    void kernelReportsThePathMtu() {
         InetAddress far = Endpoint.parseAddress("203.0.113.9");
         assertThat(node.machine().mtuTo(far)).hasValue(1380);
         node.run("ip", "route", "add", "203.0.113.0/24", "dev", "one", "mtu", "1300");
@@ -149,7 +149,7 @@ class NetlinkNamespaceTest {
     }
 
     @Test
-    void theKernelTellsFromWhichAddressItWouldSend() {
+    void kernelReportsTheSourceAddress() {
         NamespaceNetwork network = node.network();
         assertThat(network.sourceTo(Endpoint.parseAddress("198.18.0.9"))).contains(Endpoint.parseAddress("198.18.0.1"));
         assertThat(network.sourceTo(Endpoint.parseAddress("198.18.7.2"))).contains(Endpoint.parseAddress("198.18.7.1"));
@@ -164,19 +164,19 @@ class NetlinkNamespaceTest {
     }
 
     @Test
-    void everyChangeIsToldAtOnce() throws Exception {
+    void everyChangeIsReportedAtOnce() throws Exception {
         int index = node.machine().link("one").orElseThrow().link().index();
         try (AutoCloseable watch = node.machine().watch(changes::add)) {
             assertThat(watch).isNotNull();
-            told(index, "addr", "del", "2001:db8::1/64", "dev", "one");
-            told(index, "route", "del", "198.18.0.0/24", "dev", "one");
-            told(index, "link", "set", "one", "mtu", "1400");
-            told(index, "link", "del", "one");
+            assertChangeReported(index, "addr", "del", "2001:db8::1/64", "dev", "one");
+            assertChangeReported(index, "route", "del", "198.18.0.0/24", "dev", "one");
+            assertChangeReported(index, "link", "set", "one", "mtu", "1400");
+            assertChangeReported(index, "link", "del", "one");
             assertThat(changes).noneMatch(NetworkChange::isLost);
         }
     }
 
-    private void told(int index, String... command) {
+    private void assertChangeReported(int index, String... command) {
         changes.clear();
         node.run(java.util.stream.Stream.concat(java.util.stream.Stream.of("ip"), java.util.stream.Stream.of(command))
                 .toArray(String[]::new));

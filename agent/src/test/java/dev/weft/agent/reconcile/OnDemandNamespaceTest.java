@@ -2,8 +2,8 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.os.Clock;
 import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.controlplane.MemberStatus;
@@ -26,7 +26,7 @@ class OnDemandNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void aTunnelIsIdleUntilItsFirstPacketWhichArrives() {
+    void tunnelIsIdleUntilItsFirstPacketAndDeliversIt() {
         Reconciler first = startLarge(1);
         startLarge(2);
 
@@ -41,7 +41,7 @@ class OnDemandNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void aMemberBehindAFirewallIsAskedToBegin() {
+    void memberBehindAFirewallIsAskedToInitiate() {
         node(2).runner().run(List.of("nft", "-f", "-"), """
                 table inet guard {
                   chain in {
@@ -54,7 +54,10 @@ class OnDemandNamespaceTest extends NamespaceMesh {
         Reconciler second = startLarge(2);
 
         assertThat(pings(1, 2)).isFalse();
-        Eventually.within(15_000, "node 1 asks", () -> !StandingWish.NONE.equals(first.status().wish()));
+        Eventually.within(
+                15_000,
+                "node 1 asks",
+                () -> !StandingWish.NONE.equals(first.status().wish()));
         assertThat(status(first)).isEqualTo(TunnelState.Status.DOWN);
         StandingWish wish = Objects.requireNonNull(first.status().wish());
         assertThat(wish.members()).containsExactly(Worlds.node(2));
@@ -78,11 +81,12 @@ class OnDemandNamespaceTest extends NamespaceMesh {
 
     private Reconciler startLarge(int number) {
         node(number).run("ip", "route", "add", "default", "dev", "to" + (3 - number));
-        Reconciler reconciler = node(number).reconciler(
-                node(number).config(InterfaceConfig.KEEPALIVE_WHERE_NEEDED),
-                node(number).machine(),
-                Clock.system(),
-                POLL_MILLIS);
+        Reconciler reconciler = node(number)
+                .reconciler(
+                        node(number).config(InterfaceConfig.KEEPALIVE_WHERE_NEEDED),
+                        node(number).machine(),
+                        Clock.system(),
+                        POLL_MILLIS);
         reconcilers.add(reconciler);
         reconciler.view(large(number, Map.of()));
         reconciler.start();

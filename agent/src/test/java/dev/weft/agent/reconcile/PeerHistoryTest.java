@@ -23,7 +23,11 @@ class PeerHistoryTest {
     private final PeerHistory history = new PeerHistory();
 
     private void apply(Step... steps) {
-        history.applied(Plan.ofPeers("wg0", List.of(steps)), key -> Optional.of(OTHER.id()), step -> "aaaaaaaa/3", Instant.EPOCH);
+        history.applied(
+                Plan.ofPeers("wg0", List.of(steps)),
+                key -> Optional.of(OTHER.id()),
+                step -> "aaaaaaaa/3",
+                Instant.EPOCH);
     }
 
     private static Step change(Optional<SortedSet<IpPrefix>> addresses, Optional<Integer> keepalive) {
@@ -55,7 +59,7 @@ class PeerHistoryTest {
     }
 
     @Test
-    void onlyTheLastOnesAreKept() {
+    void onlyTheLatestChangesAreKept() {
         for (int round = 0; round < 3 * PeerHistory.MAX_CHANGES; round++) {
             apply(new Step.RemovePeer(OTHER.wireguardKey(), "node2"));
         }

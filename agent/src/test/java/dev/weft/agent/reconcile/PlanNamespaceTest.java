@@ -26,8 +26,9 @@ class PlanNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void showsAndRepairsARelaysTableAndANarrowRoute() {
-        ReconcilePass pass = node(1).reconcilePass(node(1).config(KEEPALIVE_SECONDS).withRelay(true));
+    void planShowsAndRepairsARelayTableAndANarrowRoute() {
+        ReconcilePass pass =
+                node(1).reconcilePass(node(1).config(KEEPALIVE_SECONDS).withRelay(true));
         Snapshot snapshot = new Snapshot(
                 1, Worlds.node(1), Snapshot.Standing.MEMBER, Worlds.view(seen(1), seen(2)), limiting(2, 1_300));
         String address = Objects.requireNonNull(member(2).meshIp4()).getHostAddress();

@@ -2,9 +2,9 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.machine.Machine;
-import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.reconcile.tunnel.AgentlessTunnels;
 import dev.weft.agent.reconcile.tunnel.TunnelState;
 import dev.weft.agent.wireguard.PeerState;
@@ -37,7 +37,7 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void fromNothingToPingsOverBothAddresses() {
+    void freshNodesPingEachOtherOverBothAddresses() {
         start(1);
         Reconciler second = start(2);
         long millis = awaitPings(1, 2);
@@ -70,15 +70,14 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
      * As at a start, and nothing after it: a reconciler's thread soon tries again to reach peers that are not there.
      */
     private ReconcilePass onePass() {
-        ReconcilePass reconcilePass =
-                node(1).reconcilePass(node(1).config(KEEPALIVE_SECONDS));
+        ReconcilePass reconcilePass = node(1).reconcilePass(node(1).config(KEEPALIVE_SECONDS));
         reconcilePass.check(snapshot(1, Map.of()));
         reconcilePass.pass(snapshot(1, Map.of()));
         return reconcilePass;
     }
 
     @Test
-    void wireguardGoItselfSaysWhatWgSaysOfIt() {
+    void userSpaceStateMatchesTheWgDump() {
         Reconciler first = start(1);
         start(2);
         awaitPings(1, 2);
@@ -128,7 +127,7 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
         reconciler.start();
         assertThat(node(1).run("ip", "link", "show", "wg0")).contains("mtu 1370");
         node(1).run("ip", "link", "set", "to2", "mtu", "1400");
-        long limit = Underlay.LOOK_AT_MOST_EVERY_MILLIS + 2 * POLL_MILLIS + 2_000;
+        long limit = HostNetwork.MIN_REFRESH_INTERVAL_MILLIS + 2 * POLL_MILLIS + 2_000;
         Eventually.within(
                 limit,
                 "mtu follows",
@@ -136,12 +135,12 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void theMtuFollowsTheWayToThePeers() {
+    void mtuFollowsThePathMtuToThePeers() {
         Reconciler reconciler =
                 node(1).reconciler(node(1).configWithMtuOfUnderlay(), node(1).machine(), Clock.system(), POLL_MILLIS);
         reconcilers.add(reconciler);
         reconciler.view(snapshot(1, Map.of()));
-        // As for a line or a tunnel on the way that the interface itself knows nothing of.
+        // Simulates a link or tunnel on the path that the interface does not know about.
         node(1).run("ip", "route", "add", node(2).underlay(node(1)) + "/32", "dev", "to2", "mtu", "1400");
         start(2);
         reconciler.start();
@@ -228,7 +227,7 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void aKilledWireguardGoIsNoticedAndEverythingIsBack() {
+    void killedWireguardGoIsNoticedAndRestored() {
         start(1);
         start(2);
         awaitPings(1, 2);
@@ -294,7 +293,7 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void whicheverSideIsLaterTheFirstHandshakeComesSoon() {
+    void firstHandshakeIsQuickWhicheverSideStartsLater() {
         Reconciler first = start(1);
         Reconciler second = start(2);
         List<Long> oneLater = new ArrayList<>();
@@ -318,7 +317,7 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void whoLeftGoesAtOnceAndTheDeadLoseTheirAddressesOnlyWhenTheirTunnelIsSilent() {
+    void leaverIsRemovedAtOnceAndDeadPeerLosesAddressesOnlyWhenSilent() {
         Reconciler first = start(1);
         first.view(snapshot(1, Map.of(2, MemberStatus.DEAD, 3, MemberStatus.LEFT)));
         Eventually.within(1_000, "left at once", () -> node(1).peer(node(3)).isEmpty());
@@ -355,21 +354,21 @@ class ReconcilerNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void whoIsRevokedGoesAtOnceAndKeepsNoPeerItself() {
+    void revokedMemberIsRemovedAtOnceAndDropsItsOwnPeers() {
         Reconciler first = start(1);
         first.view(snapshot(1, Map.of(3, MemberStatus.REVOKED)));
         Eventually.within(1_000, "revoked at once", () -> node(1).peer(node(3)).isEmpty());
         assertThat(node(1).peer(node(2))).isPresent();
         // The others' word came before the entries that it builds on: the view still knows nothing of it.
-        Snapshot told = snapshot(1, Map.of());
-        first.view(new Snapshot(told.version(), told.self(), Snapshot.Standing.REVOKED, told.view()));
+        Snapshot reported = snapshot(1, Map.of());
+        first.view(new Snapshot(reported.version(), reported.self(), Snapshot.Standing.REVOKED, reported.view()));
         Eventually.within(1_000, "no peer left", () -> node(1).peer(node(2)).isEmpty());
         // The peers go by `wg`, the addresses by `ip`: two calls, one after the other.
         Eventually.within(1_000, "no address left", () -> node(1).addresses().isEmpty());
     }
 
     @Test
-    void tearDownTakesAwayEverythingOfOursAndNothingElse() {
+    void tearDownRemovesOnlyWhatTheAgentCreated() {
         Reconciler first = start(1);
         node(1).run("ip", "link", "add", "other0", "type", "veth", "peer", "name", "other1");
         first.tearDown();

@@ -2,8 +2,8 @@ package dev.weft.agent.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.Clock;
 import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.os.Clock;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,22 +19,22 @@ class RelayRulesNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void itsRulesCountAsTheKernelsAndComeBack() {
-        // As an agent has left them that did not say whose they are.
+    void relayRulesAreMarkedAsKernelRulesAndRestored() {
+        // As left by an agent that did not set the rules' protocol.
         node(1).run("ip", "rule", "add", "pref", "5183", "iif", "wg0", "prohibit");
         InterfaceConfig plain = node(1).config(KEEPALIVE_SECONDS);
         Reconciler relay = node(1).reconciler(
-                new InterfaceConfig(
-                        plain.name(),
-                        plain.listenPort(),
-                        plain.privateKeyFile(),
-                        plain.mtu(),
-                        plain.ownKey(),
-                        plain.keepaliveSeconds(),
-                        true),
-                node(1).machine(),
-                Clock.system(),
-                POLL_MILLIS);
+                        new InterfaceConfig(
+                                plain.name(),
+                                plain.listenPort(),
+                                plain.privateKeyFile(),
+                                plain.mtu(),
+                                plain.ownKey(),
+                                plain.keepaliveSeconds(),
+                                true),
+                        node(1).machine(),
+                        Clock.system(),
+                        POLL_MILLIS);
         reconcilers.add(relay);
         relay.view(snapshot(1, Map.of()));
         relay.start();
@@ -46,7 +46,7 @@ class RelayRulesNamespaceTest extends NamespaceMesh {
         assertThat(rules()).as("an agent that stops leaves them").hasSize(2);
     }
 
-    /** With whose they are: all but the kernel's systemd-networkd takes away at its next reload. */
+    /** Includes their protocol: on reload, systemd-networkd removes all but the kernel's. */
     private List<String> rules() {
         return node(1).run("ip", "-details", "rule", "show")
                 .lines()

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class RepairPaceTest {
     @Test
-    void manyRepairsWaitAndLaterOnesDoNot() {
+    void repairsBeyondTheLimitWaitForTheNextWindow() {
         RepairPace pace = new RepairPace();
         for (int repair = 0; repair < RepairPace.MAX_AT_ONCE; repair++) {
             assertThat(pace.allows(1_000 + repair)).isTrue();

@@ -1,23 +1,22 @@
 package dev.weft.agent.reconcile;
 
-import java.util.EnumSet;
-import java.util.random.RandomGenerator;
-
 import dev.weft.agent.testing.SampleFacts;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
-import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 
 /** Something that node 1 of three is or does. A machine has any set of these; with none it is a plain member. */
 enum Role {
@@ -74,7 +73,7 @@ enum Role {
                 member(2, MemberStatus.ALIVE),
                 member(3, roles.contains(REVOKING) ? MemberStatus.REVOKED : MemberStatus.ALIVE));
         if (roles.contains(RESTRICTING)) {
-            snapshot = Worlds.saying(
+            snapshot = Worlds.withRules(
                     snapshot, 1, "deny " + THIRD + " to all port 22", "deny " + THIRD + " to " + OWN_LAN.key());
         }
         snapshot = owned(snapshot);

@@ -27,7 +27,7 @@ class SettingsRulesTest {
     }
 
     @Test
-    void whomANameStoodForIsKnownAfterARestart() {
+    void resolvedNamesSurviveARestart() {
         new SettingsRules(RULES, file).resolve(SNAPSHOT);
 
         OwnRules.Resolved later =
@@ -37,7 +37,7 @@ class SettingsRulesTest {
     }
 
     @Test
-    void aFileThatIsCutShortAnywhereIsRefusedByName() throws IOException {
+    void truncatedFileIsRefusedWithItsName() throws IOException {
         new SettingsRules(RULES, file).resolve(SNAPSHOT);
         String whole = Files.readString(file).strip();
 

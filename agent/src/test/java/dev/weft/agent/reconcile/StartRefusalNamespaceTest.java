@@ -1,14 +1,13 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.agent.os.machine.Machine;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
-import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.os.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +27,7 @@ class StartRefusalNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void somebodyElsesInterfaceIsLeftAlone() throws IOException {
+    void foreignInterfaceIsLeftAlone() throws IOException {
         Path foreign = Files.writeString(folder.resolve("foreign.key"), node(3).privateKey + "\n");
         node(1).machine().createInterface("wg0");
         node(1).run(
@@ -59,24 +58,24 @@ class StartRefusalNamespaceTest extends NamespaceMesh {
     }
 
     @Test
-    void anotherNameInTheSettingsMovesTheInterfaceAndNothingElse() {
+    void newInterfaceNameMovesOnlyTheMeshInterface() {
         start(2);
         start(1).close();
         awaitPings(1, 2);
         node(1).machine().createInterface("other0");
         InterfaceConfig before = node(1).config(KEEPALIVE_SECONDS);
         Reconciler moved = node(1).reconciler(
-                new InterfaceConfig(
-                        "mesh0",
-                        before.listenPort(),
-                        before.privateKeyFile(),
-                        before.mtu(),
-                        before.ownKey(),
-                        before.keepaliveSeconds(),
-                        before.relay()),
-                node(1).machine(),
-                Clock.system(),
-                POLL_MILLIS);
+                        new InterfaceConfig(
+                                "mesh0",
+                                before.listenPort(),
+                                before.privateKeyFile(),
+                                before.mtu(),
+                                before.ownKey(),
+                                before.keepaliveSeconds(),
+                                before.relay()),
+                        node(1).machine(),
+                        Clock.system(),
+                        POLL_MILLIS);
         reconcilers.add(moved);
         moved.view(snapshot(1, Map.of()));
         moved.start();
@@ -90,9 +89,7 @@ class StartRefusalNamespaceTest extends NamespaceMesh {
     void missingProgramsAreNamed() throws IOException {
         Path programs = Files.createDirectory(folder.resolve("programs"));
         Machine machine = node(1).machine(node(1).runner().withFolders(List.of(programs)));
-        Reconciler first = node(1).reconciler(node(1).config(KEEPALIVE_SECONDS), machine,
-                Clock.system(),
-                POLL_MILLIS);
+        Reconciler first = node(1).reconciler(node(1).config(KEEPALIVE_SECONDS), machine, Clock.system(), POLL_MILLIS);
         first.view(snapshot(1, Map.of()));
         assertThatThrownBy(machine::requireReady).hasMessage("ip is not installed: apt-get install iproute2");
         link(programs, "/usr/sbin/ip", "/usr/bin/nsenter");

@@ -23,7 +23,7 @@ class StepCausesTest {
     private static final View VIEW = Worlds.view(OWN, OTHER);
 
     @Test
-    void aPeerThatComesGoesOrMovesIsTheDoingOfItsMember() {
+    void peerChangesAreAttributedToTheMembersEntry() {
         String entry = OTHER.cause().shortText();
         DesiredPeer peer = new DesiredPeer(OTHER.wireguardKey(), "node2", new TreeSet<>(), List.of(), 0);
         assertThat(causes(new Step.AddPeer(peer, Optional.empty()))).isEqualTo(entry);
@@ -33,7 +33,7 @@ class StepCausesTest {
     }
 
     @Test
-    void aPeerOfAKeyThatNobodyHasAnyMoreIsTheDoingOfWhoHadIt() {
+    void removalOfAnOldKeyIsAttributedToItsFormerOwner() {
         Member after = Worlds.member(2, MemberStatus.ALIVE, Worlds.key(77), Endpoint.parse("192.0.2.1:7"));
         View later = Worlds.view(OWN, after);
         Plan plan = Plan.ofPeers("wg0", List.of(new Step.RemovePeer(OTHER.wireguardKey(), "")));
@@ -49,13 +49,13 @@ class StepCausesTest {
     }
 
     @Test
-    void whatFollowsFromHowPacketsGetThroughHasNoEntry() {
+    void connectivityStepsHaveALocalCause() {
         assertThat(causes(change(Optional.of(25), Optional.empty()))).isEqualTo("local");
         assertThat(causes(new Step.LinkUp("wg0"))).isEqualTo("local");
     }
 
     @Test
-    void whatIsThisNodesOwnIsTheDoingOfItsOwnEntry() {
+    void ownKeyAndAddressAreAttributedToTheNodesOwnEntry() {
         String entry = OWN.cause().shortText();
         IpPrefix address = new IpPrefix(Objects.requireNonNull(OWN.meshIp4()), 16);
         assertThat(causes(new Step.SetKeyAndPort(Worlds.config(1)), new Step.AddAddress(address)))
@@ -63,7 +63,7 @@ class StepCausesTest {
     }
 
     @Test
-    void whatPutsBackWhatSomebodyChangedIsTheDoingOfNoEntry() {
+    void driftRepairIsAttributedToNoEntry() {
         DesiredPeer peer = new DesiredPeer(OTHER.wireguardKey(), "node2", new TreeSet<>(), List.of(), 0);
         Step back = new Step.AddPeer(peer, Optional.empty());
         Step elsewhere = new Step.AddPeer(peer, Optional.of(Endpoint.parse("192.0.2.1:7")));

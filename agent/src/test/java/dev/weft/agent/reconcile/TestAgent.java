@@ -1,30 +1,30 @@
 package dev.weft.agent.reconcile;
 
-import java.util.Arrays;
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.agent.finding.Code;
-import dev.weft.agent.testing.FakeClock;
-import java.nio.file.Files;
 import dev.weft.agent.finding.Finding;
-import java.util.HashMap;
 import dev.weft.agent.finding.Health;
-import dev.weft.controlplane.identity.IdentityKeys;
+import dev.weft.agent.finding.Severity;
 import dev.weft.agent.kernel.InterfaceConfig;
-import java.util.List;
-import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.MachineException;
-import java.util.Map;
+import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.os.network.NetworkChange;
-import java.util.Objects;
-import dev.weft.controlplane.rules.OwnRules;
-import java.nio.file.Path;
+import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.agent.testing.FakeClock;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.controlplane.rules.OwnRules;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import dev.weft.agent.finding.Severity;
-import dev.weft.controlplane.Snapshot;
-import dev.weft.agent.os.SteadyTime;
 
 /** One run of an agent's reconciler in some {@link Role roles}, without its thread and in virtual time. */
 final class TestAgent {

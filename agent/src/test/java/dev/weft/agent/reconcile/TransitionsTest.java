@@ -74,6 +74,8 @@ class TransitionsTest {
         kernel.observer = changes::add;
         new TestAgent(kernel.machine(), folder, SETUPS.getOrDefault(to, Set.of())).run(2);
         // The rule for the agent's user depends on who runs the test.
-        return KernelText.of(kernel, kernel).stream().filter(line -> !line.contains("uidrange")).toList();
+        return KernelText.of(kernel, kernel).stream()
+                .filter(line -> !line.contains("uidrange"))
+                .toList();
     }
 }

@@ -35,7 +35,7 @@ class WireGuardDeviceNamespaceTest extends NamespaceMesh {
 
     @ParameterizedTest(name = "in user space: {0}")
     @ValueSource(booleans = {true, false})
-    void whatIsSetIsReadBackAsWgShowsIt(boolean inUserSpace) {
+    void appliedSettingsReadBackAsWgShowsThem(boolean inUserSpace) {
         WireGuardDevice device = device(inUserSpace);
         IpPrefix range = IpPrefix.parse("10.86.0.2/32");
         Endpoint endpoint = Endpoint.parse("198.18.0.2:51820");

@@ -1,7 +1,5 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.controlplane.rules.OwnRules;
-
 import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Endpoint;
@@ -16,6 +14,7 @@ import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.rules.OwnRules;
 import java.net.Inet4Address;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -84,11 +83,11 @@ public final class Worlds {
      * Returns a copy of the snapshot with access rules signed by the viewer. Each {@code number} yields a distinct set
      * of rules.
      */
-    public static Snapshot saying(Snapshot before, long number, String... lines) {
+    public static Snapshot withRules(Snapshot before, long number, String... lines) {
         return trying(before, number, 0, lines);
     }
 
-    /** Like {@link #saying}, but with a trial period. */
+    /** Like {@link #withRules}, but with a trial period. */
     static Snapshot trying(Snapshot before, long number, long trialMillis, String... lines) {
         View view = before.view();
         SignedRules rules = new SignedRules(
@@ -116,7 +115,7 @@ public final class Worlds {
 
     /** Settings without ports and rules, for the state folder that holds the key. */
     public static LocalSettings settings(InterfaceConfig config) {
-        Path folder = config.privateKeyFile().getParent();
+        Path folder = config.privateKeyFile().resolveSibling(".").normalize();
         return new LocalSettings(folder, config, 0, 0, new SettingsRules(OwnRules.NONE, null));
     }
 }

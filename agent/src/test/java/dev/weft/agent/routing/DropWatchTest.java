@@ -15,41 +15,41 @@ class DropWatchTest {
     private int generation = 1;
     private long millis;
 
-    private List<Flow.Counted> look(long before, long after) {
-        return watch.look(
+    private List<Flow.Counted> update(long before, long after) {
+        return watch.update(
                 Map.of(ROUTED.before(), before, ROUTED.after(), after), OptionalInt.of(generation), millis += 1_500);
     }
 
     @BeforeEach
     void dropsFromBeforeTheStartDoNotCount() {
-        assertThat(look(100, 0)).isEmpty();
+        assertThat(update(100, 0)).isEmpty();
     }
 
     @Test
     void flowIsBlockedFromTheSecondDropUntilAPacketPasses() {
-        assertThat(look(101, 0)).isEmpty();
-        assertThat(look(102, 0)).containsExactly(ROUTED);
-        millis += 10 * DropWatch.PASSING_COUNTS_MILLIS;
-        assertThat(look(102, 0)).containsExactly(ROUTED);
-        assertThat(look(103, 1)).isEmpty();
+        assertThat(update(101, 0)).isEmpty();
+        assertThat(update(102, 0)).containsExactly(ROUTED);
+        millis += 10 * DropWatch.RECENT_PASS_MILLIS;
+        assertThat(update(102, 0)).containsExactly(ROUTED);
+        assertThat(update(103, 1)).isEmpty();
     }
 
     @Test
-    void selectiveFirewallIsNoFaultWhileSomethingPasses() {
-        assertThat(look(150, 1)).isEmpty();
-        assertThat(look(200, 1)).isEmpty();
-        millis += DropWatch.PASSING_COUNTS_MILLIS;
-        assertThat(look(200, 1)).as("an idle router").isEmpty();
-        assertThat(look(205, 1)).containsExactly(ROUTED);
+    void selectiveFirewallIsNotAFaultWhileSomePacketsPass() {
+        assertThat(update(150, 1)).isEmpty();
+        assertThat(update(200, 1)).isEmpty();
+        millis += DropWatch.RECENT_PASS_MILLIS;
+        assertThat(update(200, 1)).as("an idle router").isEmpty();
+        assertThat(update(205, 1)).containsExactly(ROUTED);
     }
 
     @Test
     void changedRulesAreJudgedAfresh() {
-        assertThat(look(105, 5)).isEmpty();
+        assertThat(update(105, 5)).isEmpty();
         generation++;
-        assertThat(look(106, 5)).isEmpty();
-        assertThat(look(108, 5)).containsExactly(ROUTED);
+        assertThat(update(106, 5)).isEmpty();
+        assertThat(update(108, 5)).containsExactly(ROUTED);
         generation++;
-        assertThat(look(110, 5)).isEmpty();
+        assertThat(update(110, 5)).isEmpty();
     }
 }

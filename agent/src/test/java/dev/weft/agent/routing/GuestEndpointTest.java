@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class GuestEndpointTest {
     @Test
-    void aFileNamesWhatTheRouterHasMapped() {
+    void guestFileUsesTheEndpointThatTheRouterMapped() {
         GuestEndpoint endpoint = new GuestEndpoint("192.168.1.20", 0, true)
                 .behind(new GuestMapping(Optional.of(Endpoint.parse("203.0.113.7:51826"))));
 

@@ -114,7 +114,7 @@ class RoutedAccessTest {
                 "fe80::/64",
                 "fd00::/8"
             })
-    void notEvenAnApprovalRoutesTheMeshOrWhatIsUnroutable(String range) {
+    void approvalCannotRouteTheMeshOrUnroutableRanges(String range) {
         offers(ROUTER, offer(range));
         approves(ROUTER, offer(range));
         assertThat(topology(OWNER).routes()).isEmpty();
@@ -154,7 +154,7 @@ class RoutedAccessTest {
             deny node3 to 203.0.113.0/24                                | all  | all  | none
             allow node1 to node2; allow node3 to route:exit             | none | none | all
             """)
-    void whatLiesBehindARouterHasItsRestrictionsAndNoneOfItsRights(
+    void hostsBehindARouterInheritItsRestrictionsButNotItsRights(
             String rules, String nas, String neighbour, String internet) {
         Rulebook rulebook = rulebook(rules.replace("; ", "\n"));
         assertThat(Stream.of(

@@ -32,7 +32,7 @@ class FallbackTest {
     private Snapshot snapshot = snapshot(MemberStatus.ALIVE);
     private long now;
 
-    private static final class FakeLink implements Link {
+    private static final class FakeLink implements OutgoingConnection {
         private final NodeId member;
         private boolean isOpen;
         private boolean isClosed;
@@ -58,7 +58,7 @@ class FallbackTest {
         }
     }
 
-    private Link dial(Offer offer) {
+    private OutgoingConnection dial(TcpOffer offer) {
         links.add(new FakeLink(offer.member()));
         return last();
     }
@@ -78,8 +78,8 @@ class FallbackTest {
     private void pass(long millis) {
         for (long until = now + millis; now < until; ) {
             now += 1_000;
-            fallback.look(
-                    Offer.all(snapshot, List.of()),
+            fallback.update(
+                    TcpOffer.all(snapshot, List.of()),
                     snapshot,
                     new DataPath(sessions, new TreeSet<>(), new TreeSet<>()),
                     now);
@@ -106,7 +106,7 @@ class FallbackTest {
     }
 
     @Test
-    void aSessionWithAMemberThatDoesNotAnswerIsNoPath() {
+    void sessionWithAnUnresponsiveMemberIsNotAPath() {
         sessions.put(node(2), UDP);
         snapshot = snapshot(MemberStatus.SUSPECT);
         pass(Fallback.GRACE_MILLIS);
@@ -143,7 +143,7 @@ class FallbackTest {
     void anOfferThatCarriesNoTunnelIsLeftForTheNext() {
         connect();
         sessions.clear();
-        pass(Fallback.FRUITLESS_MILLIS + 1_000);
+        pass(Fallback.NO_PROGRESS_MILLIS + 1_000);
 
         assertThat(links.get(0).isClosed).isTrue();
         assertThat(last().member).isEqualTo(node(3));
@@ -171,6 +171,6 @@ class FallbackTest {
         List<Contact> contacts = List.of(
                 new Contact(node(2), Samples.key(2), List.of(), null, URL),
                 new Contact(node(9), Samples.key(9), List.of(), null, URL));
-        assertThat(Offer.all(snapshot, contacts)).map(Offer::member).containsExactly(node(3), node(9));
+        assertThat(TcpOffer.all(snapshot, contacts)).map(TcpOffer::member).containsExactly(node(3), node(9));
     }
 }

@@ -25,13 +25,13 @@ class HttpsProxyTest {
         "http://ann:p%40ss@[2001:db8::1]:8080, [2001:db8::1], 8080, YW5uOnBAc3M=",
         "http://ann:p@ss@proxy:1, proxy, 1, YW5uOnBAc3M="
     })
-    void theUsualSpellingsAreRead(String text, String host, int port, String credentials) throws IOException {
+    void usualProxySpellingsAreParsed(String text, String host, int port, String credentials) throws IOException {
         assertThat(HttpsProxy.of(Map.of("https_proxy", text), URL)).contains(new HttpsProxy(host, port, credentials));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"socks5://ann:secret@proxy", "http://ann:secret%@proxy", "http://ann:secret@proxy:99999"})
-    void aWrongOneIsNotQuoted(String text) {
+    void invalidProxyUrlIsNotQuoted(String text) {
         assertThatThrownBy(() -> HttpsProxy.of(Map.of("HTTPS_PROXY", text), URL))
                 .hasMessage("HTTPS_PROXY is not of the form http://[USER:PASSWORD@]HOST[:PORT]")
                 .hasNoCause();
@@ -63,7 +63,7 @@ class HttpsProxyTest {
     }
 
     @Test
-    void itAsksForATunnelAndLeavesWhatFollowsUnread() throws IOException {
+    void connectRequestsATunnelAndLeavesLaterBytesUnread() throws IOException {
         HttpsProxy proxy = new HttpsProxy("proxy", 80, "YTpi");
         ByteArrayOutputStream request = new ByteArrayOutputStream();
         InputStream granted = answer("HTTP/1.0 200 Connection established\r\n\r\nx");

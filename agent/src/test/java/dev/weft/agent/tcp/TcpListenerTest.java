@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.Endpoint;
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.IdentityKeys;
@@ -14,6 +13,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.SelfSignedTls;
 import dev.weft.controlplane.invite.TcpUrl;
+import dev.weft.controlplane.underlay.Underlay;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -137,7 +137,7 @@ class TcpListenerTest {
     }
 
     @Test
-    void aRecordedHandshakeCannotBeRepeated() throws IOException {
+    void recordedHandshakeCannotBeReplayed() throws IOException {
         Socket socket = tls();
         ByteArrayOutputStream recording = new ByteArrayOutputStream();
         client.connect(url, serverKey, socket.getInputStream(), new ByteArrayOutputStream() {
@@ -155,7 +155,7 @@ class TcpListenerTest {
     }
 
     @Test
-    void aNodeThatIsNoMemberReachesOnlyTheControlPlaneAndOnlyBriefly() throws IOException {
+    void nonMemberReachesOnlyTheControlPlaneAndOnlyBriefly() throws IOException {
         Socket socket = tls();
         WebSocket newcomer = connect(socket);
         send(newcomer, Records.WIREGUARD, 1);
@@ -165,7 +165,7 @@ class TcpListenerTest {
         assertThatThrownBy(() -> receive(wireguard)).isInstanceOf(SocketTimeoutException.class);
 
         millis.set(TcpListener.PENDING_MILLIS);
-        listener.tend();
+        listener.reviewConnections();
         assertEnds(socket);
     }
 
@@ -177,11 +177,11 @@ class TcpListenerTest {
         receive(control);
         members.add(node);
         millis.set(TcpListener.PENDING_MILLIS);
-        listener.tend();
+        listener.reviewConnections();
         assertCarries(newcomer);
 
         members.clear();
-        listener.tend();
+        listener.reviewConnections();
         assertEnds(socket);
     }
 
@@ -205,7 +205,7 @@ class TcpListenerTest {
     }
 
     @Test
-    void whatIsTooLongEndsTheConnection() throws IOException {
+    void oversizedInputEndsTheConnection() throws IOException {
         assertThatThrownBy(() -> HttpHead.read(new ByteArrayInputStream(new byte[HttpHead.MAX_BYTES + 1])))
                 .hasMessageContaining("longer than");
         members.add(node);
@@ -233,7 +233,7 @@ class TcpListenerTest {
         assertCarries(member);
 
         members.clear();
-        listener.tend();
+        listener.reviewConnections();
         send(member, Records.WIREGUARD, 1);
 
         assertThat(lastBytes(socket)).endsWith("880203e9");

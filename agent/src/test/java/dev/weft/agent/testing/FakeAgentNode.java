@@ -1,19 +1,18 @@
 package dev.weft.agent.testing;
 
-import dev.weft.agent.finding.Code;
-
 import dev.weft.agent.cli.CommandText;
 import dev.weft.agent.diagnosis.Diagnosis;
+import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.TunnelJson;
+import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.AnswerText;
 import dev.weft.agent.metrics.DiskMetrics;
 import dev.weft.agent.plane.PlaneControl;
-import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
@@ -35,7 +34,7 @@ public final class FakeAgentNode implements AgentNode {
     public final FakePlanes planes = new FakePlanes();
     public final CountDownLatch stopped = new CountDownLatch(1);
     /** How often its status was requested. */
-    public final AtomicInteger looks = new AtomicInteger();
+    public final AtomicInteger statusRequests = new AtomicInteger();
 
     public volatile boolean down;
     public volatile List<Service> services = List.of();
@@ -51,7 +50,7 @@ public final class FakeAgentNode implements AgentNode {
 
     @Override
     public String version() {
-        looks.incrementAndGet();
+        statusRequests.incrementAndGet();
         return "1.2.3";
     }
 

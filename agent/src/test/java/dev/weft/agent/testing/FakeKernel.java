@@ -1,11 +1,5 @@
 package dev.weft.agent.testing;
 
-import java.util.HashMap;
-
-import java.util.concurrent.ConcurrentHashMap;
-
-import dev.weft.controlplane.identity.IpPrefix;
-
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
@@ -21,11 +15,13 @@ import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +30,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -43,13 +40,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A kernel with WireGuard, as netlink, {@code ip}, {@code wg} and {@code nft} show it. It keeps state and forwards no
- * packets. Any single change can be made to fail. {@code KernelNamespaceTest} holds it to the behaviour of the real one.
+ * packets. Any single change can be made to fail. {@code KernelNamespaceTest} holds it to the behaviour of the real
+ * one.
  */
 public final class FakeKernel implements NetworkState, CommandRunner {
     private static final Pattern RULE =
             Pattern.compile("rule (add|del) pref (\\d+)(?: iif (\\S+))?(?: to (\\S+))? (.*?)( protocol kernel)?");
-    private static final Pattern TABLE_COMMAND =
-            Pattern.compile("^(?:delete|flush) table inet (\\S+)$|^table inet (\\S+) \\{$.*?^}\n", Pattern.MULTILINE | Pattern.DOTALL);
+    private static final Pattern TABLE_COMMAND = Pattern.compile(
+            "^(?:delete|flush) table inet (\\S+)$|^table inet (\\S+) \\{$.*?^}\n", Pattern.MULTILINE | Pattern.DOTALL);
     private static final int CONNECTED_IPV6_METRIC = 256;
 
     /** Says which changes fail. It is given each in the words of its command. */
@@ -70,7 +68,7 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     private int generation;
     private int lastIndex;
     private final Map<TableRoute, InetAddress> sources = new HashMap<>();
- private boolean forwardsEverywhere;
+    private boolean forwardsEverywhere;
     private Consumer<NetworkChange> watcher = change -> {};
 
     private final class Device {
@@ -226,7 +224,8 @@ public final class FakeKernel implements NetworkState, CommandRunner {
             default -> throw new AssertionError("the fake has no ip " + line);
         }
         // An IPv4 route of the main table goes with the address that it sends from.
-        routes.removeIf(route -> route.table() == TableRoute.MAIN && route.destination().isIpv4() && !mayBeSource(sources.get(route)));
+        routes.removeIf(route ->
+                route.table() == TableRoute.MAIN && route.destination().isIpv4() && !mayBeSource(sources.get(route)));
         report(name);
     }
 
@@ -257,7 +256,8 @@ public final class FakeKernel implements NetworkState, CommandRunner {
                 !takenPorts.contains(port)
                         && devices.values().stream()
                                 .filter(other -> !other.equals(user) && other.isUp)
-                                .noneMatch(other -> port != 0 && other.wireguard != null && other.wireguard.port == port),
+                                .noneMatch(
+                                        other -> port != 0 && other.wireguard != null && other.wireguard.port == port),
                 "Address already in use");
     }
 
@@ -280,7 +280,8 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     }
 
     private static TableRoute connected(IpPrefix address, String name) {
-        return new TableRoute(address.network(), name, TableRoute.MAIN, 0, address.isIpv4() ? 0 : CONNECTED_IPV6_METRIC);
+        return new TableRoute(
+                address.network(), name, TableRoute.MAIN, 0, address.isIpv4() ? 0 : CONNECTED_IPV6_METRIC);
     }
 
     private void removeAddress(String name, IpPrefix address) {
@@ -316,7 +317,10 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     }
 
     private boolean mayBeSource(@Nullable InetAddress source) {
-        return source == null || devices.values().stream().flatMap(device -> device.addresses.stream()).anyMatch(own -> own.address().equals(source));
+        return source == null
+                || devices.values().stream()
+                        .flatMap(device -> device.addresses.stream())
+                        .anyMatch(own -> own.address().equals(source));
     }
 
     private void rule(String line, boolean ipv4) {
@@ -348,7 +352,8 @@ public final class FakeKernel implements NetworkState, CommandRunner {
         if (command.get(1).equals("show")) {
             return wireguard.dump();
         }
-        for (String setting : String.join(" ", command.subList(3, command.size())).split(" (?=peer )", -1)) {
+        for (String setting :
+                String.join(" ", command.subList(3, command.size())).split(" (?=peer )", -1)) {
             change("wg " + command.get(2) + " " + setting, () -> {
                 List<String> words = List.of(setting.split(" ", -1));
                 if (device.isUp) {
@@ -397,8 +402,8 @@ public final class FakeKernel implements NetworkState, CommandRunner {
     public synchronized List<Route> routes() {
         return routes.stream()
                 .filter(route -> !route.isUnreachable())
-                .map(route ->
-                        new Route(route.destination(), route.device(), route.table(), device(route.device()).hasCarrier))
+                .map(route -> new Route(
+                        route.destination(), route.device(), route.table(), device(route.device()).hasCarrier))
                 .toList();
     }
 
@@ -407,7 +412,9 @@ public final class FakeKernel implements NetworkState, CommandRunner {
         return Optional.ofNullable(devices.get(name))
                 .map(device -> new LinkState(
                         describe(name),
-                        routes().stream().filter(route -> route.device().equals(name)).toList()));
+                        routes().stream()
+                                .filter(route -> route.device().equals(name))
+                                .toList()));
     }
 
     @Override
@@ -478,9 +485,7 @@ public final class FakeKernel implements NetworkState, CommandRunner {
 
     @Override
     public synchronized List<TableRoute> routesThrough(String name) {
-        return routes.stream()
-                .filter(route -> route.device().equals(name))
-                .toList();
+        return routes.stream().filter(route -> route.device().equals(name)).toList();
     }
 
     @Override

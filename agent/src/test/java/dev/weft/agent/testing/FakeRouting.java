@@ -1,13 +1,13 @@
 package dev.weft.agent.testing;
 
 import dev.weft.agent.finding.Finding;
-import java.util.List;
-import java.util.Map;
-import dev.weft.controlplane.identity.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.agent.http.routing.RoutingMachine;
 import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A machine that only remembers which exit was chosen. */
 public final class FakeRouting implements RoutingMachine {

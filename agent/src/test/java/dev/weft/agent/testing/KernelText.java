@@ -23,7 +23,8 @@ public final class KernelText {
             }
             if (link.name().startsWith("wg") || link.name().startsWith("mesh")) {
                 WireGuardState state = WireGuardDump.parse(runner.run(List.of("wg", "show", link.name(), "dump")));
-                state.publicKey().ifPresent(key -> lines.add(link.name() + " key " + key + " port " + state.listenPort()));
+                state.publicKey()
+                        .ifPresent(key -> lines.add(link.name() + " key " + key + " port " + state.listenPort()));
                 state.peers().forEach((key, peer) -> lines.add(link.name() + " peer " + key + " " + peer.allowedIps()));
             }
         }

@@ -82,7 +82,7 @@ public final class SampleLedger {
         Entry unusedSecond = sample.second.write(new Event.Checkpoint(List.of(3L)));
         Ledger ledger = sample.ledger();
         if (ledger.prune(START.plusSeconds(60).toEpochMilli(), 1_000).size() != 2) {
-            throw new IllegalStateException("both have let something go");
+            throw new IllegalStateException("both have released entries");
         }
         return sample.copy(ledger);
     }

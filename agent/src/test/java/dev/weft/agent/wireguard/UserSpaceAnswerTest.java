@@ -47,7 +47,7 @@ class UserSpaceAnswerTest {
     private final UserSpaceAnswer reader = new UserSpaceAnswer();
 
     @Test
-    void saysTheSameAsTheDumpOfWg() {
+    void parsedStateMatchesTheWgDump() {
         PublicKey32 own = reader.parse(ANSWER).publicKey().orElseThrow();
         String dump = "(hidden)\t" + own + "\t51820\toff\n"
                 + base64(FIRST) + "\t(none)\t198.18.0.2:51820\t10.86.0.17/32,fd11::1/128\t1795251828\t668\t3208\t25\n"
@@ -57,7 +57,7 @@ class UserSpaceAnswerTest {
     }
 
     @Test
-    void theOwnPublicKeyIsComputedAndFollowsAChange() {
+    void ownPublicKeyIsDerivedAndFollowsAKeyChange() {
         String other = "66".repeat(32);
         assertThat(reader.parse(ANSWER).publicKey()).contains(publicKey(PRIVATE));
         assertThat(reader.parse(ANSWER.replace(PRIVATE, other)).publicKey()).contains(publicKey(other));
@@ -70,7 +70,7 @@ class UserSpaceAnswerTest {
     }
 
     @Test
-    void whatIsKeptOfTheLastAnswerChangesNothing() {
+    void cachedResponseDoesNotAffectTheResult() {
         WireGuardState first = reader.parse(ANSWER);
         String[][] changes = {
             {"tx_bytes=3208", "tx_bytes=3209"},
@@ -95,7 +95,7 @@ class UserSpaceAnswerTest {
     }
 
     @Test
-    void anInterfaceThatWasJustMadeHasNothing() {
+    void newInterfaceHasAnEmptyState() {
         assertThat(reader.parse("errno=0\n\n")).isEqualTo(WireGuardState.empty());
     }
 
@@ -120,7 +120,7 @@ class UserSpaceAnswerTest {
     }
 
     @Test
-    void whatNewerVersionsAddIsIgnored() {
+    void unknownFieldsAreIgnored() {
         String more = ANSWER.replace("protocol_version=1", "protocol_version=1\nmood=good\nnonsense");
         assertThat(reader.parse(more)).isEqualTo(reader.parse(ANSWER));
         assertThat(Objects.requireNonNull(reader.parse(more).peers().get(key(FIRST)))
@@ -137,7 +137,7 @@ class UserSpaceAnswerTest {
     }
 
     @Test
-    void neverFailsWhateverItReads() {
+    void parserNeverFailsOnCorruptInput() {
         for (int seed = 0; seed < 5_000; seed++) {
             Random random = new Random(seed);
             StringBuilder text = new StringBuilder(ANSWER);

@@ -19,7 +19,7 @@ class WireGuardDumpTest {
             + SECOND + "\t" + PRIVATE + "\t[fe80::1%eth0]:4000\t(none)\t0\t0\t148\toff\n";
 
     @Test
-    void readsInterfaceAndPeers() {
+    void interfaceAndPeersAreParsed() {
         WireGuardState state = WireGuardDump.parse(DUMP);
         assertThat(state.publicKey()).contains(PublicKey32.parse(OWN));
         assertThat(state.listenPort()).isEqualTo(51820);
@@ -38,7 +38,7 @@ class WireGuardDumpTest {
     }
 
     @Test
-    void anInterfaceThatWasJustMadeHasNoKey() {
+    void newInterfaceHasNoKey() {
         assertThat(WireGuardDump.parse("(none)\t(none)\t0\toff\n").publicKey()).isEmpty();
         assertThat(WireGuardDump.parse("").peers()).isEmpty();
     }
@@ -59,7 +59,7 @@ class WireGuardDumpTest {
     }
 
     @Test
-    void neverFailsWhateverItReads() {
+    void parserNeverFailsOnCorruptInput() {
         for (int seed = 0; seed < 5_000; seed++) {
             Random random = new Random(seed);
             StringBuilder text = new StringBuilder(DUMP);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class WireGuardSetTest {
     @Test
-    void allIsOneCommand() {
+    void allChangesFormOneCommand() {
         WireGuardSet set = new WireGuardSet("wg0");
         assertThat(set.isEmpty()).isTrue();
         set.listenPort(51820).peer(key(1)).keepalive(25);
@@ -32,7 +32,7 @@ class WireGuardSetTest {
     }
 
     @Test
-    void theSameIsSaidInLines() {
+    void changesAreRenderedAsUserSpaceLines() {
         WireGuardSet set = new WireGuardSet("wg0").listenPort(51820);
         set.removePeer(key(1));
         set.peer(key(1))
@@ -47,7 +47,7 @@ class WireGuardSetTest {
     }
 
     @Test
-    void moreThanLinuxTakesIsDividedBetweenPeers() {
+    void overlongCommandIsSplitBetweenPeers() {
         WireGuardSet set = new WireGuardSet("wg0").listenPort(51820);
         int peers = WireGuardSet.MAX_WORDS / 2;
         for (int number = 0; number < peers; number++) {

@@ -6,7 +6,7 @@ import dev.weft.lab.process.LabException;
 import dev.weft.lab.process.LabTool;
 import java.util.List;
 
-/** Whole agents of version 0.2, whose own commands make the state folders. */
+/** Complete agents of version 0.2, whose own commands create the state folders. */
 final class EarlierFleet extends WeftFleet {
     private final Lab earlier = lab.runBy(EarlierVersion.LAUNCHER);
 

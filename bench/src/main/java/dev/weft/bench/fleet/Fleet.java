@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 /** One program on each host of a lab. It is watched through its logs, since asking would add to its load. */
 abstract class Fleet implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(15);
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     protected final Lab lab;
     protected final Beliefs beliefs = new Beliefs();
@@ -53,7 +53,7 @@ abstract class Fleet implements AutoCloseable {
     /** Makes a network of the first nodes. */
     abstract void found(int count);
 
-    /** Does what a node needs before it can join, and what is not timed. */
+    /** Prepares a node for joining; this is not timed. */
     void enrol(int number) {}
 
     abstract void join(int number);
@@ -68,13 +68,13 @@ abstract class Fleet implements AutoCloseable {
 
     protected abstract void read(String node, String line);
 
-    /** Waits for whatever one view needs beyond the logs' agreement, which came at that time; returns when it held. */
+    /** Given when the logs agreed, waits for any further condition of a common view; returns when it held. */
     protected long confirm(List<Integer> nodes, long agreedAtMillis) {
         return agreedAtMillis;
     }
 
     final void readLogs() {
-        logs.forEach((number, log) -> log.news().forEach(line -> read(LabState.nameOf(number), line)));
+        logs.forEach((number, log) -> log.newLines().forEach(line -> read(LabState.nameOf(number), line)));
     }
 
     /** Waits until the observers see all these members in that state, and returns since when they do. */
@@ -88,7 +88,7 @@ abstract class Fleet implements AutoCloseable {
             if (agreed.isPresent()) {
                 return agreed.getAsLong();
             }
-            pause(LOOK);
+            pause(POLL_INTERVAL);
         }
         throw new LabException(
                 "%s: after %d s not all nodes show %s as %s".formatted(name(), LIMIT.toSeconds(), whom, state));

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs the command
 final class FleetBench extends BenchCommand {
     private static final int RUNS = 3;
-    /** How long the work after a join is counted; the same time at rest is taken off. */
+    /** How long the work after a join is counted; the cost of an equal idle period is subtracted. */
     private static final Duration JOIN_WINDOW = Duration.ofSeconds(6);
 
     private static final Duration PING_LIMIT = Duration.ofMinutes(10);
@@ -252,13 +252,13 @@ final class FleetBench extends BenchCommand {
                     : List.of();
             pings.forEach(ping -> ping.awaitReply(0));
             long cut = Fleet.nowMillis();
-            fleet.lab.breakUp(faults -> faults.withGroups(List.of(one, other)));
+            fleet.lab.changeFaults(faults -> faults.withGroups(List.of(one, other)));
             long known =
                     Math.max(fleet.await(one, other, Beliefs.State.DEAD), fleet.await(other, one, Beliefs.State.DEAD));
             addSeconds("split", "split -> each half shows the other dead", cut, known);
             rest(SPLIT_HELD);
             long healed = Fleet.nowMillis();
-            fleet.lab.breakUp(faults -> Faults.NONE);
+            fleet.lab.changeFaults(faults -> Faults.NONE);
             addSeconds("heal", "heal -> one view", healed, fleet.awaitOneView(nodes));
             pings.stream()
                     .mapToLong(ping -> ping.awaitReply(healed))

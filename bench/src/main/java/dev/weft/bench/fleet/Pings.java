@@ -61,7 +61,7 @@ final class Pings {
     }
 
     private void readOn() {
-        for (String line : log.news()) {
+        for (String line : log.newLines()) {
             Matcher reply = REPLY.matcher(line);
             if (reply.find()) {
                 replyMillis.add(Math.round(1e3 * Double.parseDouble(reply.group(1))));

@@ -37,8 +37,8 @@ final class StrainBench extends BenchCommand {
     /** On each of the two links of a path. */
     private static final int LINK_LOSS_PERCENT = 1;
 
-    private static final String[] TOUCHES = {"plan.applied", "handshake.again"};
-    private static final String[] UNREST = {
+    private static final String[] INTERFACE_EVENTS = {"plan.applied", "handshake.again"};
+    private static final String[] INSTABILITY_EVENTS = {
         "member-suspected", "member-dead", "member-recovered", "plan.applied", "handshake.again"
     };
 
@@ -89,7 +89,7 @@ final class StrainBench extends BenchCommand {
             fleet.found(STARVED_NODES);
             List<Pings> pings = ring(fleet, STARVED_NODES, STARVED.multipliedBy(2));
             rest(Duration.ofSeconds(10));
-            long touches = fleet.count(TOUCHES);
+            long touches = fleet.count(INTERFACE_EVENTS);
             long suspicions = fleet.count("suspicion.written");
             System.err.println("starving for " + STARVED.toSeconds() + " s");
             List<ProcessMark> hogs = Hog.start(fleet.lab, STARVED.plus(AFTERWARDS));
@@ -106,7 +106,8 @@ final class StrainBench extends BenchCommand {
             long end = Fleet.nowMillis();
             rest(AFTERWARDS);
             figures.add("takenPercent", "starved: CPU taken by others, %", 0, 100 * taken);
-            figures.add("starvedTouches", "starved: changes to peers", 0, 0, (double) (fleet.count(TOUCHES) - touches));
+            figures.add("starvedTouches", "starved: changes to peers", 0, 0, (double)
+                    (fleet.count(INTERFACE_EVENTS) - touches));
             figures.add("starvedSuspicions", "starved: false suspicions written", 0, (double)
                     (fleet.count("suspicion.written") - suspicions));
             figures.add("starvedVerdicts", "starved: false verdicts written", 0, 0, (double)
@@ -118,20 +119,20 @@ final class StrainBench extends BenchCommand {
                     "starved: end -> last unrest, s",
                     1,
                     MAX_CALM_SECONDS,
-                    Math.max(0, fleet.lastMillis(UNREST) - end) / 1e3);
+                    Math.max(0, fleet.lastMillis(INSTABILITY_EVENTS) - end) / 1e3);
         }
     }
 
     private void farApart() {
         try (WeftFleet fleet = new WeftFleet(FAR_NODES)) {
-            LongCables.lay(fleet.lab, LINK_MILLIS, LINK_JITTER_MILLIS, LINK_LOSS_PERCENT);
+            DelayedLinks.lay(fleet.lab, LINK_MILLIS, LINK_JITTER_MILLIS, LINK_LOSS_PERCENT);
             fleet.found(FAR_NODES);
             Duration duration = Duration.ofMinutes(minutes);
             List<Pings> pings = ring(fleet, FAR_NODES, duration.plus(AFTERWARDS));
             rest(Duration.ofSeconds(10));
             figures.add("farRemadeAtJoin", "far: peers remade while the 45 pairs met", 0, (double)
                     fleet.count("handshake.again"));
-            long touches = fleet.count(TOUCHES);
+            long touches = fleet.count(INTERFACE_EVENTS);
             System.err.println("far apart for " + minutes + " min");
             rest(duration);
             fleet.lab.agents().members(fleet.lab.node(1)).orElseThrow().members().stream()
@@ -139,8 +140,8 @@ final class StrainBench extends BenchCommand {
                     .flatMap(tunnel -> Stream.ofNullable(tunnel.roundTripMillis()))
                     .forEach(millis ->
                             figures.add("farRoundTripMillis", "far: round trip inside the tunnels, ms", 0, millis));
-            figures.add(
-                    "farTouches", "far: changes to peers afterwards", 0, 0, (double) (fleet.count(TOUCHES) - touches));
+            figures.add("farTouches", "far: changes to peers afterwards", 0, 0, (double)
+                    (fleet.count(INTERFACE_EVENTS) - touches));
             figures.add("farSuspicions", "far: false suspicions written", 0, (double) fleet.count("suspicion.written"));
             figures.add("farVerdicts", "far: false verdicts written", 0, 0, (double) fleet.count("verdict.written"));
             long lost = pings.stream().mapToLong(Pings::stop).sum();

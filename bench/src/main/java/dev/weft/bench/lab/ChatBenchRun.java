@@ -112,8 +112,8 @@ final class ChatBenchRun implements AutoCloseable {
         }
     }
 
-    private double rate(Course course) {
-        return settings.messages() / ((course.doneNanos - course.startNanos) / 1e9);
+    private double rate(Timeline timeline) {
+        return settings.messages() / ((timeline.doneNanos - timeline.startNanos) / 1e9);
     }
 
     private void single(int run) {
@@ -125,12 +125,12 @@ final class ChatBenchRun implements AutoCloseable {
         long port = load(2).ask("serve", address, ECHO_BYTES).get(0);
         percentiles(ECHO_50, ECHO_99, load(1).ask("echo", address, port, count, PERIOD_MICROS, ECHO_BYTES));
         // Simulates a user who watches the second node and then disconnects.
-        try (LoadProcess face = LoadProcess.start(lab, 2, settings.bytes())) {
-            face.ask("listen");
+        try (LoadProcess viewer = LoadProcess.start(lab, 2, settings.bytes())) {
+            viewer.ask("listen");
             load(1).ask("pace", "first" + run, FIRST_SINGLE, PERIOD_MICROS);
             List<Long> stored = load(1).ask("pace", tag, count, PERIOD_MICROS);
             percentiles(STORED_50, STORED_99, stored);
-            percentiles(SHOWN_50, SHOWN_99, face.ask("heard", tag, count, LIMIT_MILLIS));
+            percentiles(SHOWN_50, SHOWN_99, viewer.ask("heard", tag, count, LIMIT_MILLIS));
         }
     }
 
@@ -142,14 +142,14 @@ final class ChatBenchRun implements AutoCloseable {
     /**
      * When the first message was submitted, when the last was stored by its author, and when every node had them all.
      */
-    private record Course(long startNanos, long storedNanos, long doneNanos) {}
+    private record Timeline(long startNanos, long storedNanos, long doneNanos) {}
 
     private void throughput(int run) {
         Map<ProcessKind, Double> before = ProcessKind.cpuSeconds();
-        Course course = all("all" + run, settings.messages(), everybody());
+        Timeline timeline = all("all" + run, settings.messages(), everybody());
         Map<ProcessKind, Double> after = ProcessKind.cpuSeconds();
-        figures.add(RATE, size, rate(course));
-        figures.add(TAIL, size, (course.doneNanos - course.storedNanos) / 1e6);
+        figures.add(RATE, size, rate(timeline));
+        figures.add(TAIL, size, (timeline.doneNanos - timeline.storedNanos) / 1e6);
         for (ProcessKind kind : ProcessKind.values()) {
             double cpu = 1_000 * (after.getOrDefault(kind, 0.0) - before.getOrDefault(kind, 0.0)) / settings.messages();
             if (kind == ProcessKind.CHAT) {
@@ -160,7 +160,7 @@ final class ChatBenchRun implements AutoCloseable {
         figures.add(RATE_TOGETHER, size, rate(all("together" + run, settings.messages(), TOGETHER, everybody())));
     }
 
-    private Course all(String tag, int count, List<Integer> nodes) {
+    private Timeline all(String tag, int count, List<Integer> nodes) {
         return all(tag, count, 1, nodes);
     }
 
@@ -170,7 +170,7 @@ final class ChatBenchRun implements AutoCloseable {
      *
      * @param together messages per request
      */
-    private Course all(String tag, int count, int together, List<Integer> nodes) {
+    private Timeline all(String tag, int count, int together, List<Integer> nodes) {
         List<Long> before = atOnce(nodes, node -> load(node).ask("count").get(0));
         int share = (count + nodes.size() - 1) / nodes.size();
         List<List<Long>> written = atOnce(nodes, node -> {
@@ -184,7 +184,7 @@ final class ChatBenchRun implements AutoCloseable {
                     .get(1);
         });
         requireShown(tag, count, nodes);
-        return new Course(
+        return new Timeline(
                 written.stream()
                         .filter(one -> !one.isEmpty())
                         .mapToLong(one -> one.get(0))

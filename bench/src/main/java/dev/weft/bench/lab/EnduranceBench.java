@@ -28,7 +28,7 @@ final class EnduranceBench extends MeshBench {
     /** Allows for JIT compilation and the first garbage collections. */
     private static final Duration SETTLE = Duration.ofMinutes(5);
 
-    private static final int SIGNS_OF_LIFE = 6;
+    private static final int PROGRESS_REPORTS = 6;
     private static final double MAX_GROWN_MEGABYTES = 5;
     private static final double MAX_MORE_THREADS = 2;
 
@@ -67,10 +67,10 @@ final class EnduranceBench extends MeshBench {
             rest(SETTLE);
             List<Use> before = agents.stream().map(Use::of).toList();
             List<Use> after = before;
-            for (int part = 1; part <= SIGNS_OF_LIFE; part++) {
-                rest(Duration.ofMinutes(minutes).dividedBy(SIGNS_OF_LIFE));
+            for (int part = 1; part <= PROGRESS_REPORTS; part++) {
+                rest(Duration.ofMinutes(minutes).dividedBy(PROGRESS_REPORTS));
                 after = agents.stream().map(Use::of).toList();
-                System.err.printf("%d of %d min: %s%n", minutes * part / SIGNS_OF_LIFE, minutes, after.get(0));
+                System.err.printf("%d of %d min: %s%n", minutes * part / PROGRESS_REPORTS, minutes, after.get(0));
             }
             for (int agent = 0; agent < agents.size(); agent++) {
                 compare(before.get(agent), after.get(agent));

@@ -62,7 +62,7 @@ final class LoadProcess implements AutoCloseable {
                     .toAbsolutePath()
                     .toString();
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("cannot tell where the load's program lies", e);
+            throw new IllegalStateException("cannot locate the load generator's classes", e);
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Tracks a daemon's progress through its counters, and finally checks which messages it actually shows. */
 final class Progress {
-    private static final long LOOK_NANOS = 25_000_000;
+    private static final long POLL_NANOS = 25_000_000;
     private static final int PAGE = 500;
     private static final int MAX_PAGES = 1_000;
     private static final Pattern ORDER = Pattern.compile("\"order\":\"([0-9a-f]+)\"");
@@ -59,7 +59,7 @@ final class Progress {
             if (moment - start > limitMillis * 1_000_000) {
                 throw new IOException("after " + limitMillis + " ms: " + count + ", awaited are " + all);
             }
-            Writer.Pace.until(moment + LOOK_NANOS);
+            Writer.Pace.until(moment + POLL_NANOS);
         }
     }
 

@@ -70,7 +70,7 @@ final class BenchHost {
                 }
                 return false;
             }
-            default -> throw new IllegalArgumentException("no such order: " + order);
+            default -> throw new IllegalArgumentException("no such command: " + order);
         }
         return true;
     }

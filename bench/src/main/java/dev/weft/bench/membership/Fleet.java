@@ -20,7 +20,7 @@ interface Fleet extends AutoCloseable {
     List<String> running();
 
     /** If all nodes share a process, moves a few into their own processes. Only those may be killed. */
-    default void setApart() throws InterruptedException {}
+    default void moveToOwnProcesses() throws InterruptedException {}
 
     /** The nodes that run in their own process. */
     default List<String> alone() {

@@ -8,13 +8,13 @@ import java.util.function.Predicate;
 /** All sightings reported by the nodes of one network, in order of arrival. */
 final class Journal {
     private static final int MAX_SIGHTINGS = 5_000_000;
-    private static final long LOOK_MILLIS = 20;
+    private static final long POLL_MILLIS = 20;
 
     private final List<Sighting> sightings = new ArrayList<>();
 
     synchronized void add(Sighting sighting) {
         if (sightings.size() >= MAX_SIGHTINGS) {
-            throw new IllegalStateException("the nodes said more than " + MAX_SIGHTINGS + " things");
+            throw new IllegalStateException("the nodes reported more than " + MAX_SIGHTINGS + " things");
         }
         sightings.add(sighting);
     }
@@ -35,7 +35,7 @@ final class Journal {
             if (condition.test(since(since))) {
                 return true;
             }
-            pause(Duration.ofMillis(LOOK_MILLIS));
+            pause(Duration.ofMillis(POLL_MILLIS));
         } while (System.nanoTime() < deadline);
         return condition.test(since(since));
     }

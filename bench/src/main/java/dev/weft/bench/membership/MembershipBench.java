@@ -52,7 +52,7 @@ final class MembershipBench extends BenchCommand {
             split = ",",
             defaultValue = "kill,cut,leave",
             description = "What is done in each run, of kill, cut and leave (default: all of them).")
-    private Set<Scenario.Deed> deeds;
+    private Set<Scenario.Action> deeds;
 
     @Option(
             names = "--starts",

@@ -42,19 +42,23 @@ final class Scenario {
         double cpu = cpu(fleet.pids());
         long at = fleet.startAll();
         Set<String> all = Set.copyOf(fleet.running());
-        fleet.journal().await(mark, LIMIT, said -> Timing.complete(said, nodes).size() >= nodes);
-        List<Sighting> said = fleet.journal().since(mark);
-        measured(Figure.START, Timing.last(Timing.complete(said, nodes), at, all));
+        fleet.journal()
+                .await(
+                        mark,
+                        LIMIT,
+                        sightings -> Timing.complete(sightings, nodes).size() >= nodes);
+        List<Sighting> sightings = fleet.journal().since(mark);
+        measured(Figure.START, Timing.last(Timing.complete(sightings, nodes), at, all));
         outcome.of(Figure.START_CPU).add((cpu(fleet.pids()) - cpu) / nodes);
         outcome.counted("start", fleet.counters(), nodes);
-        countFalse(said, "");
+        countFalse(sightings, "");
     }
 
     /** Moves a few nodes into their own processes, so that they can be killed. */
     void setApart() throws InterruptedException {
-        fleet.setApart();
+        fleet.moveToOwnProcesses();
         List<String> all = fleet.running();
-        if (!fleet.journal().await(0, LIMIT, said -> Timing.areComplete(said, all, nodes))) {
+        if (!fleet.journal().await(0, LIMIT, sightings -> Timing.areComplete(sightings, all, nodes))) {
             throw new IllegalStateException("not all views were complete again");
         }
         outcome.of(Figure.SHARED).add((double) fleet.shared());
@@ -98,20 +102,20 @@ final class Scenario {
     }
 
     /** An action on one node. */
-    enum Deed {
+    enum Action {
         KILL,
         CUT,
         LEAVE
     }
 
-    void run(Set<Deed> deeds, boolean suspicionsAreSeen) throws InterruptedException {
-        if (deeds.contains(Deed.KILL)) {
+    void run(Set<Action> actions, boolean suspicionsAreSeen) throws InterruptedException {
+        if (actions.contains(Action.KILL)) {
             killAndRestart();
         }
-        if (deeds.contains(Deed.CUT)) {
+        if (actions.contains(Action.CUT)) {
             cutAndRestart(suspicionsAreSeen);
         }
-        if (deeds.contains(Deed.LEAVE)) {
+        if (actions.contains(Action.LEAVE)) {
             leaveAndReplace();
         }
     }
@@ -122,12 +126,18 @@ final class Scenario {
         Journal.pause(Duration.ofMillis(random.nextInt(RANDOM_PAUSE_MILLIS)));
         long killed = fleet.kill(victim);
         List<String> survivors = fleet.running();
-        fleet.journal().await(mark, LIMIT, said -> dead(said, victim).keySet().containsAll(survivors));
-        List<Sighting> said = fleet.journal().since(mark);
-        measured(Figure.KILL_SUSPECT, Timing.first(Timing.firsts(said, EnumSet.of(Kind.SUSPECTED), victim), killed));
-        measured(Figure.KILL_FIRST, Timing.first(dead(said, victim), killed));
-        measured(Figure.KILL_LAST, Timing.last(dead(said, victim), killed, survivors));
-        progress.accept("  of the survivors: " + Timing.spread(dead(said, victim), killed));
+        fleet.journal()
+                .await(
+                        mark,
+                        LIMIT,
+                        sightings -> dead(sightings, victim).keySet().containsAll(survivors));
+        List<Sighting> sightings = fleet.journal().since(mark);
+        measured(
+                Figure.KILL_SUSPECT,
+                Timing.first(Timing.firsts(sightings, EnumSet.of(Kind.SUSPECTED), victim), killed));
+        measured(Figure.KILL_FIRST, Timing.first(dead(sightings, victim), killed));
+        measured(Figure.KILL_LAST, Timing.last(dead(sightings, victim), killed, survivors));
+        progress.accept("  of the survivors: " + Timing.spread(dead(sightings, victim), killed));
         Journal.pause(SETTLE);
         restart(victim, survivors);
         countFalse(Timing.caughtUp(fleet.journal().since(mark), victim, nodes), victim);
@@ -143,14 +153,18 @@ final class Scenario {
         silence.begin(address);
         List<String> survivors =
                 fleet.running().stream().filter(name -> !name.equals(victim)).toList();
-        fleet.journal().await(mark, LIMIT, said -> dead(said, victim).keySet().containsAll(survivors));
-        List<Sighting> said = fleet.journal().since(mark);
+        fleet.journal()
+                .await(
+                        mark,
+                        LIMIT,
+                        sightings -> dead(sightings, victim).keySet().containsAll(survivors));
+        List<Sighting> sightings = fleet.journal().since(mark);
         if (suspicionsAreSeen) {
             Set<Kind> accused = EnumSet.of(Kind.SUSPECTED, Kind.DEAD);
-            measured(Figure.CUT_SUSPECT, Timing.last(Timing.firsts(said, accused, victim), cut, survivors));
+            measured(Figure.CUT_SUSPECT, Timing.last(Timing.firsts(sightings, accused, victim), cut, survivors));
         }
-        measured(Figure.CUT_DEAD, Timing.last(dead(said, victim), cut, survivors));
-        progress.accept("  of the survivors: " + Timing.spread(dead(said, victim), cut));
+        measured(Figure.CUT_DEAD, Timing.last(dead(sightings, victim), cut, survivors));
+        progress.accept("  of the survivors: " + Timing.spread(dead(sightings, victim), cut));
         fleet.kill(victim);
         silence.end(address);
         Journal.pause(SETTLE);
@@ -170,15 +184,15 @@ final class Scenario {
                 .await(
                         mark,
                         LIMIT,
-                        said -> back(said, victim).keySet().containsAll(survivors)
-                                && Timing.complete(said, nodes).containsKey(victim));
-        List<Sighting> said = fleet.journal().since(mark);
-        measured(Figure.RESTART, Timing.last(back(said, victim), at, survivors));
-        said.stream()
+                        sightings -> back(sightings, victim).keySet().containsAll(survivors)
+                                && Timing.complete(sightings, nodes).containsKey(victim));
+        List<Sighting> sightings = fleet.journal().since(mark);
+        measured(Figure.RESTART, Timing.last(back(sightings, victim), at, survivors));
+        sightings.stream()
                 .filter(one -> one.kind() == Kind.STARTED && one.observer().equals(victim))
                 .findFirst()
                 .ifPresent(one -> outcome.of(Figure.RESTART_TALK)
-                        .add(Timing.last(back(said, victim), one.atMillis(), survivors)));
+                        .add(Timing.last(back(sightings, victim), one.atMillis(), survivors)));
         Journal.pause(SETTLE);
     }
 
@@ -189,12 +203,20 @@ final class Scenario {
         List<String> others =
                 fleet.running().stream().filter(name -> !name.equals(victim)).toList();
         long at = fleet.leave(victim);
-        fleet.journal().await(mark, LIMIT, said -> left(said, victim).keySet().containsAll(others));
+        fleet.journal()
+                .await(
+                        mark,
+                        LIMIT,
+                        sightings -> left(sightings, victim).keySet().containsAll(others));
         measured(Figure.LEAVE, Timing.last(left(fleet.journal().since(mark), victim), at, others));
         Journal.pause(SETTLE);
         int left = fleet.journal().size();
         String fresh = fleet.replace(victim);
-        fleet.journal().await(left, LIMIT, said -> Timing.complete(said, nodes).size() >= nodes);
+        fleet.journal()
+                .await(
+                        left,
+                        LIMIT,
+                        sightings -> Timing.complete(sightings, nodes).size() >= nodes);
         Journal.pause(SETTLE);
         countFalse(Timing.caughtUp(fleet.journal().since(mark), fresh, nodes), victim);
     }
@@ -206,24 +228,24 @@ final class Scenario {
         return candidates.get(random.nextInt(candidates.size()));
     }
 
-    private static Map<String, Long> dead(List<Sighting> said, String member) {
-        return Timing.firsts(said, EnumSet.of(Kind.DEAD), member);
+    private static Map<String, Long> dead(List<Sighting> sightings, String member) {
+        return Timing.firsts(sightings, EnumSet.of(Kind.DEAD), member);
     }
 
-    private static Map<String, Long> back(List<Sighting> said, String member) {
-        return Timing.firsts(said, BACK, member);
+    private static Map<String, Long> back(List<Sighting> sightings, String member) {
+        return Timing.firsts(sightings, BACK, member);
     }
 
-    private static Map<String, Long> left(List<Sighting> said, String member) {
-        return Timing.firsts(said, EnumSet.of(Kind.LEFT), member);
+    private static Map<String, Long> left(List<Sighting> sightings, String member) {
+        return Timing.firsts(sightings, EnumSet.of(Kind.LEFT), member);
     }
 
-    private void countFalse(List<Sighting> said, String away) {
-        said.stream()
+    private void countFalse(List<Sighting> sightings, String away) {
+        sightings.stream()
                 .filter(one -> one.accuses() && !one.member().equals(away))
                 .forEach(one -> progress.accept("  false: " + one.line()));
-        outcome.of(Figure.FALSE_SUSPECTED).add((double) Timing.falseAccusations(said, Kind.SUSPECTED, away));
-        outcome.of(Figure.FALSE_DEAD).add((double) Timing.falseAccusations(said, Kind.DEAD, away));
+        outcome.of(Figure.FALSE_SUSPECTED).add((double) Timing.falseAccusations(sightings, Kind.SUSPECTED, away));
+        outcome.of(Figure.FALSE_DEAD).add((double) Timing.falseAccusations(sightings, Kind.DEAD, away));
     }
 
     private void measured(Figure figure, java.util.OptionalDouble value) {

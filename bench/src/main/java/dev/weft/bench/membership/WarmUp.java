@@ -17,7 +17,7 @@ final class WarmUp {
     private static final int NODES = 10;
     private static final int TIMES = 4;
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     /** Compilation counts as finished once the compiler has been idle this long. */
     private static final Duration COMPILED = Duration.ofSeconds(1);
 
@@ -49,7 +49,7 @@ final class WarmUp {
             }
             long deadline = System.nanoTime() + LIMIT.toNanos();
             while (!planes.stream().allMatch(WarmUp::isComplete) && System.nanoTime() < deadline) {
-                Journal.pause(LOOK);
+                Journal.pause(POLL_INTERVAL);
             }
         } finally {
             planes.forEach(NodePlane::close);

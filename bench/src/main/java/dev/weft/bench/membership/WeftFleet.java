@@ -106,12 +106,12 @@ final class WeftFleet implements Fleet {
                 READY_LIMIT,
                 said -> said.stream().filter(one -> one.kind() == kind).count() >= expected);
         if (!done) {
-            throw new IllegalStateException("not all nodes came up, or went; see " + folder + "/*.log");
+            throw new IllegalStateException("not all nodes started or stopped; see " + folder + "/*.log");
         }
     }
 
     @Override
-    public void setApart() throws InterruptedException {
+    public void moveToOwnProcesses() throws InterruptedException {
         Child host = shared;
         if (host == null) {
             return;

@@ -34,7 +34,7 @@ final class PathsBench extends BenchCommand {
     private static final int SECONDS = 5;
 
     /** A client's place, and how the server's {@code weft members} must describe the tunnel. */
-    private enum Way {
+    private enum TunnelPath {
         DIRECT("direct", Uplink.PUBLIC, " up "),
         NESTED("nested relay", Uplink.SYMMETRIC, "relayed (node1)"),
         READABLE("readable relay, to version 0.2", Uplink.SYMMETRIC, "relayed (node1, readable)"),
@@ -44,7 +44,7 @@ final class PathsBench extends BenchCommand {
         private final Uplink uplink;
         private final String shown;
 
-        Way(String words, Uplink uplink, String shown) {
+        TunnelPath(String words, Uplink uplink, String shown) {
             this.words = words;
             this.uplink = uplink;
             this.shown = shown;
@@ -69,23 +69,23 @@ final class PathsBench extends BenchCommand {
     public Integer call() throws IOException {
         require(runs >= 1 && runs <= MAX_RUNS, "--runs takes 1 to " + MAX_RUNS);
         require(EarlierVersion.isBuilt(), "the readable relay needs version 0.2, which a shallow clone lacks");
-        List<Way> ways = List.of(Way.values());
-        int server = Hosts.node(ways.size());
+        List<TunnelPath> paths = List.of(TunnelPath.values());
+        int server = Hosts.node(paths.size());
         Figures figures = new Figures();
         List<String> loads = new ArrayList<>();
-        try (Hosts hosts = new Hosts(Stream.concat(ways.stream().map(way -> way.uplink), Stream.of(Uplink.SYMMETRIC))
+        try (Hosts hosts = new Hosts(Stream.concat(paths.stream().map(path -> path.uplink), Stream.of(Uplink.SYMMETRIC))
                 .toList())) {
-            String address = connect(hosts, ways, server);
+            String address = connect(hosts, paths, server);
             for (int run = 0; run < runs; run++) {
-                for (Way way : ways) {
+                for (TunnelPath path : paths) {
                     Hosts.Transfer transfer =
-                            hosts.fetch(Hosts.node(ways.indexOf(way)), address, "--time", Integer.toString(SECONDS));
-                    if (transfer.bytes() == 0 || transfer.isRelayed() == (way == Way.DIRECT)) {
-                        throw new LabException("the transfer did not take the path '" + way.words + "': " + transfer);
+                            hosts.fetch(Hosts.node(paths.indexOf(path)), address, "--time", Integer.toString(SECONDS));
+                    if (transfer.bytes() == 0 || transfer.isRelayed() == (path == TunnelPath.DIRECT)) {
+                        throw new LabException("the transfer did not take the path '" + path.words + "': " + transfer);
                     }
                     figures.add(
-                            way.name().toLowerCase(Locale.ROOT),
-                            way.words + ", ms for 10 MB",
+                            path.name().toLowerCase(Locale.ROOT),
+                            path.words + ", ms for 10 MB",
                             0,
                             1e10 * transfer.seconds() / transfer.bytes());
                 }
@@ -98,10 +98,10 @@ final class PathsBench extends BenchCommand {
     }
 
     /** Starts everything, and returns the server's address once each client reaches it in its own way. */
-    private static String connect(Hosts hosts, List<Way> ways, int server) {
+    private static String connect(Hosts hosts, List<TunnelPath> paths, int server) {
         Lab lab = hosts.lab();
         WeftOverlay weft = new WeftOverlay(hosts);
-        int old = Hosts.node(ways.indexOf(Way.READABLE));
+        int old = Hosts.node(paths.indexOf(TunnelPath.READABLE));
         // Version 0.2 cannot store a token that offers TCP.
         weft.foundWithoutTcp();
         weft.enrol(old);
@@ -115,15 +115,15 @@ final class PathsBench extends BenchCommand {
         }
         hosts.serve(server);
         String address = weft.address(server);
-        for (Way way : ways) {
-            int client = Hosts.node(ways.indexOf(way));
+        for (TunnelPath path : paths) {
+            int client = Hosts.node(paths.indexOf(path));
             if (!Deadline.of(LIMIT)
                     .until(() -> new Mesh(lab).pings(client, address)
                             && lab.attempt(server, List.of("weft", "members"))
                                     .output()
                                     .lines()
-                                    .anyMatch(line -> line.startsWith("node" + client) && line.contains(way.shown)))) {
-                throw new LabException("the path '" + way.words + "' does not come up");
+                                    .anyMatch(line -> line.startsWith("node" + client) && line.contains(path.shown)))) {
+                throw new LabException("the path '" + path.words + "' does not come up");
             }
         }
         return address;

@@ -1,11 +1,10 @@
 package dev.weft.bench.reconcile;
 
-import dev.weft.agent.reconcile.desired.MeshInterface;
-
-import dev.weft.agent.os.ProcessRunner;
-import dev.weft.agent.reconcile.Worlds;
 import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.reconcile.desired.MeshInterface;
 import dev.weft.agent.reconcile.desired.Paths;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -74,7 +74,7 @@ final class ManyPeers {
     /** The same peers for {@code wg syncconf}. */
     public Path configuration(int peers) throws IOException {
         DesiredInterface desired =
-                MeshInterface.of(snapshot(peers).view(), Worlds.node(SELF), config(), java.util.Set.of(), Paths.NONE);
+                MeshInterface.of(snapshot(peers).view(), Worlds.node(SELF), config(), Set.of(), Paths.NONE);
         StringBuilder text = new StringBuilder("[Interface]\nPrivateKey = ").append(Files.readString(keyFile));
         new TreeMap<>(desired.peers())
                 .values()

@@ -1,14 +1,13 @@
 package dev.weft.bench.reconcile;
 
 import dev.weft.agent.finding.Health;
-import dev.weft.agent.reconcile.Worlds;
-
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.ProcessRunner;
+import dev.weft.agent.os.SteadyTime;
 import dev.weft.agent.os.machine.Machine;
 import dev.weft.agent.reconcile.ReconcilePass;
-import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.reconcile.Worlds;
 import dev.weft.bench.BenchCommand;
 import dev.weft.bench.Figures;
 import dev.weft.controlplane.Snapshot;
@@ -97,11 +96,12 @@ final class ReconcileBench extends BenchCommand {
     private void measure(ManyPeers many, Figures into) throws IOException {
         Machine machine = Machine.local(runner);
         try (FarEnds far = new FarEnds(folder, many)) {
-            ReconcilePass reconcilePass = new ReconcilePass(machine, Worlds.settings(many.config()), new Health(), new SteadyTime(Clock.system()));
+            ReconcilePass reconcilePass = new ReconcilePass(
+                    machine, Worlds.settings(many.config()), new Health(), new SteadyTime(Clock.system()));
             first(reconcilePass, many.snapshot(peers), into);
             quiet(reconcilePass, many.snapshot(peers), into);
             addOne(reconcilePass, many, far, into);
-            reconcilePass.tearDown(null);
+            reconcilePass.tearDown(many.snapshot(0));
         }
         peersOnly(machine, many, into);
         syncconf(many, into);
@@ -109,12 +109,13 @@ final class ReconcileBench extends BenchCommand {
 
     /** Measures the same task that {@code wg syncconf} performs. */
     private void peersOnly(Machine machine, ManyPeers many, Figures into) {
-        ReconcilePass reconcilePass = new ReconcilePass(machine, Worlds.settings(many.config()), new Health(), new SteadyTime(Clock.system()));
+        ReconcilePass reconcilePass = new ReconcilePass(
+                machine, Worlds.settings(many.config()), new Health(), new SteadyTime(Clock.system()));
         reconcilePass.check(many.snapshot(0));
         reconcilePass.pass(many.snapshot(0));
         Snapshot all = many.snapshot(peers);
         into.add("peersMillis", "all peers, to an interface that exists: ms", 0, timed(() -> reconcilePass.pass(all)));
-        reconcilePass.tearDown(null);
+        reconcilePass.tearDown(all);
     }
 
     private void first(ReconcilePass reconcilePass, Snapshot snapshot, Figures into) {

@@ -38,7 +38,7 @@ class BenchPartsTest {
     }
 
     @Test
-    void ofRatesTheLowestIsTheWorst() {
+    void lowestRateCountsAsTheWorst() {
         SizedFigures figures = new SizedFigures();
         SizedFigures.Figure rate = new SizedFigures.Figure("rate", "a rate", 0, true);
         SizedFigures.Figure time = new SizedFigures.Figure("time", "a time", 1, false);
@@ -61,7 +61,7 @@ class BenchPartsTest {
     }
 
     @Test
-    void timesAreThoseOfTheFirstSightings() {
+    void timingsUseEachObserversFirstSighting() {
         List<Sighting> said = List.of(
                 DEAD, new Sighting("n1", 1_900, Kind.DEAD, "n2", 2), new Sighting("n0", 1_700, Kind.DEAD, "n2", 2));
         Map<String, Long> firsts = Timing.firsts(said, EnumSet.of(Kind.DEAD), "n2");
@@ -73,7 +73,7 @@ class BenchPartsTest {
     }
 
     @Test
-    void viewsAreCompleteByTheLastWordOfEach() {
+    void viewCompletenessFollowsEachObserversLatestCount() {
         List<Sighting> said = List.of(
                 new Sighting("n1", 1_000, Kind.COUNT, "", 3),
                 new Sighting("n2", 1_100, Kind.COUNT, "", 3),
@@ -86,7 +86,7 @@ class BenchPartsTest {
     }
 
     @Test
-    void whatANodeSaysWhileItLearnsThePastIsLeftOut() {
+    void sightingsDuringCatchUpAreIgnored() {
         List<Sighting> said = List.of(
                 DEAD,
                 new Sighting("n1", 1_600, Kind.COUNT, "", 3),

@@ -126,7 +126,7 @@ final class ClientCore {
             compareAt = now.millis() + spread(comparing.next());
             ask(entryExchange.begin(token));
         }
-        standing.look(now, current == null ? 0 : current.heartbeatMillis(), entryExchange);
+        standing.update(now, current == null ? 0 : current.heartbeatMillis(), entryExchange);
     }
 
     private void ask(Ask next) {
@@ -196,7 +196,7 @@ final class ClientCore {
             }
         }
         compareDigests(now);
-        standing.look(now, current.heartbeatMillis(), entryExchange);
+        standing.update(now, current.heartbeatMillis(), entryExchange);
     }
 
     /**
@@ -204,7 +204,7 @@ final class ClientCore {
      * sides hold different entries.
      */
     private @Nullable Map<NodeId, Heard> namesOf(Update update) {
-        Map<Integer, Heard> byPlace = update.statuses().byPlace();
+        Map<Integer, Heard> byPlace = update.statuses().byIndex();
         if (byPlace.isEmpty()) {
             return update.statuses().changes();
         }
@@ -292,7 +292,7 @@ final class ClientCore {
                                 registerAt = now.millis() + RETRY_AT_ONCE_MILLIS;
                             }
                         });
-        standing.look(now, 0, entryExchange);
+        standing.update(now, 0, entryExchange);
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.weft.controlplane.coordinator;
 
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
@@ -10,6 +9,7 @@ import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.time.SystemTime;
+import dev.weft.controlplane.underlay.Underlay;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -102,7 +102,7 @@ public final class CoordinatorClient implements AutoCloseable {
         RegistrationClient registrationClient =
                 new RegistrationClient(coordinator, keys, network, new BouncyCastleCrypto(), entries);
         HttpsLink link = new HttpsLink(coordinator, underlay);
-        return new Previewer(coordinator, network, entries, link::ask).look(registrationClient, SystemTime.now());
+        return new Previewer(coordinator, network, entries, link::ask).preview(registrationClient, SystemTime.now());
     }
 
     /** Returns the current state. Never blocks. */

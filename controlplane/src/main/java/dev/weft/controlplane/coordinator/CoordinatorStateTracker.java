@@ -89,7 +89,7 @@ final class CoordinatorStateTracker {
     }
 
     /** Recomputes the state. */
-    void look(Moment now, long heartbeatMillis, EntryExchange entryExchange) {
+    void update(Moment now, long heartbeatMillis, EntryExchange entryExchange) {
         long patience = MAX_MISSED * (heartbeatMillis == 0 ? DEFAULT_HEARTBEAT_MILLIS : heartbeatMillis);
         boolean isSilent = !everHeard || now.millis() - answeredAt > patience;
         if (isSilent) {

@@ -28,7 +28,7 @@ import java.util.TreeMap;
  */
 record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<NodeId, Long> after) {
     /** Any further entries of a feed are sent in the next round. */
-    private static final int MAX_ENTRIES_OF_FEED = 1_000;
+    private static final int MAX_ENTRIES_PER_FEED = 1_000;
 
     /** The wanted part of one feed. */
     record Want(long after, long digest) {}
@@ -103,7 +103,7 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
     }
 
     /** Records that some of the wanted entries have arrived. */
-    void came(List<Entry> entries) {
+    void arrived(List<Entry> entries) {
         for (Entry entry : entries) {
             wanted.computeIfPresent(
                     entry.author(),
@@ -116,7 +116,7 @@ record Differences(Map<NodeId, Want> wanted, Map<NodeId, Long> lacking, Map<Node
         List<Entry> first = new ArrayList<>();
         List<Entry> further = new ArrayList<>();
         for (Map.Entry<NodeId, Long> each : after.entrySet()) {
-            for (Entry entry : feeds.after(each.getKey(), each.getValue(), MAX_ENTRIES_OF_FEED)) {
+            for (Entry entry : feeds.after(each.getKey(), each.getValue(), MAX_ENTRIES_PER_FEED)) {
                 (entry.sequence() == 1 ? first : further).add(entry);
             }
         }

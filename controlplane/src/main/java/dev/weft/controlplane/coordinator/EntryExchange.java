@@ -35,9 +35,9 @@ final class EntryExchange {
     private final FruitlessExchanges given = new FruitlessExchanges();
     private final FruitlessExchanges offered = new FruitlessExchanges();
     private @Nullable Differences differences;
-    private boolean mayBring;
+    private boolean mayUpload;
     private int requests;
-    private List<Entry> toBring = List.of();
+    private List<Entry> toUpload = List.of();
     private boolean isRefused;
     private String doubt = "";
     /** The fault found in the entries that the coordinator sent last. */
@@ -104,12 +104,12 @@ final class EntryExchange {
     private Optional<Ask> compared(Compared theirs, String token) throws MalformedException {
         Differences found = Differences.read(local, theirs);
         differences = found;
-        mayBring = theirs.bring();
+        mayUpload = theirs.bring();
         requests = 0;
         Map<NodeId, Long> wanted = new TreeMap<>();
         found.wanted().forEach((author, want) -> wanted.put(author, want.digest()));
-        SortedSet<NodeId> withheld = given.stubborn(found.lacking());
-        SortedSet<NodeId> unfit = offered.stubborn(wanted);
+        SortedSet<NodeId> withheld = given.stillDiffering(found.lacking());
+        SortedSet<NodeId> unfit = offered.stillDiffering(wanted);
         if (!withheld.isEmpty()) {
             doubt = "the coordinator omits entries that it received and confirmed, written by " + names(withheld)
                     + ": it shows an old or incomplete list";
@@ -122,7 +122,7 @@ final class EntryExchange {
                 ? "sending the coordinator missing entries for "
                         + found.lacking().size() + " members"
                 : "fetching new entries for " + found.wanted().size() + " members";
-        return found.wanted().isEmpty() ? bring(token) : fetch(found, token);
+        return found.wanted().isEmpty() ? upload(token) : fetch(found, token);
     }
 
     private Optional<Ask> arrived(Entries entries, String token, Outgoing outgoing) {
@@ -133,30 +133,30 @@ final class EntryExchange {
         }
         requests++;
         if (entries.more() && !arrived.isEmpty() && requests < MAX_REQUESTS) {
-            round.came(arrived);
+            round.arrived(arrived);
             return fetch(round, token);
         }
         round.wanted().forEach((author, want) -> offered.exchanged(author, want.digest()));
-        return bring(token);
+        return upload(token);
     }
 
     private static Optional<Ask> fetch(Differences round, String token) {
         return Optional.of(new Ask(WANTED, JsonText.write(round.request()), token));
     }
 
-    private Optional<Ask> bring(String token) {
+    private Optional<Ask> upload(String token) {
         Differences round = differences;
-        toBring = round == null || !mayBring ? List.of() : local.read(round::lackingEntries);
+        toUpload = round == null || !mayUpload ? List.of() : local.read(round::lackingEntries);
         isRefused = false;
-        return bringNext(token);
+        return uploadNext(token);
     }
 
-    private Optional<Ask> bringNext(String token) {
-        if (toBring.isEmpty()) {
+    private Optional<Ask> uploadNext(String token) {
+        if (toUpload.isEmpty()) {
             return Optional.empty();
         }
-        List<Entry> next = toBring.subList(0, Math.min(Bodies.MAX_BROUGHT, toBring.size()));
-        toBring = toBring.subList(next.size(), toBring.size());
+        List<Entry> next = toUpload.subList(0, Math.min(Bodies.MAX_UPLOAD_ENTRIES, toUpload.size()));
+        toUpload = toUpload.subList(next.size(), toUpload.size());
         List<byte[]> wires = next.stream().map(Entry::wire).toList();
         return Optional.of(new Ask(ENTRIES, JsonText.write(new Entries(wires, false)), token));
     }
@@ -164,10 +164,10 @@ final class EntryExchange {
     private Optional<Ask> taken(Taken taken, String token) {
         isRefused |= !taken.refused().isEmpty();
         Differences round = differences;
-        if (toBring.isEmpty() && !isRefused && round != null) {
+        if (toUpload.isEmpty() && !isRefused && round != null) {
             round.lacking().forEach(given::exchanged);
         }
-        return bringNext(token);
+        return uploadNext(token);
     }
 
     private String names(SortedSet<NodeId> nodes) {

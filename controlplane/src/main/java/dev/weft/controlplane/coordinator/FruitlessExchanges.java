@@ -30,15 +30,15 @@ final class FruitlessExchanges {
     }
 
     /** Returns the authors whose feeds still differ after {@link #MAX_EXCHANGES} exchanges. */
-    SortedSet<NodeId> stubborn(Map<NodeId, Long> stillDifferent) {
-        TreeSet<NodeId> stubborn = new TreeSet<>();
+    SortedSet<NodeId> stillDiffering(Map<NodeId, Long> stillDifferent) {
+        TreeSet<NodeId> stillDiffering = new TreeSet<>();
         stillDifferent.forEach((feed, digest) -> {
             Exchanged exchanged = byFeed.get(feed);
             if (exchanged != null && exchanged.digest() == digest && exchanged.times() >= MAX_EXCHANGES) {
-                stubborn.add(feed);
+                stillDiffering.add(feed);
             }
         });
-        return stubborn;
+        return stillDiffering;
     }
 
     void clear() {

@@ -1,9 +1,9 @@
 package dev.weft.controlplane.coordinator;
 
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.coordinator.Outgoing.Answer;
 import dev.weft.controlplane.coordinator.Outgoing.Ask;
 import dev.weft.controlplane.coordinator.Outgoing.Failure;
+import dev.weft.controlplane.underlay.Underlay;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -35,7 +35,7 @@ final class Previewer {
         this.link = link;
     }
 
-    Preview look(RegistrationClient registrationClient, Moment now) throws CoordinatorException {
+    Preview preview(RegistrationClient registrationClient, Moment now) throws CoordinatorException {
         RegistrationClient.Outcome outcome =
                 registrationClient.answered(link.apply(registrationClient.request(true, now)));
         for (int retry = 0; retry < MAX_RETRIES && outcome.again(); retry++) {
@@ -51,7 +51,7 @@ final class Previewer {
         try {
             found = Differences.read(local, compared);
         } catch (MalformedException e) {
-            throw senseless(e);
+            throw malformedAnswer(e);
         }
         List<Entry> missing = fetch(found, token);
         return new Preview(missing, new TreeSet<>(found.lacking().keySet()), compared.members(), compared.reporting());
@@ -67,7 +67,7 @@ final class Previewer {
                 throw new CoordinatorException(coordinator + " is not to be trusted: " + arrivals.fault());
             }
             missing.addAll(arrivals.entries());
-            found.came(arrivals.entries());
+            found.arrived(arrivals.entries());
             more = entries.more() && !arrivals.entries().isEmpty();
         }
         return missing;
@@ -84,11 +84,11 @@ final class Previewer {
         try {
             return JsonText.read(answer.body(), type);
         } catch (MalformedException e) {
-            throw senseless(e);
+            throw malformedAnswer(e);
         }
     }
 
-    private CoordinatorException senseless(MalformedException e) {
+    private CoordinatorException malformedAnswer(MalformedException e) {
         return new CoordinatorException("what " + coordinator + " answers makes no sense: " + e.getMessage(), e);
     }
 }

@@ -57,7 +57,7 @@ final class Reporting {
     private long entries;
     private long statuses;
     /** How much of this machine's feed the coordinator holds. */
-    private long ownThere = Long.MAX_VALUE;
+    private long ownHeadAtCoordinator = Long.MAX_VALUE;
 
     private int repeats;
 
@@ -99,7 +99,7 @@ final class Reporting {
     }
 
     private boolean hasOwnNews() {
-        return repeats < MAX_REPEATS && local.read(feeds -> feeds.rank(session.node())) > ownThere;
+        return repeats < MAX_REPEATS && local.read(feeds -> feeds.rank(session.node())) > ownHeadAtCoordinator;
     }
 
     void leave(long now) {
@@ -147,10 +147,10 @@ final class Reporting {
 
     /** Returns this machine's own entries that the coordinator lacks, as many as fit. */
     private List<byte[]> ownNews() {
-        List<Entry> lacking = ownThere == Long.MAX_VALUE || repeats >= MAX_REPEATS
+        List<Entry> lacking = ownHeadAtCoordinator == Long.MAX_VALUE || repeats >= MAX_REPEATS
                 ? List.of()
-                : local.read(feeds -> feeds.rank(session.node()) > ownThere
-                        ? feeds.after(session.node(), ownThere, Report.MAX_ENTRIES)
+                : local.read(feeds -> feeds.rank(session.node()) > ownHeadAtCoordinator
+                        ? feeds.after(session.node(), ownHeadAtCoordinator, Report.MAX_ENTRIES)
                         : List.of());
         List<byte[]> fitting = new ArrayList<>();
         int left = Report.ENTRY_BUDGET_BYTES;
@@ -227,10 +227,10 @@ final class Reporting {
      * @return whether the update follows the previous one without a gap; if not, the lost part will be resent
      */
     boolean follow(Update update, long now) {
-        if (update.own() != ownThere) {
+        if (update.own() != ownHeadAtCoordinator) {
             repeats = 0;
         }
-        ownThere = update.own();
+        ownHeadAtCoordinator = update.own();
         if (update.log().from() > entries && local.read(feeds -> feeds.digest()) == update.digest()) {
             // A machine that already holds the same entries is not sent the log.
             entries = update.log().from();

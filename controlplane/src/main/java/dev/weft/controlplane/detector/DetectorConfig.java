@@ -78,7 +78,7 @@ public record DetectorConfig(
     static final int WHOLE_ROUND_MEMBERS = 20;
 
     /** The shortest round, as a fraction of the period. */
-    private static final double LEAST_ROUND = 0.5;
+    private static final double MIN_ROUND_FRACTION = 0.5;
 
     private static final long MIN_PERIOD_MILLIS = 100;
 
@@ -153,7 +153,7 @@ public record DetectorConfig(
      * @param members how many present members there are, this node included
      */
     long roundMillis(int members) {
-        double share = Math.min(1, Math.max(LEAST_ROUND, members / (double) WHOLE_ROUND_MEMBERS));
+        double share = Math.min(1, Math.max(MIN_ROUND_FRACTION, members / (double) WHOLE_ROUND_MEMBERS));
         return Math.max(MIN_PERIOD_MILLIS, Math.round(probePeriodMillis * share));
     }
 

@@ -61,7 +61,7 @@ public final class FailureDetector {
     private final Probes probes;
     private final Isolation isolation;
     private final StartupGrace startQuiet;
-    private final MemberStatusQueries opinions;
+    private final MemberStatusQueries queries;
     private final DeadContacts contacts;
     private boolean running;
     private int roundsSkipped;
@@ -80,7 +80,7 @@ public final class FailureDetector {
         this.probes = new Probes(config, members, actions, random, health, strain, startQuiet);
         this.suspicions = new Suspicions(self, config, members, strain);
         this.isolation = new Isolation(config);
-        this.opinions = new MemberStatusQueries(self, config, members, suspicions);
+        this.queries = new MemberStatusQueries(self, config, members, suspicions);
         this.contacts = new DeadContacts(config, random);
     }
 
@@ -144,7 +144,7 @@ public final class FailureDetector {
         checkDeaths(now);
         for (NodeId node : rounds.due(now, wallMillis)) {
             // On a machine that is short of CPU, probes and their answers are much of the load.
-            if (opinions.isPresent(node) && ++roundsSkipped >= Math.min(MAX_ROUNDS_PER_PROBE, strain.slowness())) {
+            if (queries.isPresent(node) && ++roundsSkipped >= Math.min(MAX_ROUNDS_PER_PROBE, strain.slowness())) {
                 roundsSkipped = 0;
                 probes.begin(node, now);
             }
@@ -206,7 +206,7 @@ public final class FailureDetector {
         startQuiet.heardFrom(node, now);
         probes.heardFrom(node);
         suspicions.heardFrom(node);
-        if (opinions.isSuspect(node)) {
+        if (queries.isSuspect(node)) {
             deaths.forget(node);
         }
     }
@@ -215,8 +215,8 @@ public final class FailureDetector {
      * Records that a helper could not reach the target, which at least shows that the helper and this node can reach
      * each other.
      */
-    public void triedInVain(NodeId target, long probeId) {
-        probes.triedInVain(target, probeId);
+    public void nacked(NodeId target, long probeId) {
+        probes.nacked(target, probeId);
     }
 
     /**
@@ -269,16 +269,16 @@ public final class FailureDetector {
         switch (status) {
             case SUSPECT -> {
                 boolean isNews = suspicions.hear(node, life, now);
-                if (isNews && !opinions.isAccuser(node) && !suspicions.areMany()) {
+                if (isNews && !queries.isAccuser(node) && !suspicions.areMany()) {
                     checkSuspicion(node, now);
                 }
-                if (!opinions.isAccuser(node) && opinions.enoughAccuse(node)) {
+                if (!queries.isAccuser(node) && queries.enoughAccuse(node)) {
                     probes.hurry(node, now);
                 }
             }
             case DEAD -> {
                 contacts.someoneIsDead(now);
-                boolean isAgreed = (opinions.isAccuser(node) && !wasHeard) || deaths.isConfirmed(node, life);
+                boolean isAgreed = (queries.isAccuser(node) && !wasHeard) || deaths.isConfirmed(node, life);
                 if (isAgreed && couldRefute(node, now) && !deaths.isOpen(node)) {
                     deaths.confirm(node, life);
                 } else if (!deaths.isOpen(node)) {
@@ -295,7 +295,7 @@ public final class FailureDetector {
      * own evidence when a verdict arrives.
      */
     private void checkSuspicion(NodeId node, long now) {
-        if (opinions.isEagerConfirmer(node)) {
+        if (queries.isEagerConfirmer(node)) {
             probes.begin(node, now);
         } else {
             long spread = strain.patience(now)
@@ -307,7 +307,7 @@ public final class FailureDetector {
 
     private void checkDeaths(long now) {
         for (NodeId node : suspicions.dueForCheck(now)) {
-            if (opinions.isSuspect(node)) {
+            if (queries.isSuspect(node)) {
                 probeSuspect(node, now);
             }
         }
@@ -322,7 +322,7 @@ public final class FailureDetector {
     }
 
     private void probeSuspect(NodeId target, long now) {
-        if (!opinions.isAccuser(target) && opinions.enoughAccuse(target)) {
+        if (!queries.isAccuser(target) && queries.enoughAccuse(target)) {
             probes.check(target, now);
         } else {
             probes.begin(target, now);
@@ -336,7 +336,7 @@ public final class FailureDetector {
             }
             if (!probe.refused
                     && !probe.isCheck
-                    && opinions.isAlive(target)
+                    && queries.isAlive(target)
                     && probe.unheardHelpers == probe.askedHelpers) {
                 health.worse(1);
             }
@@ -345,9 +345,9 @@ public final class FailureDetector {
             if (isExcused) {
                 probes.begin(target, now);
             } else if (probe.isCheck
-                    && opinions.isSuspect(target)
-                    && !opinions.isAccuser(target)
-                    && !opinions.enoughAccuse(target)) {
+                    && queries.isSuspect(target)
+                    && !queries.isAccuser(target)
+                    && !queries.enoughAccuse(target)) {
                 // The target's accusers are gone.
                 probes.begin(target, now);
             }
@@ -376,8 +376,8 @@ public final class FailureDetector {
         if (mayAccuse
                 && startQuiet.mayAccuse(target, evidence, now)
                 && status.isPresent()
-                && !opinions.isAccuser(target)
-                && !opinions.enoughAccuse(target)) {
+                && !queries.isAccuser(target)
+                && !queries.enoughAccuse(target)) {
             if (life != null && evidence == Evidence.REFUSED) {
                 deaths.settle(target, life);
             }
@@ -402,10 +402,10 @@ public final class FailureDetector {
 
     private void expireSuspicions(long now) {
         for (NodeId target : suspicions.due(now)) {
-            if (!opinions.isSuspect(target)) {
+            if (!queries.isSuspect(target)) {
                 // Another node's entry has ended the target's membership.
                 suspicions.forget(target);
-            } else if (opinions.isAccuser(target) && !suspicions.wasHeard(target)) {
+            } else if (queries.isAccuser(target) && !suspicions.wasHeard(target)) {
                 // If the verdict turns out not to count, repeating it immediately would not help.
                 suspicions.postponeUntil(target, now + config.probePeriodMillis());
                 actions.declareDead(target);

@@ -45,11 +45,11 @@ final class MemberStatusQueries {
         boolean enough = accusers.size() > config.confirmers()
                 || suspicions.areMany()
                 || members.refusals(target) >= DetectorConfig.REFUSALS_NEEDED;
-        return accusers.stream().anyMatch(this::isPresent) && (enough || leavesItToTheNearest(target));
+        return accusers.stream().anyMatch(this::isPresent) && (enough || defersToNearest(target));
     }
 
     /** If news is slow, all members of a large mesh would otherwise accuse before they hear that others have. */
-    private boolean leavesItToTheNearest(NodeId target) {
+    private boolean defersToNearest(NodeId target) {
         return members.present().size() >= MeshSize.SMALL && !isEagerConfirmer(target);
     }
 

@@ -162,7 +162,7 @@ final class Probes {
         }
     }
 
-    void triedInVain(NodeId target, long probeId) {
+    void nacked(NodeId target, long probeId) {
         Probe probe = open.get(target);
         if (probe != null && probe.id == probeId && probe.unheardHelpers > 0) {
             probe.unheardHelpers--;

@@ -66,7 +66,7 @@ final class RoundTripTimes {
 
     /** Records the round-trip time of a ping that was not repeated. */
     void sample(NodeId peer, long millis) {
-        learnOfAll(millis);
+        updateOverallEstimate(millis);
         Estimate estimate = estimates.get(peer);
         if (estimate == null) {
             estimates.put(peer, new Estimate(millis));
@@ -76,7 +76,7 @@ final class RoundTripTimes {
         }
     }
 
-    private void learnOfAll(long millis) {
+    private void updateOverallEstimate(long millis) {
         if (all == null) {
             all = new Estimate(millis);
         } else {
@@ -97,7 +97,7 @@ final class RoundTripTimes {
             estimate.add(millis);
         }
         if (isFar) {
-            learnOfAll(millis);
+            updateOverallEstimate(millis);
         }
     }
 

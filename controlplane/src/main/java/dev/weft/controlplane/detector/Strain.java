@@ -34,7 +34,7 @@ final class Strain {
 
     private final Map<NodeId, Long> refuted = new LinkedHashMap<>();
 
-    private double usualLateMillis;
+    private double averageLatenessMillis;
 
     /** Records that the member is suspected or pronounced dead. */
     void accused(NodeId member, boolean isRefusing, long now) {
@@ -48,12 +48,13 @@ final class Strain {
 
     /** Records how late a timer has fired. One pause counts for little, however long it was. */
     void woke(long lateMillis) {
-        usualLateMillis += (Math.min(lateMillis, MAX_COUNTED_LATE_MILLIS) - usualLateMillis) / WAKES_AVERAGED;
+        averageLatenessMillis +=
+                (Math.min(lateMillis, MAX_COUNTED_LATE_MILLIS) - averageLatenessMillis) / WAKES_AVERAGED;
     }
 
     /** The factor by which this node's own machine is short of CPU: 1 if it is not. */
     int slowness() {
-        return 1 + (int) (usualLateMillis / LATE_PER_STEP_MILLIS);
+        return 1 + (int) (averageLatenessMillis / LATE_PER_STEP_MILLIS);
     }
 
     /** Records that the member is alive. */

@@ -69,7 +69,7 @@ final class Suspicions {
      * just become due.
      */
     private void plan(NodeId target, Suspicion suspicion, long now) {
-        suspicion.plannedAt = Math.max(overAt(target, suspicion, now), Math.min(suspicion.plannedAt, now));
+        suspicion.plannedAt = Math.max(expiresAt(target, suspicion, now), Math.min(suspicion.plannedAt, now));
     }
 
     /** Records a message from the target, which is therefore alive even if its responses were lost. */
@@ -171,7 +171,7 @@ final class Suspicions {
         return next;
     }
 
-    private long overAt(NodeId target, Suspicion suspicion, long now) {
+    private long expiresAt(NodeId target, Suspicion suspicion, long now) {
         List<NodeId> accusers = members.accusers(target);
         int confirmations = Math.max(0, accusers.size() - 1);
         long duration = config.suspicionMillis(

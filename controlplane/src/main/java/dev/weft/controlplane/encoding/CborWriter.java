@@ -56,7 +56,7 @@ public final class CborWriter {
     /** @throws IllegalArgumentException if the string is not valid Unicode */
     public CborWriter text(String value) {
         if (value.length() <= MAX_WHOLE_CHARACTERS) {
-            return textAsBefore(value);
+            return legacyText(value);
         }
         try {
             ByteBuffer utf8 = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(value));
@@ -70,7 +70,7 @@ public final class CborWriter {
      * Writes a string in the legacy encoding, which uses indefinite-length chunks for long strings and is not the
      * deterministic form. Needed to read data in that encoding.
      */
-    public CborWriter textAsBefore(String value) {
+    public CborWriter legacyText(String value) {
         return step(CBORGenerator::writeString, value);
     }
 

@@ -26,23 +26,23 @@ public final class DiskReserve {
 
     private static final String SUFFIX = ".reserve";
 
-    private static final int LOOKED_AT_BYTES = 4_096;
+    private static final int SAMPLE_BYTES = 4_096;
 
     private final Path file;
     private boolean held;
     /** Whether the file is a legacy reserve of zeros, which reserves almost nothing on some disks. */
-    private boolean hollow;
+    private boolean zeroFilled;
 
     /** @param store the file that the space is reserved for; the reserve is created next to it */
     public DiskReserve(Path store) {
         this.file = store.resolveSibling(store.getFileName() + SUFFIX);
         this.held = Files.exists(file);
-        this.hollow = held && isHollow(file);
+        this.zeroFilled = held && isZeroFilled(file);
     }
 
-    private static boolean isHollow(Path file) {
+    private static boolean isZeroFilled(Path file) {
         try (InputStream stream = Files.newInputStream(file)) {
-            for (byte one : stream.readNBytes(LOOKED_AT_BYTES)) {
+            for (byte one : stream.readNBytes(SAMPLE_BYTES)) {
                 if (one != 0) {
                     return false;
                 }
@@ -66,11 +66,11 @@ public final class DiskReserve {
 
     /** Creates the reserve if there is enough space; otherwise does nothing. */
     void keep() {
-        if ((held && !hollow) || usableBytes() < BYTES + LEFT_BESIDE_BYTES) {
+        if ((held && !zeroFilled) || usableBytes() < BYTES + LEFT_BESIDE_BYTES) {
             return;
         }
-        if (hollow) {
-            hollow = false;
+        if (zeroFilled) {
+            zeroFilled = false;
             release();
         }
         try (FileChannel channel = FileChannel.open(

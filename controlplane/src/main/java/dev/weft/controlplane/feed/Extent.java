@@ -148,7 +148,7 @@ final class Extent {
     boolean counts(Entry entry) {
         return named == null
                 ? entry.sequence() <= last(rules, cut, base)
-                        && (countsWhatever(entry) || isLatest(entry) || isContested(entry))
+                        && (alwaysCounts(entry) || isLatest(entry) || isContested(entry))
                 : named.contains(entry);
     }
 
@@ -157,7 +157,7 @@ final class Extent {
         return named == null
                 && entry.sequence() <= cut.last()
                 && !isTooFar(entry)
-                && (countsWhatever(entry) || isContested(entry) || isLater(entry));
+                && (alwaysCounts(entry) || isContested(entry) || isLater(entry));
     }
 
     /** Whether the entry is so far past the newest checkpoint that it could count only after another checkpoint. */
@@ -169,7 +169,7 @@ final class Extent {
         return sequence > last(rules, cut, base) && sequence <= cut.last();
     }
 
-    private boolean countsWhatever(Entry entry) {
+    private boolean alwaysCounts(Entry entry) {
         return entry.sequence() == 1
                 || entry.sequence() > base()
                 || base == null
@@ -218,10 +218,10 @@ final class Extent {
      * conflicting first entries do.
      */
     boolean isContested(Entry entry) {
-        return (named == null || entry.sequence() == 1) && isBesideAnother(entry);
+        return (named == null || entry.sequence() == 1) && hasSibling(entry);
     }
 
-    private boolean isBesideAnother(Entry entry) {
+    private boolean hasSibling(Entry entry) {
         return held.getOrDefault(entry.sequence(), List.of()).stream()
                 .anyMatch(other -> !other.equals(entry) && other.hasSamePrevious(entry));
     }

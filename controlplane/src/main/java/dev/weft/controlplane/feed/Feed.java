@@ -47,7 +47,7 @@ final class Feed {
     private long digest;
 
     /** Where an entry would go. */
-    enum Place {
+    enum Placement {
         HELD,
         /** It follows a held entry, or needs no predecessor. */
         IN_ORDER,
@@ -56,7 +56,7 @@ final class Feed {
         /** It has the same predecessor as a held entry. */
         BESIDE,
         /** The author has released it. */
-        LET_GO,
+        RELEASED,
         /** It follows a held entry, but is too far past the author's newest checkpoint. */
         TOO_FAR,
         /** Not known yet, because its predecessor is missing. */
@@ -70,28 +70,28 @@ final class Feed {
         this.extent = Extent.of(held, rules, end);
     }
 
-    Place placeOf(Entry entry) {
+    Placement placementOf(Entry entry) {
         long sequence = entry.sequence();
         if (holds(entry)) {
-            return Place.HELD;
+            return Placement.HELD;
         }
         if (held.isEmpty()) {
-            return sequence == 1 ? Place.IN_ORDER : Place.GAP;
+            return sequence == 1 ? Placement.IN_ORDER : Placement.GAP;
         }
         if (extent.isContested(entry) || at(sequence).size() >= FeedSet.MAX_BRANCHES) {
-            return Place.BESIDE;
+            return Placement.BESIDE;
         }
         boolean tooFar = extent.isTooFar(entry);
         if (!extent.wouldCount(entry) && !tooFar && sequence <= cut) {
-            return Place.LET_GO;
+            return Placement.RELEASED;
         }
         if (mayStandAlone(sequence) || at(sequence - 1).stream().anyMatch(entry::follows)) {
-            return tooFar ? Place.TOO_FAR : Place.IN_ORDER;
+            return tooFar ? Placement.TOO_FAR : Placement.IN_ORDER;
         }
         if (rules.keeps(entry).isPresent()) {
-            return Place.AHEAD;
+            return Placement.AHEAD;
         }
-        return sequence > heldSequence() + 1 ? Place.GAP : Place.DETACHED;
+        return sequence > heldSequence() + 1 ? Placement.GAP : Placement.DETACHED;
     }
 
     /** Whether an entry with that number needs no predecessor, because the predecessor may be gone. */
@@ -299,12 +299,12 @@ final class Feed {
                 ? List.of()
                 : held.subMap(from, true, last, true).values().stream()
                         .flatMap(Collection::stream)
-                        .filter(entry -> closed ? isShownClosed(entry) : !isSettled() || extent.counts(entry))
+                        .filter(entry -> closed ? isProofOfClosure(entry) : !isSettled() || extent.counts(entry))
                         .toList();
     }
 
     /** Includes the newest checkpoint: a node with only the first entry could not use proofs far past it. */
-    private boolean isShownClosed(Entry entry) {
+    private boolean isProofOfClosure(Entry entry) {
         return entry.sequence() == 1 || isProof(entry) || extent.isBase(entry);
     }
 

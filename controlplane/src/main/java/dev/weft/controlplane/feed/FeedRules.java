@@ -12,7 +12,7 @@ public interface FeedRules {
     /** How long an entry counts. */
     enum Weight {
         /** Counts until a later entry by its author releases it. */
-        PASSING,
+        TRANSIENT,
         /** The newest such entry always counts: it is the author's latest statement about itself. */
         LATEST,
         /** Counts permanently; not even its author can retract it. */
@@ -28,7 +28,7 @@ public interface FeedRules {
 
         @Override
         public Weight weightOf(Entry entry, List<Entry> first) {
-            return Weight.PASSING;
+            return Weight.TRANSIENT;
         }
 
         @Override

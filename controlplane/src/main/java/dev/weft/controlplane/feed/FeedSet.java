@@ -58,42 +58,43 @@ public final class FeedSet {
     }
 
     /** Classifies the entry without changing anything or verifying its signature. */
-    public Offer check(Entry entry) {
+    public EntryFit check(Entry entry) {
         Feed feed = held(entry.author());
         if (feed == null) {
-            return entry.sequence() == 1 ? Offer.NEXT : Offer.GAP;
+            return entry.sequence() == 1 ? EntryFit.NEXT : EntryFit.GAP;
         }
-        Feed.Place place = feed.placeOf(entry);
-        if (place == Feed.Place.HELD) {
-            return Offer.DUPLICATE;
+        Feed.Placement place = feed.placementOf(entry);
+        if (place == Feed.Placement.HELD) {
+            return EntryFit.DUPLICATE;
         }
         if (feed.isClosed()) {
-            return Offer.TOO_MANY_BRANCHES;
+            return EntryFit.TOO_MANY_BRANCHES;
         }
         // A conflicting first entry is proof against its author even if the original does not count.
         if (entry.sequence() > Math.max(1, feed.isSettled() ? 1 : feed.cut())) {
-            return Offer.BEYOND_CUT;
+            return EntryFit.BEYOND_CUT;
         }
         return switch (place) {
-            case HELD -> Offer.DUPLICATE;
-            case IN_ORDER -> Offer.NEXT;
-            case AHEAD -> Offer.AHEAD;
+            case HELD -> EntryFit.DUPLICATE;
+            case IN_ORDER -> EntryFit.NEXT;
+            case AHEAD -> EntryFit.AHEAD;
             // Entries that a cut names must be accepted despite others written in their place.
-            case BESIDE -> feed.branchCount() < MAX_BRANCHES || feed.isNamed() ? Offer.FORK : Offer.TOO_MANY_BRANCHES;
-            case LET_GO -> Offer.LET_GO;
-            case TOO_FAR -> Offer.TOO_FAR;
-            case GAP -> Offer.GAP;
-            case DETACHED -> Offer.DETACHED;
+            case BESIDE ->
+                feed.branchCount() < MAX_BRANCHES || feed.isNamed() ? EntryFit.FORK : EntryFit.TOO_MANY_BRANCHES;
+            case RELEASED -> EntryFit.RELEASED;
+            case TOO_FAR -> EntryFit.TOO_FAR;
+            case GAP -> EntryFit.GAP;
+            case DETACHED -> EntryFit.DETACHED;
         };
     }
 
     /**
-     * Adds an entry for which {@link #check} returns {@link Offer#NEXT}, {@link Offer#AHEAD} or {@link Offer#FORK}. The
-     * caller must have verified its signature.
+     * Adds an entry for which {@link #check} returns {@link EntryFit#NEXT}, {@link EntryFit#AHEAD} or
+     * {@link EntryFit#FORK}. The caller must have verified its signature.
      */
     public void add(Entry entry) {
-        Offer offer = check(entry);
-        if (offer != Offer.NEXT && offer != Offer.AHEAD && offer != Offer.FORK) {
+        EntryFit offer = check(entry);
+        if (offer != EntryFit.NEXT && offer != EntryFit.AHEAD && offer != EntryFit.FORK) {
             throw new IllegalArgumentException(entry + " cannot be added: " + offer);
         }
         restore(entry);

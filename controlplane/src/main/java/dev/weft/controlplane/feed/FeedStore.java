@@ -35,7 +35,7 @@ public interface FeedStore extends AutoCloseable {
      *
      * @return a warning for the user about the store; empty if there is none
      */
-    String tend();
+    String maintain();
 
     @Override
     void close();

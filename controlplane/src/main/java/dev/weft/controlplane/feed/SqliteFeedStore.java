@@ -293,7 +293,7 @@ public final class SqliteFeedStore implements FeedStore {
     }
 
     @Override
-    public String tend() {
+    public String maintain() {
         if (!reserve.isHeld()) {
             reserve.keep();
         }

@@ -58,13 +58,13 @@ public final class SecretFiles {
         } catch (IOException e) {
             KeyFileException failed = new KeyFileException(
                     "cannot write to " + file + ": " + reason(e) + ". Is the disk full or read-only?", e);
-            removeHalf(temporary, failed);
+            deletePartial(temporary, failed);
             throw failed;
         }
     }
 
     /** Deletes a partly written secret, so that it neither lingers nor takes up space on a full disk. */
-    private static void removeHalf(Path temporary, KeyFileException failed) {
+    private static void deletePartial(Path temporary, KeyFileException failed) {
         try {
             Files.deleteIfExists(temporary);
         } catch (IOException e) {

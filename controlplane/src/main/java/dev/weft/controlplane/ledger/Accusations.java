@@ -28,7 +28,7 @@ public final class Accusations {
      * Maximum accusations kept per accuser and incarnation. A cloned accuser may repeat an accusation on every branch
      * of its feed, and a verdict rests on the accusation from its own branch.
      */
-    static final int MAX_WORDS = 1 + FeedSet.MAX_BRANCHES;
+    static final int MAX_CHARGES = 1 + FeedSet.MAX_BRANCHES;
 
     static final Comparator<Charge> EARLIEST =
             Comparator.comparingLong((Charge charge) -> charge.entry().time()).thenComparing(Charge::ref);
@@ -71,11 +71,11 @@ public final class Accusations {
         }
         TreeMap<Key, NavigableSet<Charge>> lives =
                 byAccuser.computeIfAbsent(charge.accuser(), accuser -> new TreeMap<>());
-        NavigableSet<Charge> words =
+        NavigableSet<Charge> charges =
                 lives.computeIfAbsent(Key.of(charge.accusation().target()), life -> new TreeSet<>(FIRST));
-        words.add(charge);
-        if (words.size() > MAX_WORDS) {
-            words.pollLast();
+        charges.add(charge);
+        if (charges.size() > MAX_CHARGES) {
+            charges.pollLast();
         }
         if (lives.size() > MAX_LIVES) {
             // Keep the newest, whether the node's own entries are read before or after these.
@@ -103,14 +103,14 @@ public final class Accusations {
 
     /** Each accuser's first accusation against the incarnation. */
     Stream<Charge> against(Incarnation life) {
-        return words(life).map(NavigableSet::first);
+        return charges(life).map(NavigableSet::first);
     }
 
     Stream<Charge> allAgainst(Incarnation life) {
-        return words(life).flatMap(NavigableSet::stream);
+        return charges(life).flatMap(NavigableSet::stream);
     }
 
-    private Stream<NavigableSet<Charge>> words(Incarnation life) {
+    private Stream<NavigableSet<Charge>> charges(Incarnation life) {
         return byAccuser.values().stream().flatMap(lives -> Stream.ofNullable(lives.get(Key.of(life))));
     }
 

@@ -25,7 +25,7 @@ public final class Checkpoints {
      * How long after an invite expires a node may still turn out to have joined with it in time, through other members.
      * If the issuer has been revoked by then, an invite missing from its feed counts as issued after the cut.
      */
-    static final long GUESTS_UNKNOWN_MILLIS = Duration.ofDays(7).toMillis();
+    static final long LATE_INVITEE_GRACE_MILLIS = Duration.ofDays(7).toMillis();
 
     private Checkpoints() {}
 
@@ -72,7 +72,7 @@ public final class Checkpoints {
         long newestSelf = ledger.record(author)
                 .map(record -> record.incarnation().sequence())
                 .orElse(0L);
-        Set<Long> rules = ledger.mattersOfRules(author, wallMillis);
+        Set<Long> rules = ledger.relevantRuleEntries(author, wallMillis);
         Set<Long> facts = ledger.facts().mattering(author, wallMillis);
         Set<Event.Gone> loose = ledger.tombstones().loose();
         for (Entry entry : ledger.feeds().countingAfterCheckpoint(author)) {
@@ -106,8 +106,8 @@ public final class Checkpoints {
         }
         if (event instanceof InviteIssued issued) {
             Invite invite = issued.invite();
-            return ledger.guestsOf(invite) > 0
-                    || (invite.expiresAtMillis() + GUESTS_UNKNOWN_MILLIS > wallMillis
+            return ledger.inviteeCount(invite) > 0
+                    || (invite.expiresAtMillis() + LATE_INVITEE_GRACE_MILLIS > wallMillis
                             && ledger.usesOf(invite) < invite.uses());
         }
         if (event instanceof Event.Forgotten list) {

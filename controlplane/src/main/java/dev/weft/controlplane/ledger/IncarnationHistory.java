@@ -96,10 +96,10 @@ public record IncarnationHistory(
 
     /**
      * Index of the first incarnation to report. Goes back to the last accused one if that is older than the last
-     * {@code toldLives}, because users ask why a node died even after it has come back.
+     * {@code reportedLives}, because users ask why a node died even after it has come back.
      */
-    public int firstTold(int toldLives) {
-        int first = Math.max(0, lives.size() - toldLives);
+    public int firstReported(int reportedLives) {
+        int first = Math.max(0, lives.size() - reportedLives);
         for (int i = lives.size() - 2; i >= 0; i--) {
             if (lives.get(i).isAccused()) {
                 return Math.min(i, first);
@@ -135,7 +135,7 @@ public record IncarnationHistory(
     }
 
     /** Entries that contradict others and do not begin an incarnation. */
-    public List<Entry> contradictionsThatAreNoLives() {
+    public List<Entry> otherContradictions() {
         return contradictions.stream()
                 .flatMap(List::stream)
                 .filter(entry -> lives.stream()

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** A past or current incarnation of a node: the node's own entry that began it, and all accusations against it. */
 public final class IncarnationRecord {
     /** Maximum accusations of each kind reported per incarnation; in a large mesh there is one per node. */
-    static final int MAX_TOLD = 20;
+    static final int MAX_REPORTED = 20;
 
     private final Entry beginning;
     private final AboutSelf event;
@@ -73,22 +73,22 @@ public final class IncarnationRecord {
     }
 
     /** The accusations to report, earliest first. */
-    public List<Charge> told() {
+    public List<Charge> reported() {
         return Stream.concat(earliest(suspicions), earliest(verdicts))
                 .sorted(Accusations.EARLIEST)
                 .toList();
     }
 
-    public int untold() {
-        return untold(suspicions) + untold(verdicts);
+    public int unreported() {
+        return unreported(suspicions) + unreported(verdicts);
     }
 
-    private int untold(Accusations accusations) {
-        return Math.max(0, (int) accusations.against(incarnation()).count() - MAX_TOLD);
+    private int unreported(Accusations accusations) {
+        return Math.max(0, (int) accusations.against(incarnation()).count() - MAX_REPORTED);
     }
 
     /** Takes each accuser's first accusation. */
     private Stream<Charge> earliest(Accusations accusations) {
-        return accusations.against(incarnation()).sorted(Accusations.EARLIEST).limit(MAX_TOLD);
+        return accusations.against(incarnation()).sorted(Accusations.EARLIEST).limit(MAX_REPORTED);
     }
 }

@@ -1,9 +1,9 @@
 package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.EntryFit;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.HybridTime;
-import dev.weft.controlplane.feed.Offer;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NetworkId;
@@ -49,13 +49,13 @@ final class Inspection {
         if (feeds.heldCount(entry.author()) >= LedgerLimits.MAX_ENTRIES_PER_AUTHOR && !makesRoom(entry)) {
             return Verdict.TOO_MANY_ENTRIES;
         }
-        Offer offer = feeds.check(entry);
+        EntryFit offer = feeds.check(entry);
         if (trust.recoveryKeys().isRival(entry)) {
             return Verdict.RIVAL_RECOVERY_KEY;
         }
         return switch (offer) {
             case DUPLICATE -> Verdict.DUPLICATE;
-            case LET_GO -> Verdict.LET_GO;
+            case RELEASED -> Verdict.LET_GO;
             case TOO_FAR -> Verdict.TOO_MANY_ENTRIES;
             case GAP -> Verdict.GAP;
             case BEYOND_CUT -> Verdict.AUTHOR_REVOKED;

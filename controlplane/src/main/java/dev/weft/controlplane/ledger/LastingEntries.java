@@ -48,14 +48,15 @@ final class LastingEntries implements FeedRules {
             case EventCodec.FORGOTTEN ->
                 ForgettingCodec.isFull(entry) && (mayInvite(first) || wasPromoted.test(entry.author()))
                         ? Weight.FINAL
-                        : Weight.PASSING;
-            case EventCodec.ANNOUNCED -> EventCodec.decode(entry) instanceof Announced ? Weight.LATEST : Weight.PASSING;
-            default -> Weight.PASSING;
+                        : Weight.TRANSIENT;
+            case EventCodec.ANNOUNCED ->
+                EventCodec.decode(entry) instanceof Announced ? Weight.LATEST : Weight.TRANSIENT;
+            default -> Weight.TRANSIENT;
         };
     }
 
     private static Weight finalIf(boolean counts, Entry entry) {
-        return counts && !(EventCodec.decode(entry) instanceof Event.Unknown) ? Weight.FINAL : Weight.PASSING;
+        return counts && !(EventCodec.decode(entry) instanceof Event.Unknown) ? Weight.FINAL : Weight.TRANSIENT;
     }
 
     /**

@@ -167,17 +167,17 @@ public final class Ledger {
             // The entry arrived out of order, or retracts something.
             rebuild();
         } else if (letsGo) {
-            additions.retoldBy(entry, before).ifPresentOrElse(accused -> retell(author, accused), this::rebuild);
+            additions.affectedBy(entry, before).ifPresentOrElse(accused -> reread(author, accused), this::rebuild);
         } else {
             records.apply(entry, event);
         }
     }
 
     /** Avoids a full rebuild, since a member can write any number of checkpoints. */
-    private void retell(NodeId author, Set<NodeId> accused) {
+    private void reread(NodeId author, Set<NodeId> accused) {
         if (!accused.isEmpty()) {
             rebuilds++;
-            records.retell(author, accused);
+            records.reread(author, accused);
         }
     }
 
@@ -314,7 +314,7 @@ public final class Ledger {
     }
 
     /** Which of an author's entries with access rules still matter. */
-    Set<Long> mattersOfRules(NodeId author, long wallMillis) {
+    Set<Long> relevantRuleEntries(NodeId author, long wallMillis) {
         return publishedRules.mattering(author, wallMillis);
     }
 
@@ -398,10 +398,10 @@ public final class Ledger {
     /**
      * If a cause from {@link #overruledBy} is a used-up invite, the valid admissions with that invite; otherwise empty.
      */
-    public List<Entry> guestsUpTo(Entry cause) {
+    public List<Entry> inviteesUpTo(Entry cause) {
         boolean isForked = overruledBy(cause.author()).filter(cause::equals).isPresent();
         return !isForked && cause.sequence() == 1 && EventCodec.decode(cause) instanceof Admission last
-                ? trust.guestsUpTo(cause, last.invite())
+                ? trust.inviteesUpTo(cause, last.invite())
                 : List.of();
     }
 
@@ -417,7 +417,7 @@ public final class Ledger {
      * @param appointments entries that are not held here, and may show that its author has become an owner
      */
     public boolean isRevocationOf(NodeId node, Entry entry, List<Entry> appointments) {
-        return trust.wouldThrowOut(node, entry, EventCodec.decode(entry), appointments)
+        return trust.wouldExpel(node, entry, EventCodec.decode(entry), appointments)
                 && entry.hasValidSignature(crypto)
                 && appointments.stream().allMatch(appointment -> appointment.hasValidSignature(crypto));
     }
@@ -435,11 +435,11 @@ public final class Ledger {
 
     /** How many members joined with the invite, whatever their state. */
     public int usesOf(Invite invite) {
-        return guestsOf(invite) + tombstones().usesOf(invite);
+        return inviteeCount(invite) + tombstones().usesOf(invite);
     }
 
     /** The same without the forgotten ones. */
-    int guestsOf(Invite invite) {
+    int inviteeCount(Invite invite) {
         return records.usesOf(invite);
     }
 

@@ -60,7 +60,7 @@ final class RebuildPolicy {
      * @return the nodes about which the author's statements have changed; empty if its statements about itself have
      *     changed too
      */
-    Optional<Set<NodeId>> retoldBy(Entry checkpoint, List<Entry> before) {
+    Optional<Set<NodeId>> affectedBy(Entry checkpoint, List<Entry> before) {
         Set<Entry> changed = new HashSet<>(feeds.counting(checkpoint.author()));
         changed.remove(checkpoint);
         List<Entry> letGo =

@@ -93,7 +93,7 @@ final class Records {
      *
      * @param accused the nodes that the changed entries are about
      */
-    void retell(NodeId author, Set<NodeId> accused) {
+    void reread(NodeId author, Set<NodeId> accused) {
         accused.forEach(node -> of(node).ifPresent(record -> record.forgetAccusationsBy(author)));
         feeds.first(author).map(Entry::authorKey).ifPresent(seniority::forget);
         for (Entry entry : feeds.counting(author)) {

@@ -33,7 +33,7 @@ final class Replacements {
                 .toList()) {
             if (EventCodec.decode(entry) instanceof TermsMet met && met.replaces() != null) {
                 NodeId old = met.replaces();
-                NodeId heir = met.guest();
+                NodeId heir = met.invitee();
                 boolean isOut = records.of(old)
                         .filter(record -> record.status() == MemberStatus.REVOKED)
                         .isPresent();

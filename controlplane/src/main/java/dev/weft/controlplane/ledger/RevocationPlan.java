@@ -178,8 +178,8 @@ public final class RevocationPlan {
     }
 
     private List<NodeId> staying(Invite invite, Set<NodeId> restored) {
-        return now.guests(invite.inviteKey()).stream()
-                .filter(guest -> !now.fate(guest).isVoid() || restored.contains(guest))
+        return now.invitees(invite.inviteKey()).stream()
+                .filter(invitee -> !now.fate(invitee).isVoid() || restored.contains(invitee))
                 .toList();
     }
 

@@ -16,7 +16,7 @@ import java.util.Map;
  */
 final class UnplacedEntries {
     /** Limit per author; the entries that prove a fork are sent consecutively. */
-    static final int MAX_OF_ONE = FeedSet.MAX_BRANCHES;
+    static final int MAX_PER_AUTHOR = FeedSet.MAX_BRANCHES;
 
     static final int MAX_AUTHORS = 256;
 
@@ -29,7 +29,7 @@ final class UnplacedEntries {
             return;
         }
         last.addLast(entry);
-        if (last.size() > MAX_OF_ONE) {
+        if (last.size() > MAX_PER_AUTHOR) {
             last.removeFirst();
         }
         Iterator<NodeId> eldest = byAuthor.keySet().iterator();

@@ -61,7 +61,7 @@ final class EventLoop {
     private volatile boolean stopping;
     private long statusFrom;
     private boolean statusNews;
-    private boolean storeTroubled;
+    private boolean hasStoreProblem;
     private final PublishPace pace = new PublishPace();
 
     /** Whether the view has changed since the last snapshot. */
@@ -182,7 +182,7 @@ final class EventLoop {
             LOG.error("nodeplane.failed", e);
         } finally {
             stopping = true;
-            tellTheEnd(failure);
+            publishFinalStatus(failure);
             closeQuietly();
             failUnanswered(failure);
             if (!failure.isEmpty()) {
@@ -192,7 +192,7 @@ final class EventLoop {
     }
 
     /** Whatever ended the loop may make this fail too, which must not stop the rest of the shutdown. */
-    private void tellTheEnd(String failure) {
+    private void publishFinalStatus(String failure) {
         try {
             publisher.refreshStatus(failure, "");
         } catch (RuntimeException | Error e) {
@@ -236,8 +236,8 @@ final class EventLoop {
         if (now.millis() >= statusAt()) {
             statusFrom = now.millis();
             statusNews = false;
-            String trouble = tendStore();
-            guard.survives("status", () -> publisher.refreshStatus("", trouble));
+            String problem = maintainStore();
+            guard.survives("status", () -> publisher.refreshStatus("", problem));
             if (unpublished) {
                 publish();
             }
@@ -245,20 +245,20 @@ final class EventLoop {
     }
 
     /** Returns the store's problem on every call, but logs it only once. */
-    private String tendStore() {
-        String trouble = store.tend();
-        if (storeTroubled != !trouble.isEmpty()) {
-            storeTroubled = !storeTroubled;
-            if (storeTroubled) {
+    private String maintainStore() {
+        String problem = store.maintain();
+        if (hasStoreProblem != !problem.isEmpty()) {
+            hasStoreProblem = !hasStoreProblem;
+            if (hasStoreProblem) {
                 LOG.atWarn()
                         .setMessage("store.troubled")
-                        .addKeyValue("reason", trouble)
+                        .addKeyValue("reason", problem)
                         .log();
             } else {
                 LOG.atInfo().setMessage("store.well-again").log();
             }
         }
-        return trouble;
+        return problem;
     }
 
     private long statusAt() {

@@ -184,7 +184,7 @@ public final class NodePlane implements ControlPlane {
      */
     public synchronized void start(LocalFacts facts) {
         if (loop != null || closed) {
-            throw new IllegalStateException("started or closed before");
+            throw new IllegalStateException("already started or closed");
         }
         checkSize(facts);
         EventLoop started = EventLoop.bind(config.listen(), core, store, publisher);

@@ -19,13 +19,13 @@ final class StepGuard {
     static final String COUNTER = "steps.failed";
 
     /** Delay before a failed timer is retried; it would otherwise be due again immediately. */
-    static final long TIMERS_AGAIN_MILLIS = 50;
+    static final long TIMER_RETRY_MILLIS = 50;
 
     private static final Logger LOG = LoggerFactory.getLogger(StepGuard.class);
 
     private final NodeCore core;
     private final CoreClock clock = new CoreClock();
-    private final ThrottledLog told = new ThrottledLog(clock);
+    private final ThrottledLog throttledLog = new ThrottledLog(clock);
     private long timersAt = Long.MIN_VALUE;
 
     StepGuard(NodeCore core) {
@@ -56,7 +56,7 @@ final class StepGuard {
         core.counters().merge(COUNTER, 1L, Long::sum);
         StackTraceElement[] trace = cause.getStackTrace();
         String place = trace.length == 0 ? "" : trace[0].toString();
-        if (told.isDue(part + " " + cause.getClass().getName() + " " + place)) {
+        if (throttledLog.isDue(part + " " + cause.getClass().getName() + " " + place)) {
             LOG.atError()
                     .setMessage("step.failed")
                     .addKeyValue("part", part)
@@ -72,13 +72,13 @@ final class StepGuard {
             return Math.max(core.nextWakeMillis(), timersAt);
         } catch (RuntimeException e) {
             failed("timers", e);
-            return SystemTime.now().millis() + TIMERS_AGAIN_MILLIS;
+            return SystemTime.now().millis() + TIMER_RETRY_MILLIS;
         }
     }
 
     void wake(Moment now) {
         if (!survives("timers", () -> core.wake(now))) {
-            timersAt = now.millis() + TIMERS_AGAIN_MILLIS;
+            timersAt = now.millis() + TIMER_RETRY_MILLIS;
         }
     }
 }

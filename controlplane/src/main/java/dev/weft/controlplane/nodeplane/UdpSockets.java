@@ -63,10 +63,10 @@ final class UdpSockets implements AutoCloseable {
             channel.register(selector, SelectionKey.OP_READ);
             return new UdpSockets(channel, selector, (InetSocketAddress) channel.getLocalAddress());
         } catch (IOException e) {
-            String way = e instanceof BindException
+            String remedy = e instanceof BindException
                     ? ": another program is using it (see: ss -lunp), or the address is not this machine's"
                     : "";
-            throw new ControlPlaneException("cannot listen on UDP " + listen + way + " (" + e.getMessage() + ")", e);
+            throw new ControlPlaneException("cannot listen on UDP " + listen + remedy + " (" + e.getMessage() + ")", e);
         }
     }
 
@@ -147,7 +147,7 @@ final class UdpSockets implements AutoCloseable {
             }
         }
         ready.clear();
-        addresses.tend(now);
+        addresses.maintain(now);
         connected.closeOld(now);
         refused.forEach(receiver::refused);
     }

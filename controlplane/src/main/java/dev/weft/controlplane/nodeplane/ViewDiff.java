@@ -54,11 +54,11 @@ public final class ViewDiff {
     /**
      * The same, for callers without a ledger.
      *
-     * @param told the events reported by the ledger's holder, which knows the entry that expelled a node
+     * @param reported the events reported by the ledger's holder, which knows the entry that expelled a node
      */
-    public static List<MembershipEvent> events(View before, View after, List<MembershipEvent> told) {
+    public static List<MembershipEvent> events(View before, View after, List<MembershipEvent> reported) {
         return events(before, after, node -> Optional.empty(), entry -> HybridTime.toInstant(entry.time())).stream()
-                .map(event -> told.stream()
+                .map(event -> reported.stream()
                         .filter(known -> known.kind() == Kind.REVOKED && event.kind() == Kind.REVOKED)
                         .filter(known ->
                                 known.member().id().equals(event.member().id()))

@@ -4,7 +4,6 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.CoordinatorClient;
@@ -15,6 +14,7 @@ import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.underlay.Underlay;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -74,15 +74,16 @@ final class Comparer {
 
     private static PlaneComparison withFile(PlaneChoice choice, Path file, LedgerCopy held) {
         MembersFile members = StaticPlane.read(file, held.view().network());
-        Set<NodeId> told = members.entries().stream().map(Entry::author).collect(Collectors.toSet());
+        Set<NodeId> authors = members.entries().stream().map(Entry::author).collect(Collectors.toSet());
         List<String> lacks = held.view().members().stream()
-                .filter(member -> isThere(member) && !told.contains(member.id()))
+                .filter(member -> isCurrent(member) && !authors.contains(member.id()))
                 .map(Member::name)
                 .toList();
-        return new PlaneComparison(choice, members.exportedAt(), told.size(), changes(held, members.entries()), lacks);
+        return new PlaneComparison(
+                choice, members.exportedAt(), authors.size(), changes(held, members.entries()), lacks);
     }
 
-    private static boolean isThere(Member member) {
+    private static boolean isCurrent(Member member) {
         return member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED;
     }
 
@@ -98,7 +99,7 @@ final class Comparer {
                     .ifPresent(text -> changes.add(new MemberChange(member.id(), member.name(), text)));
         }
         for (Member member : held.view().members()) {
-            if (isThere(member) && after.member(member.id()).isEmpty()) {
+            if (isCurrent(member) && after.member(member.id()).isEmpty()) {
                 changes.add(new MemberChange(member.id(), member.name(), "was removed"));
             }
         }
@@ -107,11 +108,11 @@ final class Comparer {
 
     private static Optional<String> text(Optional<Member> before, Member after) {
         if (before.isEmpty()) {
-            return isThere(after) ? Optional.of("joins") : Optional.empty();
+            return isCurrent(after) ? Optional.of("joins") : Optional.empty();
         }
         Member known = before.get();
         List<String> texts = new ArrayList<>();
-        if (isThere(known) && !isThere(after)) {
+        if (isCurrent(known) && !isCurrent(after)) {
             texts.add(after.status() == MemberStatus.LEFT ? "has left" : "was removed");
         }
         if (!known.wireguardKey().equals(after.wireguardKey())) {

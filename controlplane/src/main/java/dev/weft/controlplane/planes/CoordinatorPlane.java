@@ -4,7 +4,6 @@ import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Service;
-import dev.weft.controlplane.underlay.Underlay;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.CoordinatorClient;
 import dev.weft.controlplane.coordinator.CoordinatorState;
@@ -15,6 +14,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.invite.NamedCoordinator;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.underlay.Underlay;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -79,7 +79,12 @@ final class CoordinatorPlane extends LedPlane {
     @Override
     CompletableFuture<Void> begin() {
         CoordinatorClient started = CoordinatorClient.start(
-                address, underlay, node.keys(), node.snapshot().view().network(), new NodeEntries(node), new Hearing());
+                address,
+                underlay,
+                node.keys(),
+                node.snapshot().view().network(),
+                new NodeEntries(node),
+                new CoordinatorListener());
         client = started;
         pushing = node.subscribe((snapshot, events) -> started.entriesChanged());
         return inStep;
@@ -129,7 +134,7 @@ final class CoordinatorPlane extends LedPlane {
     }
 
     /** Receives updates from the coordinator. */
-    private final class Hearing implements CoordinatorClient.Listener {
+    private final class CoordinatorListener implements CoordinatorClient.Listener {
         @Override
         public void entries(List<Entry> entries) {
             node.take(entries);

@@ -25,12 +25,12 @@ final class EntryOrder {
         Map<NodeId, List<Entry>> feeds = new LinkedHashMap<>();
         entries.forEach(entry -> feeds.computeIfAbsent(entry.author(), author -> new ArrayList<>())
                 .add(entry));
-        Map<NodeId, List<NodeId>> guests = new LinkedHashMap<>();
+        Map<NodeId, List<NodeId>> invitees = new LinkedHashMap<>();
         Queue<NodeId> next = new ArrayDeque<>();
         feeds.forEach((author, feed) -> {
             if (EventCodec.decode(feed.get(0)) instanceof Admission admission
                     && feeds.containsKey(admission.invite().inviterId())) {
-                guests.computeIfAbsent(admission.invite().inviterId(), inviter -> new ArrayList<>())
+                invitees.computeIfAbsent(admission.invite().inviterId(), inviter -> new ArrayList<>())
                         .add(author);
             } else {
                 next.add(author);
@@ -42,7 +42,7 @@ final class EntryOrder {
             List<Entry> feed = feeds.remove(author);
             if (feed != null) {
                 ordered.addAll(feed);
-                next.addAll(guests.getOrDefault(author, List.of()));
+                next.addAll(invitees.getOrDefault(author, List.of()));
             }
         }
         // A cycle of inviters has no valid order; the ledger will report that.

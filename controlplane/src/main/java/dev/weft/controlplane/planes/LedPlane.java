@@ -80,7 +80,7 @@ abstract class LedPlane implements ControlPlane {
         show(List.of(), true);
     }
 
-    private synchronized void show(List<MembershipEvent> told, boolean isNews) {
+    private synchronized void show(List<MembershipEvent> reported, boolean isNews) {
         // Read under the lock, so that a thread that had to wait never publishes a stale snapshot.
         Snapshot snapshot = node.snapshot();
         View view = judged(snapshot);
@@ -89,7 +89,7 @@ abstract class LedPlane implements ControlPlane {
         if (sameView && snapshot.reach().equals(before.reach())) {
             return;
         }
-        List<MembershipEvent> events = ViewDiff.events(before.view(), view, told);
+        List<MembershipEvent> events = ViewDiff.events(before.view(), view, reported);
         shown = new Snapshot(
                 sameView ? before.version() : before.version() + 1,
                 snapshot.self(),

@@ -103,11 +103,11 @@ final class SnapshotForwarder {
         }
         Snapshot next = new Snapshot(
                 same ? before.version() : before.version() + 1, latest.self(), latest.standing(), view, latest.reach());
-        List<MembershipEvent> told = isDirect ? events : ViewDiff.events(before.view(), view, events);
+        List<MembershipEvent> reported = isDirect ? events : ViewDiff.events(before.view(), view, events);
         shown = next;
         for (Listener listener : List.copyOf(listeners)) {
             try {
-                listener.changed(next, told);
+                listener.changed(next, reported);
             } catch (RuntimeException e) {
                 LOG.error("listener.failed", e);
             }

@@ -21,14 +21,14 @@ import org.slf4j.LoggerFactory;
  * members are {@link MemberStatus#UNKNOWN}. A newer file is picked up automatically.
  */
 final class StaticPlane extends LedPlane {
-    static final long LOOK_SECONDS = 2;
+    static final long POLL_INTERVAL_SECONDS = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(StaticPlane.class);
 
     private final Path file;
     private final ScheduledExecutorService worker;
     private final Subscription following;
-    private volatile @Nullable Future<?> looking;
+    private volatile @Nullable Future<?> polling;
     private volatile MembersFileReader.Stamp stamp = MembersFileReader.Stamp.NONE;
     private volatile Freshness freshness = Freshness.NONE;
 
@@ -73,11 +73,12 @@ final class StaticPlane extends LedPlane {
 
     @Override
     CompletableFuture<Void> begin() {
-        looking = worker.scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        polling = worker.scheduleWithFixedDelay(
+                this::poll, POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS, TimeUnit.SECONDS);
         return load();
     }
 
-    private void look() {
+    private void poll() {
         if (!MembersFileReader.stamp(file).equals(stamp)) {
             load().exceptionally(failure -> null);
         }
@@ -120,7 +121,7 @@ final class StaticPlane extends LedPlane {
     @Override
     public void close() {
         following.close();
-        Future<?> begun = looking;
+        Future<?> begun = polling;
         if (begun != null) {
             begun.cancel(false);
         }

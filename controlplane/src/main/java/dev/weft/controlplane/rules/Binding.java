@@ -31,7 +31,7 @@ record Binding(AuthorRules ruleSet, boolean closes, List<Clause> clauses) {
         }
     }
 
-    boolean saysAnything() {
+    boolean restrictsAnything() {
         return closes || clauses.stream().anyMatch(clause -> !clause.rule().allows());
     }
 

@@ -17,7 +17,7 @@ final class LineParser {
     static final Line BLANK = new Line(null, null, null, "");
 
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?");
-    private static final Pattern UNSEEN = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}]");
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}]");
     private static final Pattern ADDRESS =
             Pattern.compile("([0-9]+(\\.[0-9]+)+|[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*)(/.*)?");
     private static final String RULE = "'allow MEMBER to MEMBER port 22,443'";
@@ -30,7 +30,7 @@ final class LineParser {
 
     Line parse(String raw, int number) {
         // Other members print this text on their terminals.
-        String text = UNSEEN.matcher(raw).replaceAll(" ");
+        String text = INVISIBLE.matcher(raw).replaceAll(" ");
         int hash = text.indexOf('#');
         String comment = hash < 0 ? "" : text.substring(hash).strip();
         String said = (hash < 0 ? text : text.substring(0, hash)).toLowerCase(Locale.ROOT);

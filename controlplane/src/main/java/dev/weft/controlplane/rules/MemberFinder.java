@@ -31,11 +31,11 @@ public interface MemberFinder {
                 Guest.withMembers(view).stream().filter(MemberNames::isCurrent).toList();
         return typed -> {
             String word = withoutDomain(typed);
-            for (Predicate<Member> way : List.<Predicate<Member>>of(
+            for (Predicate<Member> matcher : List.<Predicate<Member>>of(
                     member -> member.id().toString().equals(word),
                     member -> member.name().equals(word),
                     member -> couldMean(word, member))) {
-                List<Member> found = members.stream().filter(way).toList();
+                List<Member> found = members.stream().filter(matcher).toList();
                 if (found.size() > 1) {
                     throw new IllegalArgumentException(found.size() + " members are called '" + word
                             + "': name one by its id, "

@@ -228,7 +228,7 @@ public final class Rulebook {
     private List<Binding> bindings(AuthorRules ruleSet, NodeId receiver) {
         return Stream.concat(Stream.of(receiver), scope(ruleSet).namesakeOf(receiver).stream())
                 .map(role -> binding(ruleSet, receiver, role))
-                .filter(Binding::saysAnything)
+                .filter(Binding::restrictsAnything)
                 .toList();
     }
 
@@ -282,7 +282,7 @@ public final class Rulebook {
         above(router).stream()
                 .flatMap(author -> of(author).stream())
                 .map(ruleSet -> behind(ruleSet, router, route, hosts))
-                .filter(Binding::saysAnything)
+                .filter(Binding::restrictsAnything)
                 .forEach(bindings::add);
         return new Incoming(router, bindings);
     }

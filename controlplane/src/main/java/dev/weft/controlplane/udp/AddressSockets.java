@@ -111,7 +111,7 @@ public final class AddressSockets implements AutoCloseable {
     }
 
     /** Follows the addresses of this machine; call it after each round of receiving. */
-    public void tend(long now) {
+    public void maintain(long now) {
         if (!mayHaveChanged || now < scanAt || !wildcard.getAddress().isAnyLocalAddress()) {
             return;
         }

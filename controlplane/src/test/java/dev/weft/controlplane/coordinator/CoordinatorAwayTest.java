@@ -7,9 +7,7 @@ import dev.weft.controlplane.coordinator.CoordinatorState.Phase;
 import dev.weft.controlplane.coordinator.service.SimulatedCoordinator;
 import org.junit.jupiter.api.Test;
 
-/**
- * The coordinator fails, and the machines go on: nobody is blamed, nothing is lost, and what was missed is made up for.
- */
+/** The machines carry on while the coordinator is down: nobody is accused, nothing is lost, and all catch up. */
 class CoordinatorAwayTest {
     private final CoordinatorWorld world = new CoordinatorWorld(5, 2);
 
@@ -18,7 +16,7 @@ class CoordinatorAwayTest {
         world.run(2_000);
     }
 
-    private void nobodyIsBlamed() {
+    private void assertNobodyIsAccused() {
         assertThat(world.machines)
                 .allSatisfy(machine -> assertThat(machine.statuses).hasSize(5).containsValue(MemberStatus.ALIVE))
                 .allSatisfy(machine -> assertThat(machine.statuses.values()).containsOnly(MemberStatus.ALIVE));
@@ -27,7 +25,7 @@ class CoordinatorAwayTest {
     }
 
     @Test
-    void whoIsKilledAndStartedAgainBlamesNobody() {
+    void restartedCoordinatorAccusesNobody() {
         settle();
         world.coordinatorRuns = false;
         world.run(60_000);
@@ -48,15 +46,15 @@ class CoordinatorAwayTest {
                                                 machine.ledger.feeds().holds(entry))))
                 .isLessThan(5_000);
         world.run(30_000);
-        nobodyIsBlamed();
+        assertNobodyIsAccused();
         assertThat(world.coordinator.count("registrations"))
                 .as("sessions survive a restart")
                 .isLessThan(5);
     }
 
-    /** It still takes what is sent to it, and never answers. */
+    /** It still accepts requests, but never answers. */
     @Test
-    void whoHangsIsSaidToBeAwaySinceThen() {
+    void hungCoordinatorIsReportedAwaySinceItHung() {
         settle();
         long begin = world.now().wallMillis();
         world.pauseCoordinator(60_000);
@@ -69,22 +67,22 @@ class CoordinatorAwayTest {
         });
         world.runUntil(20_000, world::allInStep);
         world.run(5_000);
-        nobodyIsBlamed();
+        assertNobodyIsAccused();
     }
 
     @Test
-    void whoWasPausedBlamesNobody() {
+    void pausedCoordinatorAccusesNobody() {
         settle();
         for (int i = 0; i < 5; i++) {
             world.pauseCoordinator(1_000 + 1_700L * i);
             world.run(500 + 700L * i);
         }
         world.run(5_000);
-        nobodyIsBlamed();
+        assertNobodyIsAccused();
     }
 
     @Test
-    void whoWasCutOffBlamesNobody() {
+    void partitionedCoordinatorAccusesNobody() {
         settle();
         for (int i = 0; i < 5; i++) {
             world.isCutOff = true;
@@ -93,7 +91,7 @@ class CoordinatorAwayTest {
             world.run(2_500);
         }
         world.run(5_000);
-        nobodyIsBlamed();
+        assertNobodyIsAccused();
     }
 
     @Test
@@ -113,7 +111,7 @@ class CoordinatorAwayTest {
     }
 
     @Test
-    void whoWasEmptiedIsFilledAgain() {
+    void emptiedCoordinatorIsRefilled() {
         settle();
         var entries = world.machine(1).ledger.feeds().entries();
         world.coordinator.restore(new SimulatedCoordinator.Backup(java.util.List.of(), java.util.Map.of()));
@@ -131,7 +129,7 @@ class CoordinatorAwayTest {
     }
 
     @Test
-    void whoWasRestoredFromAnOldCopyIsBroughtUpToDate() {
+    void coordinatorRestoredFromAnOldBackupCatchesUp() {
         settle();
         SimulatedCoordinator.Backup old = world.coordinator.backup();
         for (int i = 0; i < 20; i++) {
@@ -154,7 +152,7 @@ class CoordinatorAwayTest {
     }
 
     @Test
-    void whoCannotStoreTakesNothingAndSaysSo() {
+    void coordinatorWithAFullDiskRefusesEntriesAndReportsIt() {
         settle();
         world.coordinator.fillDisk(true);
         var entry = world.machine(2).announce("renamed", world.now());
@@ -169,7 +167,7 @@ class CoordinatorAwayTest {
     }
 
     @Test
-    void lostDatagramsBlameNobodyAndDelayLittle() {
+    void packetLossCausesNoFalseDeathsAndLittleDelay() {
         settle();
         world.loss = 0.2;
         for (int i = 0; i < 10; i++) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever went wrong by chance, once it is over all agree. {@code -Dsimulator.seed=N} repeats one seed,
+ * After any random faults, all machines agree. {@code -Dsimulator.seed=N} repeats one seed,
  * {@code -Dcoordinator.seeds=500} tries more.
  */
 class CoordinatorChaosTest {
@@ -23,7 +23,7 @@ class CoordinatorChaosTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void inTheEndAllAgree(long seed) {
+    void machinesConvergeAfterRandomFaults(long seed) {
         Random random = new Random(seed);
         CoordinatorWorld world = new CoordinatorWorld(2 + random.nextInt(5), seed);
         SimulatedCoordinator.Backup old = world.coordinator.backup();
@@ -71,7 +71,7 @@ class CoordinatorChaosTest {
         long millis = world.runUntil(120_000, () -> isAgreed(world));
 
         world.run(20_000);
-        assertThat(isAgreed(world)).as("still so, after %d ms", millis).isTrue();
+        assertThat(isAgreed(world)).as("still in agreement after %d ms", millis).isTrue();
     }
 
     private static boolean isAgreed(CoordinatorWorld world) {

@@ -96,14 +96,14 @@ class CoordinatorGuardTest {
                 "{\"entries\":[null],\"more\":false}",
                 "{\"entries\":[\"%%\"],\"more\":0}"
             })
-    void malformedJson(String body) throws MalformedException {
+    void malformedJsonIsRefused(String body) throws MalformedException {
         for (String path : List.of("/v1/register", "/v1/compare", "/v1/entries", "/v1/entries/wanted")) {
             refused(post(path, body.getBytes(StandardCharsets.UTF_8)), Reason.MALFORMED);
         }
     }
 
     @Test
-    void entriesThatAreNone() throws MalformedException {
+    void malformedAndForgedEntriesAreRefused() throws MalformedException {
         byte[] altered = world.machine(1).announce("altered", world.now()).wire();
         altered[altered.length - 1] ^= 1;
         var reply = post("/v1/entries", JsonText.write(new Entries(List.of(new byte[] {1, 2, 3}, altered), false)));
@@ -116,7 +116,7 @@ class CoordinatorGuardTest {
     }
 
     @Test
-    void entriesOfAnotherNetwork() throws MalformedException {
+    void entriesOfAnotherNetworkAreRefused() throws MalformedException {
         CoordinatorWorld other = new CoordinatorWorld(2, 98);
         List<byte[]> foreign = other.machine(1).ledger.feeds().entries().stream()
                 .map(Entry::wire)
@@ -128,7 +128,7 @@ class CoordinatorGuardTest {
     }
 
     @Test
-    void anotherNetwork() throws MalformedException {
+    void registrationForAnotherNetworkIsRefused() throws MalformedException {
         refused(
                 register(world.machine(2).author, new NetworkId(1, 2), Long.MAX_VALUE / 3, List.of()),
                 Reason.OTHER_NETWORK,
@@ -136,7 +136,7 @@ class CoordinatorGuardTest {
     }
 
     @Test
-    void aStranger() throws MalformedException {
+    void strangerCannotRegister() throws MalformedException {
         Author stranger = new Author(world.crypto, world.random);
         refused(register(stranger, world.network, 1, List.of()), Reason.STRANGER, stranger.id.shortText());
         PrivateKey32 key = PrivateKey32.random(world.random);
@@ -146,7 +146,7 @@ class CoordinatorGuardTest {
     }
 
     @Test
-    void aForgedRegistration() throws MalformedException {
+    void forgedRegistrationIsRefused() throws MalformedException {
         var genuine = Registration.sign(
                 world.crypto,
                 world.machine(2).author.keys.signing(),
@@ -159,7 +159,7 @@ class CoordinatorGuardTest {
     }
 
     @Test
-    void aRegistrationThatComesAgain() throws MalformedException {
+    void replayedRegistrationIsRefused() throws MalformedException {
         refused(
                 register(world.machine(2).author, world.network, Long.MAX_VALUE / 4, List.of()),
                 Reason.REPLAYED,
@@ -185,7 +185,7 @@ class CoordinatorGuardTest {
     }
 
     @Test
-    void aVisitThatIsPassedOffAsASession() throws MalformedException {
+    void visitPassedOffAsASessionIsRefused() throws MalformedException {
         Register visit = signed(Long.MAX_VALUE / 3, true);
         refused(send(visit, false), Reason.FORGED);
         assertThat(send(visit, true).getKey()).isEqualTo(200);
@@ -194,14 +194,14 @@ class CoordinatorGuardTest {
 
     /** Earlier versions sign a visit as they sign a session. */
     @Test
-    void aVisitOfAnEarlierVersionThatComesAgainAsASession() throws MalformedException {
+    void legacyVisitReplayedAsASessionIsRefused() throws MalformedException {
         Register visit = signed(Long.MAX_VALUE / 3, false);
         assertThat(send(visit, true).getKey()).isEqualTo(200);
         refused(send(visit, false), Reason.REPLAYED);
     }
 
     @Test
-    void aVisitIsSignedInTheEarlierFormOnlyForACoordinatorThatKnowsNoOther() throws CoordinatorException {
+    void legacyVisitSignatureIsUsedOnlyForALegacyCoordinator() throws CoordinatorException {
         List<Register> sent = new ArrayList<>();
         preview(sent, false);
         assertThat(sent).singleElement().matches(visit -> !isSignedAsASession(visit));
@@ -237,7 +237,7 @@ class CoordinatorGuardTest {
             return new Answer(reply.getKey(), reply.getValue(), Failure.NONE, "");
         });
         var client = new RegistrationClient(address, machine.author.keys, world.network, world.crypto, machine);
-        assertThat(previewer.look(client, world.now()).members()).isEqualTo(3);
+        assertThat(previewer.preview(client, world.now()).members()).isEqualTo(3);
     }
 
     private static Register read(byte[] body) {
@@ -249,14 +249,14 @@ class CoordinatorGuardTest {
     }
 
     @Test
-    void tooLarge() throws MalformedException {
+    void oversizedRequestsAreRefused() throws MalformedException {
         refused(post("/v1/entries", new byte[3 << 20]), Reason.TOO_LARGE, "bytes");
         List<byte[]> many = Collections.nCopies(Bodies.MAX_ENTRIES + 1, new byte[] {1});
         refused(post("/v1/entries", JsonText.write(new Entries(many, false))), Reason.TOO_LARGE, "at most 1000");
     }
 
     @Test
-    void tooMuch() throws MalformedException {
+    void requestsAndRegistrationsAreRateLimited() throws MalformedException {
         Map.Entry<Integer, byte[]> reply = Map.entry(200, new byte[0]);
         byte[] question = JsonText.write(world.machine(1).read(Differences::question));
         for (int i = 0; i < 1_000 && reply.getKey() == 200; i++) {
@@ -274,7 +274,7 @@ class CoordinatorGuardTest {
     }
 
     @Test
-    void noToken() throws MalformedException {
+    void readingNeedsAValidToken() throws MalformedException {
         for (String path : List.of("/v1/members", "/v1/entries?author=x")) {
             refused(coordinator.ask("GET", path, "", new byte[0], world.now()), Reason.NO_ACCESS, "reader.token");
         }
@@ -285,7 +285,7 @@ class CoordinatorGuardTest {
     }
 
     @Test
-    void reportsThatComeAgainOrFromSomebodyElse() {
+    void replayedForgedAndMalformedReportsAreRefused() {
         byte[] overheard = world.overheard.get(world.overheard.size() - 1).datagram();
         coordinator.receive(overheard, ELSEWHERE, world.now());
         coordinator.receive(overheard, ELSEWHERE, world.now());
@@ -306,9 +306,9 @@ class CoordinatorGuardTest {
         assertThat(coordinator.count("refused.stranger")).isEqualTo(1);
     }
 
-    /** Reports of before a restart prove nothing: somebody else may have kept them. */
+    /** Reports from before a restart prove nothing: an eavesdropper may have recorded them. */
     @Test
-    void reportsOfAnEarlierRunBringNobodyBackToLife() {
+    void reportsFromBeforeARestartDoNotReviveAMachine() {
         SimulatedMachine dead = world.machine(2);
         byte[] kept = world.overheard.stream()
                 .filter(sent -> sent.machine().equals(dead.address))

@@ -116,7 +116,7 @@ class CoordinatorServiceTest {
     }
 
     @Test
-    void aCoordinatorThatComesBackKnowsItsMachines() {
+    void restartedCoordinatorKnowsItsMachines() {
         int port = service.address().getPort();
         service.close();
         waitUntil(() -> clients.get(0).state().phase() == Phase.AWAY);
@@ -132,7 +132,7 @@ class CoordinatorServiceTest {
         assertThat(machines.get(2).statuses()).containsValue(MemberStatus.ALIVE).doesNotContainValue(MemberStatus.DEAD);
     }
 
-    /** With the files of last week, and the key that the machines know. */
+    /** The backup has stale data, but the key that the machines know. */
     @Test
     void aCoordinatorFromABackupGetsWhatItLacks() throws IOException {
         int port = service.address().getPort();
@@ -156,7 +156,7 @@ class CoordinatorServiceTest {
         inStep();
     }
 
-    /** Of how many members the coordinator lacks something. */
+    /** The number of members for which the coordinator lacks entries. */
     private int lacking() {
         HeldEntries machine = machines.get(1);
         try {
@@ -169,7 +169,7 @@ class CoordinatorServiceTest {
     }
 
     @Test
-    void whoLeavesIsForgottenAndWhoStopsIsDead() {
+    void leavingMachineIsForgottenAndStoppedMachineIsDead() {
         clients.get(1).leave();
         clients.get(2).close();
         waitUntil(() -> machines.get(0).statuses().get(machines.get(2).author.id) == MemberStatus.DEAD);
@@ -177,7 +177,7 @@ class CoordinatorServiceTest {
     }
 
     @Test
-    void anotherOneWithAnotherKeyIsNoticed() {
+    void coordinatorWithAnotherKeyIsDistrusted() {
         int port = service.address().getPort();
         service.close();
         service = serve(temporary.resolve("impostor"), port);

@@ -12,7 +12,7 @@ class CoordinatorTest {
     private final CoordinatorWorld world = new CoordinatorWorld(5, 1);
 
     @Test
-    void machinesLearnAllOfEachOther() {
+    void machinesConvergeOnTheSameView() {
         long millis = world.runUntil(10_000, world::allInStep);
 
         assertThat(millis).isLessThan(5_000);
@@ -25,7 +25,7 @@ class CoordinatorTest {
     }
 
     @Test
-    void aNewEntryIsEverywhereAtOnce() {
+    void newEntryReachesAllMachinesPromptly() {
         world.runUntil(10_000, world::allInStep);
         world.run(3_000);
 
@@ -72,7 +72,7 @@ class CoordinatorTest {
     }
 
     @Test
-    void whoSaysGoodbyeIsNotJudged() {
+    void machineThatSignsOffIsNotDeclaredDead() {
         world.runUntil(10_000, world::allInStep);
         SimulatedMachine left = world.machine(4);
         left.core.leave(world.now());

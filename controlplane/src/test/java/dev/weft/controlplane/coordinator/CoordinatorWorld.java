@@ -44,7 +44,7 @@ final class CoordinatorWorld {
     Meddler meddler = (machine, ask, answer) -> answer;
 
     Predicate<InetSocketAddress> lost = address -> false;
-    private final List<Sent> travelling = new ArrayList<>();
+    private final List<Sent> inFlight = new ArrayList<>();
     private long millis = 1_000_000;
     private final Author founder;
 
@@ -100,7 +100,7 @@ final class CoordinatorWorld {
         long begin = millis;
         while (!condition.getAsBoolean()) {
             if (millis - begin > limit) {
-                throw new AssertionError("not so after " + limit + " ms: "
+                throw new AssertionError("condition not met after " + limit + " ms: "
                         + machines.stream().map(SimulatedMachine::state).toList());
             }
             step();
@@ -114,7 +114,7 @@ final class CoordinatorWorld {
         List<Sent> kept = new ArrayList<>();
         for (long end = millis + duration; millis < end; ) {
             millis += STEP_MILLIS;
-            for (Sent sent : takeTravelling()) {
+            for (Sent sent : takeInFlight()) {
                 if (sent.isToCoordinator()) {
                     kept.add(sent);
                 } else {
@@ -123,16 +123,16 @@ final class CoordinatorWorld {
             }
             machines.forEach(this::stepMachine);
         }
-        travelling.addAll(kept);
+        inFlight.addAll(kept);
         isPaused = false;
     }
 
     private void step() {
         millis += STEP_MILLIS;
         if (coordinatorRuns) {
-            coordinator.look(now());
+            coordinator.checkForStall(now());
         }
-        takeTravelling().forEach(this::deliver);
+        takeInFlight().forEach(this::deliver);
         if (coordinatorRuns) {
             coordinator.wake(now());
             carryOut();
@@ -140,9 +140,9 @@ final class CoordinatorWorld {
         machines.forEach(this::stepMachine);
     }
 
-    private List<Sent> takeTravelling() {
-        List<Sent> arriving = new ArrayList<>(travelling);
-        travelling.clear();
+    private List<Sent> takeInFlight() {
+        List<Sent> arriving = new ArrayList<>(inFlight);
+        inFlight.clear();
         return arriving;
     }
 
@@ -163,7 +163,7 @@ final class CoordinatorWorld {
     }
 
     void carryOut() {
-        coordinator.carryOut((to, datagram) -> travelling.add(new Sent(to, datagram, false)));
+        coordinator.carryOut((to, datagram) -> inFlight.add(new Sent(to, datagram, false)));
     }
 
     private void stepMachine(SimulatedMachine machine) {
@@ -184,7 +184,7 @@ final class CoordinatorWorld {
         }
         for (byte[] datagram : step.datagrams()) {
             Sent sent = new Sent(machine.address, datagram, true);
-            travelling.add(sent);
+            inFlight.add(sent);
             overheard.add(sent);
         }
         Outgoing.Ask ask = step.ask();

@@ -24,9 +24,9 @@ class LyingCoordinatorTest {
         assertThat(machine.ledger.view().members()).hasSize(4);
     }
 
-    /** It takes what it lacks, says so, and shows the old list again. */
+    /** It accepts and acknowledges the missing entries, then serves the old list again. */
     @Test
-    void anOldListThatIsShownAgainAndAgain() {
+    void coordinatorThatKeepsServingAnOldListIsDistrusted() {
         world.runUntil(10_000, world::allInStep);
         SimulatedCoordinator.Backup old = world.coordinator.backup();
         world.machine(2).announce("renamed", world.now());
@@ -43,7 +43,7 @@ class LyingCoordinatorTest {
     }
 
     @Test
-    void aMemberThatIsDropped() {
+    void coordinatorThatDropsAMemberIsDistrusted() {
         world.runUntil(10_000, world::allInStep);
         SimulatedMachine dropped = world.machine(3);
         var whole = world.coordinator.backup();
@@ -63,7 +63,7 @@ class LyingCoordinatorTest {
 
     /** The machine has heard of it from another member: see PassiveTest. */
     @Test
-    void aMemberThatIsHiddenFromTheBeginning() {
+    void coordinatorThatHidesAMemberFromTheStartIsDistrusted() {
         SimulatedMachine hidden = world.machine(4);
         hidden.isRunning = false;
         world.runUntil(10_000, world::allInStep);
@@ -82,7 +82,7 @@ class LyingCoordinatorTest {
     }
 
     @Test
-    void anotherNetwork() {
+    void coordinatorThatServesForeignEntriesIsDistrusted() {
         CoordinatorWorld other = new CoordinatorWorld(2, 99);
         var foreign = other.machine(1).ledger.feeds().entries().stream()
                 .map(Entry::wire)
@@ -97,7 +97,7 @@ class LyingCoordinatorTest {
     }
 
     @Test
-    void anotherNetworkThatSaysSo() {
+    void coordinatorOfAnotherNetworkRefusesTheMachine() {
         NetworkId other = new NetworkId(1, 2);
         SimulatedMachine machine = new SimulatedMachine(world.machine(1).author, other, 77, world.now());
         world.machines.set(0, machine);
@@ -108,7 +108,7 @@ class LyingCoordinatorTest {
     }
 
     @Test
-    void somebodyElseWithAnotherKey() {
+    void impostorWithAnotherKeyIsDistrusted() {
         world.runUntil(10_000, world::allInStep);
         // Reports reach nobody who can read them, and HTTPS shows the other key.
         world.coordinatorRuns = false;

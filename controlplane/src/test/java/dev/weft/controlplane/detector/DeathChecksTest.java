@@ -28,7 +28,7 @@ class DeathChecksTest {
     }
 
     @Test
-    void whatIsConfirmedIsNotCheckedAnyMore() {
+    void confirmedDeathIsNoLongerChecked() {
         checks.check(anna, 200);
         checks.confirm(anna, life);
         assertThat(checks.isOpen(anna)).isFalse();
@@ -41,7 +41,7 @@ class DeathChecksTest {
     }
 
     @Test
-    void whoIsNotDeadAnyMoreIsForgotten() {
+    void forgettingAMemberClearsItsCheckAndConfirmation() {
         checks.check(anna, 200);
         checks.confirm(boris, life);
         checks.forget(anna);

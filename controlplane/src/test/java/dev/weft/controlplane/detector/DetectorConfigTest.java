@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DetectorConfigTest {
     private static final DetectorConfig CONFIG = DetectorConfig.DEFAULT;
 
-    /** The least and the most that fit to the other values of the default. */
+    /** The lowest and highest values that are compatible with the other defaults. */
     @ParameterizedTest
     @CsvSource({
         "probePeriodMillis, 100, 60000",
@@ -54,7 +54,7 @@ class DetectorConfigTest {
     }
 
     @Test
-    void noKnobIsForgotten() throws NoSuchMethodException {
+    void boundsTestCoversEveryKnob() throws NoSuchMethodException {
         CsvSource source = DetectorConfigTest.class
                 .getDeclaredMethod("everyKnobHasItsBounds", String.class, long.class, long.class)
                 .getAnnotation(CsvSource.class);
@@ -69,18 +69,18 @@ class DetectorConfigTest {
             Pattern.compile("\\| `(\\w+Millis)`(?:, `(\\w+)`)? \\| ([0-9,]+?)(?:, ([0-9,]+))? \\|.*");
 
     @Test
-    void thePageHasTheDefaults() throws IOException, ReflectiveOperationException {
-        List<String> told = new ArrayList<>();
+    void manualListsTheActualDefaults() throws IOException, ReflectiveOperationException {
+        List<String> documented = new ArrayList<>();
         for (String line : Files.readAllLines(Path.of("../docs/6-understand/membership.md"))) {
             Matcher row = ROW.matcher(line);
             for (int knob = 1; row.matches() && knob <= 2 && row.group(knob) != null; knob++) {
                 Object value =
                         DetectorConfig.class.getDeclaredMethod(row.group(knob)).invoke(CONFIG);
                 assertThat(((Number) value).longValue()).as(row.group(knob)).isEqualTo(number(row.group(knob + 2)));
-                told.add(row.group(knob));
+                documented.add(row.group(knob));
             }
         }
-        assertThat(told).contains("probePeriodMillis", "suspicionMaxMillis");
+        assertThat(documented).contains("probePeriodMillis", "suspicionMaxMillis");
     }
 
     private static long number(String withCommas) {
@@ -116,7 +116,7 @@ class DetectorConfigTest {
     }
 
     @Test
-    void itLastsLongerWhereNewsTakesLonger() {
+    void suspicionLastsLongerInALargeMesh() {
         assertThat(CONFIG.suspicionMillis(0, 0, 1_000)).isEqualTo(9_000);
         assertThat(CONFIG.suspicionMillis(3, 0, 1_000)).isEqualTo(2_625);
         assertThat(CONFIG.suspicionMillis(1, 2, 1_000)).isEqualTo(300);
@@ -124,13 +124,13 @@ class DetectorConfigTest {
     }
 
     @Test
-    void whoStandsStillForTwoSecondsIsNotPronouncedDead() {
+    void twoSecondStallCausesNoVerdict() {
         long missed = CONFIG.probeTimeoutMinMillis() + CONFIG.indirectTimeoutMillis();
         assertThat(missed + CONFIG.suspicionMillis(50, 0, 3)).isGreaterThan(2_000 + CONFIG.probeTimeoutMinMillis());
     }
 
     @Test
-    void nobodyWaitsForConfirmersThatDoNotExist() {
+    void suspicionDoesNotWaitForMoreAccusersThanExist() {
         assertThat(CONFIG.suspicionMillis(0, 0, 2)).isEqualTo(1_750);
         assertThat(CONFIG.suspicionMillis(0, 0, 3)).isEqualTo(3_000);
         assertThat(CONFIG.suspicionMillis(1, 0, 3)).isEqualTo(1_750);
@@ -146,18 +146,18 @@ class DetectorConfigTest {
     }
 
     @Test
-    void refusalsOfSeveralShortenItOfOneNot() {
+    void oneRefusalDoesNotShortenASuspicionButSeveralDo() {
         assertThat(CONFIG.suspicionMillis(0, 1, 10)).isEqualTo(3_000);
         assertThat(CONFIG.suspicionMillis(1, 1, 10)).isEqualTo(2_375);
         assertThat(CONFIG.suspicionMillis(1, 2, 10)).isEqualTo(100);
         assertThat(CONFIG.suspicionMillis(0, 1, 2))
-                .as("of two, there is no other to agree")
+                .as("with two members, nobody else can confirm")
                 .isEqualTo(100);
         assertThat(CONFIG.suspicionMillis(0, 1, 3)).isEqualTo(3_000);
     }
 
     @Test
-    void fewDeadAreTriedMoreSeldomWhereManyCanTry() {
+    void deadMembersAreContactedLessOftenInALargeMesh() {
         assertThat(CONFIG.deadContactMillis(3, 1)).isEqualTo(1_000);
         assertThat(CONFIG.deadContactMillis(16, 1)).isEqualTo(1_000);
         assertThat(CONFIG.deadContactMillis(32, 1)).isEqualTo(2_000);

@@ -198,7 +198,7 @@ final class DetectorStage implements DetectorActions {
     public void askToPing(NodeId helper, NodeId target, long probeId) {
         deeds.add(new Deed.Ask(now, target, helper, probeId));
         if (helpersSpeak) {
-            later(NACK_MILLIS, () -> detector.triedInVain(target, probeId));
+            later(NACK_MILLIS, () -> detector.nacked(target, probeId));
         }
     }
 

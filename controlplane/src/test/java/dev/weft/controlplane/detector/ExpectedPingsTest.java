@@ -27,7 +27,7 @@ class ExpectedPingsTest {
     }
 
     @Test
-    void whoStaysOutIsMissedOnceAndSoon() {
+    void missingPingIsReportedOnceAndPromptly() {
         isRegularUpTo(2_000);
         long due = 2_000 + PERIOD_MILLIS + ExpectedPings.PATIENCE_MILLIS;
         assertThat(pings.nextMillis()).isEqualTo(due);
@@ -37,26 +37,26 @@ class ExpectedPingsTest {
     }
 
     @Test
-    void oneThatComesALittleLateEndsTheWait() {
+    void slightlyLatePingEndsTheWait() {
         isRegularUpTo(2_000);
         pinged(2_000 + PERIOD_MILLIS + 20);
         assertThat(isMissing(2_000 + PERIOD_MILLIS + 40)).isFalse();
     }
 
     @Test
-    void pingsAtOtherMomentsPromiseNothing() {
+    void irregularPingsCreateNoExpectation() {
         pinged(1_000);
         pinged(1_300);
         assertThat(pings.nextMillis()).isEqualTo(Long.MAX_VALUE);
         isRegularUpTo(5_000);
         pinged(5_300);
         assertThat(pings.nextMillis())
-                .as("nor do they change what was promised")
+                .as("irregular pings do not change the expectation")
                 .isEqualTo(5_000 + PERIOD_MILLIS + ExpectedPings.PATIENCE_MILLIS);
     }
 
     @Test
-    void whoPingsAtOtherTimesNowIsNotMissedForEver() {
+    void silentPeerIsReportedMissingOnlyTwice() {
         isRegularUpTo(2_000);
         int missed = 0;
         for (long now = 2_000; now < 60_000; now += 10) {
@@ -66,7 +66,7 @@ class ExpectedPingsTest {
     }
 
     @Test
-    void anotherNumberOfMembersHasAnotherRhythm() {
+    void changeOfMeshSizeResetsExpectations() {
         isRegularUpTo(2_000);
         assertThat(pings.missing(MEMBERS + 1, ROUND_MILLIS, 10_000)).isEmpty();
         assertThat(pings.nextMillis()).isEqualTo(Long.MAX_VALUE);

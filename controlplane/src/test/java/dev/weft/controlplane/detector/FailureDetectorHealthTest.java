@@ -22,7 +22,7 @@ class FailureDetectorHealthTest {
     private final NodeId target = id(3);
 
     @Test
-    void helpersThatTriedInVainClearThisNode() {
+    void nacksFromHelpersKeepLocalHealthIntact() {
         DetectorStage stage = new DetectorStage(6, 0).start();
         stage.silent.add(target);
         stage.runToPingOf(target);
@@ -32,7 +32,7 @@ class FailureDetectorHealthTest {
     }
 
     @Test
-    void helpersThatSayNothingPutThisNodeInDoubt() {
+    void silentHelpersWorsenLocalHealth() {
         DetectorStage stage = new DetectorStage(20, 0).start();
         stage.helpersSpeak = false;
         stage.silent.addAll(stage.members.present());
@@ -59,21 +59,21 @@ class FailureDetectorHealthTest {
     }
 
     @Test
-    void oneHelperThatSpeaksIsEnough() {
+    void oneNackKeepsLocalHealthIntact() {
         DetectorStage stage = new DetectorStage(6, 0).start();
         stage.helpersSpeak = false;
         stage.silent.add(target);
         Deed.Ping ping = stage.runToPingOf(target);
         stage.run(ASKED + 1);
-        stage.detector.triedInVain(target, ping.probeId() + 1);
-        stage.detector.triedInVain(target, ping.probeId());
+        stage.detector.nacked(target, ping.probeId() + 1);
+        stage.detector.nacked(target, ping.probeId());
         stage.runUntil(ping.at() + WHOLE);
         assertThat(stage.deeds(Deed.Suspect.class)).hasSize(1);
         assertThat(stage.detector.healthScore()).as("datagrams get lost").isZero();
     }
 
     @Test
-    void whoIsSuspectedAlreadyProvesNothingAgainstThisNode() {
+    void failedProbeOfASuspectKeepsLocalHealthIntact() {
         DetectorStage stage = new DetectorStage(6, 0).start();
         stage.helpersSpeak = false;
         stage.silent.add(target);
@@ -84,7 +84,7 @@ class FailureDetectorHealthTest {
     }
 
     @Test
-    void aNodeAloneWithASilentOneCannotTellWhoseFaultItIs() {
+    void failedProbeOfTheOnlyPeerWorsensLocalHealth() {
         DetectorStage stage = new DetectorStage(2, 0).start();
         stage.silent.add(id(1));
         stage.runToPingOf(id(1));
@@ -94,7 +94,7 @@ class FailureDetectorHealthTest {
     }
 
     @Test
-    void whoHearsNobodyDistrustsItselfAndRecoversWithTheFirstAnswers() {
+    void isolatedNodeLosesHealthAndRecoversWithTheFirstAnswers() {
         int count = 100;
         DetectorStage stage = new DetectorStage(count, 0).start();
         stage.helpersSpeak = false;
@@ -145,7 +145,7 @@ class FailureDetectorHealthTest {
     }
 
     @Test
-    void aSuspendedMachinePronouncesNoVerdictOnWhatItHeardBefore() {
+    void resumedMachineIssuesNoVerdictFromStaleSuspicions() {
         DetectorStage stage = new DetectorStage(10, 0).start();
         stage.accuse(target, Evidence.SILENT, stage.self);
         stage.run(CONFIG.suspicionMaxMillis() - 100);
@@ -159,7 +159,7 @@ class FailureDetectorHealthTest {
     }
 
     @Test
-    void aLittleLatenessIsNoStall() {
+    void slightlyLateTimerIsNotAStall() {
         DetectorStage stage = new DetectorStage(10, 0).start();
         stage.accuse(id(7), Evidence.SILENT, stage.self);
         long over = stage.now + CONFIG.suspicionMaxMillis();
@@ -170,7 +170,7 @@ class FailureDetectorHealthTest {
     }
 
     @Test
-    void aSuspicionThatOthersShortenIsNoStall() {
+    void suspicionShortenedByOthersIsNotAStall() {
         DetectorStage stage = new DetectorStage(10, 0).start();
         stage.accuse(target, Evidence.REFUSED, stage.self);
         stage.run(1_000);
@@ -181,7 +181,7 @@ class FailureDetectorHealthTest {
     }
 
     @Test
-    void suspicionsThatTheDeathOfAnotherShortensAreNoStall() {
+    void suspicionShortenedByAnotherDeathIsNotAStall() {
         DetectorStage stage = new DetectorStage(4, 0).start();
         stage.accuse(target, Evidence.SILENT, stage.self, id(1));
         stage.run(1_900);
@@ -192,7 +192,7 @@ class FailureDetectorHealthTest {
     }
 
     /** A node that has heard neither targets nor helpers for a while. */
-    private static DetectorStage distrustingItself(int count) {
+    private static DetectorStage unhealthyNode(int count) {
         DetectorStage stage = new DetectorStage(count, 0).start();
         stage.helpersSpeak = false;
         for (int i = 1; i < count; i++) {
@@ -204,7 +204,7 @@ class FailureDetectorHealthTest {
         return stage;
     }
 
-    /** A member of which this node thinks nothing ill, and that it does not probe just now. */
+    /** A member that this node neither suspects nor is currently probing. */
     private static NodeId notProbed(DetectorStage stage) {
         stage.run(1);
         return stage.members.present().stream()
@@ -215,8 +215,8 @@ class FailureDetectorHealthTest {
     }
 
     @Test
-    void whoDistrustsItselfChecksAVerdictAsFastAsAnybody() {
-        DetectorStage stage = distrustingItself(100);
+    void unhealthyNodeChecksAVerdictAtNormalSpeed() {
+        DetectorStage stage = unhealthyNode(100);
         NodeId dead = notProbed(stage);
         stage.members.accuse(dead, id(1), Evidence.SILENT);
         stage.become(dead, MemberStatus.DEAD);
@@ -227,9 +227,9 @@ class FailureDetectorHealthTest {
     }
 
     @Test
-    void andWaitsNoLongerForASlowProbeThatIsUnderWay() {
+    void verdictCheckDoesNotWaitForASlowRunningProbe() {
         for (long later : new long[] {1, DIRECT, DetectorConfig.MAX_HEALTH_SCORE * WHOLE}) {
-            DetectorStage stage = distrustingItself(100);
+            DetectorStage stage = unhealthyNode(100);
             NodeId dead = notProbed(stage);
             stage.runToPingOf(dead);
             stage.run(later);

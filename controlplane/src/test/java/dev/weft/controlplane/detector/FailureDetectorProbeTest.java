@@ -36,16 +36,16 @@ class FailureDetectorProbeTest {
     }
 
     @Test
-    void whereAllAnswerNothingElseHappens() {
+    void healthyMeshSeesOnlyPings() {
         stage.run(20_000);
-        // Two a period, among so few.
+        // Two per period in such a small mesh.
         assertThat(stage.deeds(Deed.Ping.class)).hasSameSizeAs(stage.deeds).hasSizeBetween(39, 41);
         assertThat(stage.deeds(Deed.Ping.class)).noneMatch(Deed.Ping::again);
         assertThat(stage.detector.healthScore()).isZero();
     }
 
     @Test
-    void silenceMakesOthersTryAndThenASuspicion() {
+    void silenceTriggersIndirectProbesAndThenASuspicion() {
         Deed.Ping ping = pingOfSilentTarget();
         stage.runUntil(ping.at() + DIRECT - 1);
         assertThat(stage.deeds(Deed.Ping.class, target)).containsExactly(ping);
@@ -68,7 +68,7 @@ class FailureDetectorProbeTest {
     }
 
     @Test
-    void thePingIsRepeatedAtEvenDistancesWhileHelpersTry() {
+    void pingIsRepeatedAtEvenIntervalsWhileHelpersTry() {
         Deed.Ping ping = pingOfSilentTarget();
         stage.runUntil(ping.at() + DIRECT + INDIRECT - 1);
         assertThat(stage.deeds(Deed.Ping.class, target).stream().skip(1).map(Deed.Ping::at))
@@ -79,7 +79,7 @@ class FailureDetectorProbeTest {
         assertThat(stage.deeds(Deed.Ping.class, target).stream()
                         .filter(Deed.Ping::again)
                         .map(Deed.Ping::at))
-                .as("the first repetition tells who this is, too")
+                .as("the first repetition also carries an introduction")
                 .containsExactly(ping.at() + DIRECT + REPEAT);
     }
 
@@ -96,7 +96,7 @@ class FailureDetectorProbeTest {
     }
 
     @Test
-    void whoHasBegunAnotherLifeMeanwhileIsNotAccusedForWhatItMissedBefore() {
+    void newIncarnationIsNotAccusedOfAnEarlierMissedProbe() {
         Deed.Ping ping = pingOfSilentTarget();
         stage.runUntil(ping.at() + DIRECT + REPEAT);
         stage.refute(target);
@@ -104,7 +104,9 @@ class FailureDetectorProbeTest {
         assertThat(stage.deeds(Deed.Suspect.class)).isEmpty();
         Deed.Ping next = stage.runToPingOf(target);
         stage.runUntil(next.at() + DIRECT + INDIRECT);
-        assertThat(stage.deeds(Deed.Suspect.class)).as("but for the next probe").hasSize(1);
+        assertThat(stage.deeds(Deed.Suspect.class))
+                .as("the next missed probe counts")
+                .hasSize(1);
     }
 
     @Test
@@ -120,7 +122,9 @@ class FailureDetectorProbeTest {
         stage.run(1);
         assertThat(stage.deeds(Deed.Suspect.class))
                 .containsExactly(new Deed.Suspect(stage.now, target, Evidence.REFUSED));
-        assertThat(stage.detector.healthScore()).as("no fault of this node").isZero();
+        assertThat(stage.detector.healthScore())
+                .as("a refusal is not this node's fault")
+                .isZero();
     }
 
     @Test
@@ -148,7 +152,7 @@ class FailureDetectorProbeTest {
     }
 
     @Test
-    void whoWasHeardInTheMeantimeIsNotSuspected() {
+    void memberHeardDuringTheProbeIsNotSuspected() {
         Deed.Ping ping = pingOfSilentTarget();
         stage.run(10);
         stage.detector.heardFrom(target, stage.now);
@@ -158,12 +162,12 @@ class FailureDetectorProbeTest {
         stage.runToPingOf(target);
         stage.run(DIRECT + INDIRECT);
         assertThat(stage.deeds(Deed.Suspect.class))
-                .as("the next time it counts anew")
+                .as("the next probe is judged on its own")
                 .hasSize(1);
     }
 
     @Test
-    void anAnswerThatWaitedWhileThisNodeStoodStillMakesNoSlowPeer() {
+    void answerDelayedByALocalStallDoesNotMarkThePeerSlow() {
         stage.run(20_000);
         Deed.Ping ping = pingOfSilentTarget();
         stage.detector.acknowledged(target, ping.probeId(), stage.now + 3_000);
@@ -188,7 +192,7 @@ class FailureDetectorProbeTest {
     }
 
     @Test
-    void whoAnsweredQuicklyIsMissedSooner() {
+    void fastPeerTimesOutSooner() {
         stage.runToPingOf(target);
         stage.run(DetectorStage.ANSWER_MILLIS);
         Deed.Ping ping = pingOfSilentTarget();
@@ -202,7 +206,7 @@ class FailureDetectorProbeTest {
     }
 
     @Test
-    void whereEnoughOthersSuspectTheOwnSuspicionIsNotNeeded() {
+    void nodeAddsNoSuspicionWhenEnoughOthersAccuse() {
         stage.silent.add(target);
         stage.accuse(target, Evidence.SILENT, id(1), id(3), id(4), id(5));
         stage.run(DIRECT + INDIRECT);
@@ -211,7 +215,7 @@ class FailureDetectorProbeTest {
     }
 
     @Test
-    void whereTwoWereRefusedTheOwnSuspicionIsNotNeeded() {
+    void nodeAddsNoSuspicionAfterTwoRefusals() {
         stage.silent.add(target);
         stage.accuse(target, Evidence.REFUSED, id(1), id(3));
         stage.run(DIRECT + INDIRECT);
@@ -220,7 +224,7 @@ class FailureDetectorProbeTest {
     }
 
     @Test
-    void butItIsWhenNoneOfThemIsLeftToPronounceTheVerdict() {
+    void nodeAddsItsSuspicionWhenAllAccusersAreGone() {
         stage.silent.add(target);
         stage.accuse(target, Evidence.REFUSED, id(1), id(3));
         stage.become(id(1), MemberStatus.DEAD);
@@ -234,7 +238,7 @@ class FailureDetectorProbeTest {
     }
 
     @Test
-    void whoHasJustStartedAccusesNobody() {
+    void freshlyStartedNodeAccusesNobody() {
         DetectorStage fresh = new DetectorStage(6, 0, CONFIG);
         for (int i = 1; i < 6; i++) {
             fresh.silent.add(id(i));
@@ -261,7 +265,7 @@ class FailureDetectorProbeTest {
     }
 
     @Test
-    void whoLeavesMeanwhileIsNotSuspected() {
+    void memberThatLeavesDuringTheProbeIsNotSuspected() {
         pingOfSilentTarget();
         stage.become(target, MemberStatus.LEFT);
         stage.run(5_000);
@@ -271,7 +275,7 @@ class FailureDetectorProbeTest {
     }
 
     @Test
-    void afterTheEndNothingHappens() {
+    void stoppedDetectorDoesNothing() {
         pingOfSilentTarget();
         stage.accuse(id(2), Evidence.SILENT, stage.self);
         stage.detector.stop();

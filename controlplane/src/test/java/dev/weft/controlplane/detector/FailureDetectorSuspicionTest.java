@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a suspicion: who probes the suspect too, and who pronounces the verdict when. */
+/** The course of a suspicion: which nodes also probe the suspect, and which issues the verdict when. */
 class FailureDetectorSuspicionTest {
     private static final DetectorConfig CONFIG = DetectorConfig.DEFAULT;
 
@@ -26,7 +26,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void whoHearsOfASuspicionProbesAtOnceAndOnce() {
+    void newSuspicionTriggersOneImmediateProbe() {
         DetectorStage stage = stage(0);
         stage.accuse(target, Evidence.SILENT, id(1));
         assertThat(stage.deeds(Deed.Ping.class, target)).hasSize(1);
@@ -40,7 +40,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void whoFindsTheSuspectSilentTooBecomesAnAccuser() {
+    void nodeThatAlsoGetsNoAnswerBecomesAnAccuser() {
         DetectorStage stage = stage(0);
         stage.silent.add(target);
         stage.accuse(target, Evidence.SILENT, id(1));
@@ -50,7 +50,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void aVerdictThatDoesNotCountIsRepeatedOnceAPeriodAtTheMost() {
+    void ineffectiveVerdictIsRepeatedAtMostOncePerPeriod() {
         DetectorStage stage = stage(0);
         stage.verdictsCount = false;
         stage.silent.add(target);
@@ -64,9 +64,9 @@ class FailureDetectorSuspicionTest {
         }
     }
 
-    /** Another one's entry has shown that it was never let in: nobody is told of it by name. */
+    /** Another node's entry has voided its admission, so the detector gets no notification about it. */
     @Test
-    void whoIsNoMemberAnyMoreIsNotProbedForEver() {
+    void removedMemberIsNotProbedForever() {
         for (MemberStatus last : List.of(MemberStatus.SUSPECT, MemberStatus.DEAD)) {
             DetectorStage stage = stage(0);
             stage.silent.add(target);
@@ -81,7 +81,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void inALargeMeshOnlyTheNearestByHashProbeAtOnce() {
+    void onlyTheNearestByHashProbeAtOnceInALargeMesh() {
         int count = 30;
         NodeId accuser = id(1);
         Set<NodeId> probed = new HashSet<>();
@@ -103,7 +103,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void theMoreAccuseTheSoonerTheVerdict() {
+    void moreAccusersBringTheVerdictSooner() {
         for (int others = 0; others < 5; others++) {
             DetectorStage stage = stage(0);
             stage.silent.add(target);
@@ -116,7 +116,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void refusalsBySeveralMakeItVeryQuick() {
+    void severalRefusalsBringAQuickVerdict() {
         DetectorStage one = stage(0);
         one.silent.add(target);
         one.accuse(target, Evidence.REFUSED, one.self);
@@ -141,7 +141,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void theAccusersSpeakInTheOrderOfTheirIds() {
+    void accusersIssueVerdictsInIdOrder() {
         for (int self = 0; self < 4; self++) {
             DetectorStage stage = stage(self);
             stage.silent.add(target);
@@ -161,7 +161,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void whoIsNoAccuserNeverPronouncesAVerdictButKeepsOnProbing() {
+    void nonAccuserKeepsProbingButIssuesNoVerdict() {
         DetectorStage stage = stage(0);
         stage.accuse(target, Evidence.REFUSED, id(1), id(2), id(3), id(4));
         stage.run(30_000);
@@ -181,7 +181,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void anAccusationAgainstThisNodeIsForItsOwnAnnouncement() {
+    void accusedNodeNeitherProbesNorCondemnsItself() {
         DetectorStage stage = stage(0);
         stage.accuse(stage.self, Evidence.SILENT, id(1), id(2));
         stage.run(5_000);
@@ -201,7 +201,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void whoWasHeardSinceIsProbedAgainBeforeItIsPronouncedDead() {
+    void suspectHeardSinceIsProbedAgainBeforeTheVerdict() {
         DetectorStage stage = stage(0);
         stage.accuse(target, Evidence.SILENT, stage.self);
         long heardAt = stage.now;
@@ -212,12 +212,12 @@ class FailureDetectorSuspicionTest {
         stage.silent.add(target);
         stage.run(CONFIG.probePeriodMillis());
         assertThat(stage.deeds(Deed.DeclareDead.class))
-                .as("nothing came any more")
+                .as("the suspect has been silent since")
                 .hasSize(1);
     }
 
     @Test
-    void whenASuspicionLastsAllProbeTheSuspect() {
+    void lastingSuspicionMakesEveryNodeProbe() {
         long share = CONFIG.suspicionMinMillis(30) / 5;
         for (int self = 0; self < 30; self++) {
             DetectorStage stage = new DetectorStage(30, self).start();
@@ -232,7 +232,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void whoWasHeardNeedsNoSuchProbe() {
+    void distantNodeDoesNotProbeASuspectItHasHeard() {
         int farAway = IntStream.range(0, 30)
                 .boxed()
                 .max(Comparator.comparingLong(self -> id(self).high() ^ target.high()))
@@ -245,7 +245,7 @@ class FailureDetectorSuspicionTest {
     }
 
     @Test
-    void whatEnoughAccuseIsCheckedWithoutHelpersAndWithoutAWord() {
+    void suspectWithEnoughAccusersGetsOnlyADirectProbe() {
         int farAway = IntStream.range(0, 30)
                 .boxed()
                 .max(Comparator.comparingLong(self -> id(self).high() ^ target.high()))

@@ -8,7 +8,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.Evidence;
 import org.junit.jupiter.api.Test;
 
-/** Verdicts of others are checked by an own probe; the dead are tried again. */
+/** Other nodes' verdicts are verified by a local probe, and dead members are retried. */
 class FailureDetectorVerdictTest {
     private static final DetectorConfig CONFIG = DetectorConfig.DEFAULT;
     private static final long PROBE = CONFIG.probeTimeoutMillis() + CONFIG.indirectTimeoutMillis();
@@ -25,7 +25,7 @@ class FailureDetectorVerdictTest {
     }
 
     @Test
-    void aVerdictOfOthersIsASuspicionUntilTheOwnProbeFails() {
+    void receivedVerdictIsNotShownUntilLocalProbesFail() {
         stage.start();
         stage.silent.add(target);
         condemn(target);
@@ -35,7 +35,7 @@ class FailureDetectorVerdictTest {
         assertThat(stage.deeds(Deed.Ping.class, target)).as("at once").hasSize(1);
         stage.runUntil(heardAt + 2 * PROBE - 1);
         assertThat(stage.detector.isShownDead(target))
-                .as("after one probe it may merely stand still")
+                .as("after one probe it may only be stalled")
                 .isFalse();
         stage.run(1);
         assertThat(stage.detector.isShownDead(target)).isTrue();
@@ -64,7 +64,7 @@ class FailureDetectorVerdictTest {
     }
 
     @Test
-    void whoAnswersIsNotShownDeadAndCheckedAgainEachPeriod() {
+    void condemnedMemberThatAnswersIsRecheckedAndNotShownDead() {
         stage.start();
         condemn(target);
         long heardAt = stage.now;
@@ -93,7 +93,7 @@ class FailureDetectorVerdictTest {
                 .isEqualTo(2);
         condemn(target);
         assertThat(stage.detector.isShownDead(target))
-                .as("the next life's verdict is checked anew")
+                .as("the next life's verdict is checked again")
                 .isFalse();
     }
 
@@ -112,7 +112,7 @@ class FailureDetectorVerdictTest {
     }
 
     @Test
-    void norDoesTheOwnAccusationCountWhenSomethingCameFromItSince() {
+    void localAccusationConfirmsNoVerdictIfTheSuspectWasHeardSince() {
         stage.start();
         stage.accuse(target, Evidence.SILENT, stage.self);
         stage.detector.heardFrom(target, stage.now);
@@ -126,7 +126,7 @@ class FailureDetectorVerdictTest {
     }
 
     @Test
-    void anOwnProbeThatFailedWhileItWasSuspectedCounts() {
+    void probeThatFailedDuringTheSuspicionConfirmsTheVerdict() {
         stage.start();
         stage.silent.add(target);
         stage.accuse(target, Evidence.SILENT, id(1), id(2), id(4), id(5));
@@ -139,7 +139,7 @@ class FailureDetectorVerdictTest {
     }
 
     @Test
-    void butNotWhenSomethingCameFromItSince() {
+    void failedProbeConfirmsNoVerdictIfTheSuspectWasHeardSince() {
         stage.start();
         stage.silent.add(target);
         stage.accuse(target, Evidence.SILENT, id(1), id(2), id(4), id(5));
@@ -163,7 +163,7 @@ class FailureDetectorVerdictTest {
     }
 
     @Test
-    void theDeadAreTriedNowAndThenAndOnlyThey() {
+    void onlyDeadMembersAreContactedPeriodically() {
         for (int dead : new int[] {2, 4, 6}) {
             stage.members.become(id(dead), MemberStatus.DEAD);
         }
@@ -177,7 +177,7 @@ class FailureDetectorVerdictTest {
     }
 
     @Test
-    void manyVerdictsAreCheckedSoManyAtATime() {
+    void verdictsAreCheckedInBoundedBatches() {
         int count = 2 * DetectorConfig.MAX_PROBES;
         DetectorStage many = new DetectorStage(count + 10, 0).start();
         for (int i = 10; i < count + 10; i++) {

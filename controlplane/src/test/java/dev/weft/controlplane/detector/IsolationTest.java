@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When a probe that nobody answered says more of this node than of its target. */
+/** When an unanswered probe indicates that this node is isolated, not that its target is down. */
 class IsolationTest {
     private static final DetectorConfig CONFIG = DetectorConfig.DEFAULT;
     private static final long STARTED = 1_000;
@@ -23,7 +23,7 @@ class IsolationTest {
     }
 
     @Test
-    void nobodyWasHeardSinceHelpersWereAsked() {
+    void totalSilenceSinceHelpersWereAskedMeansIsolation() {
         assertThat(isolation.heard(ASKED - 1)).as("nothing seemed wrong").isFalse();
         assertThat(isolation.explains(probe, ENDED)).isTrue();
         assertThat(isolation.heard(ENDED + 1))
@@ -33,19 +33,19 @@ class IsolationTest {
     }
 
     @Test
-    void whoHearsAnybodyIsNotCutOff() {
+    void nodeThatHearsAnyPeerIsNotIsolated() {
         isolation.heard(ASKED);
         assertThat(isolation.explains(probe, ENDED)).isFalse();
     }
 
     @Test
-    void whereNobodyCouldBeAskedNothingIsKnown() {
+    void probeWithoutHelpersDoesNotIndicateIsolation() {
         probe.askedHelpers = 0;
         assertThat(isolation.explains(probe, ENDED)).isFalse();
     }
 
     @Test
-    void afterAWhileTheOthersAreAccusedAllTheSame() {
+    void isolationDelaysAccusationsOnlyForALimitedTime() {
         assertThat(isolation.explains(probe, STARTED + CONFIG.isolationMillis() - 1))
                 .isTrue();
         assertThat(isolation.explains(probe, STARTED + CONFIG.isolationMillis()))

@@ -9,14 +9,14 @@ class LocalHealthTest {
     private final LocalHealth health = new LocalHealth();
 
     @Test
-    void wellAtFirstAndNeverBetterThanWell() {
+    void scoreStartsAtZeroAndNeverGoesBelowIt() {
         health.better();
         assertThat(health.score()).isZero();
         assertThat(health.scale(300)).isEqualTo(300);
     }
 
     @Test
-    void timesGrowWithTheScore() {
+    void timeoutsGrowWithTheScore() {
         health.worse(2);
         assertThat(health.scale(300)).isEqualTo(900);
         health.better();
@@ -26,7 +26,7 @@ class LocalHealthTest {
     }
 
     @Test
-    void neverWorseThanTheWorst() {
+    void scoreNeverExceedsItsMaximum() {
         health.worse(100);
         assertThat(health.score()).isEqualTo(DetectorConfig.MAX_HEALTH_SCORE);
         health.worse(1);

@@ -10,12 +10,12 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Who is near by hash: the quick way finds what looking at all of them finds. */
+/** Nearness by hash: the fast check agrees with a full sort. */
 class NearestTest {
     private final Random random = new Random(3);
 
     @Test
-    void everyMemberFindsOutWhatALookAtAllWouldSay() {
+    void nearestCheckAgreesWithAFullSort() {
         for (int round = 0; round < 200; round++) {
             List<NodeId> ring = Rings.ring(random, 2 + random.nextInt(60));
             NodeId target = ring.get(random.nextInt(ring.size()));
@@ -38,7 +38,7 @@ class NearestTest {
     }
 
     @Test
-    void someOfAListAreDrawnEvenly() {
+    void samplesAreDrawnUniformly() {
         List<Integer> list = List.of(0, 1, 2, 3, 4);
         int[] drawn = new int[5];
         for (int i = 0; i < 5_000; i++) {

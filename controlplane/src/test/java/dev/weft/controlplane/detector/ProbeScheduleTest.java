@@ -55,7 +55,7 @@ class ProbeScheduleTest {
     }
 
     @Test
-    void aMemberIsProbedAtEvenDistances() {
+    void memberIsProbedAtEvenIntervals() {
         List<NodeId> ring = Rings.ring(random, 7);
         NodeId probed = ring.get(4);
         List<Long> times = ring.stream()
@@ -86,7 +86,7 @@ class ProbeScheduleTest {
     }
 
     @Test
-    void aClockBefore1970IsNoReasonToStop() {
+    void scheduleWorksWithAClockBefore1970() {
         List<NodeId> ring = Rings.ring(random, 5);
         ProbeSchedule schedule = new ProbeSchedule(ring.get(0), CONFIG);
         for (long wall = -5_000; wall < 5_000; wall += 37) {

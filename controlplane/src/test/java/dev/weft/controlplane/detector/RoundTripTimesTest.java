@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.controlplane.identity.NodeId;
 import org.junit.jupiter.api.Test;
 
-/** The wait follows what was measured, as RFC 6298 has it, between two bounds. */
+/** The timeout follows the measurements as in RFC 6298, between two bounds. */
 class RoundTripTimesTest {
     private static final DetectorConfig CONFIG = DetectorConfig.DEFAULT;
 
@@ -19,7 +19,7 @@ class RoundTripTimesTest {
     }
 
     @Test
-    void ofAPeerThatWasNeverMeasuredIsExpectedWhatTheOthersNeed() {
+    void unmeasuredPeerGetsATimeoutBasedOnOtherPeers() {
         for (int i = 0; i < DetectorConfig.TRUSTED_ANSWERS; i++) {
             assertThat(times.timeoutMillis(peer)).isEqualTo(CONFIG.probeTimeoutMillis());
             times.sample(new NodeId(2, i), 2);
@@ -32,11 +32,11 @@ class RoundTripTimesTest {
         for (int i = 0; i < 50; i++) {
             times.sample(new NodeId(4, i), 1_000);
         }
-        assertThat(times.timeoutMillis(peer)).as("never longer than else").isEqualTo(CONFIG.probeTimeoutMillis());
+        assertThat(times.timeoutMillis(peer)).as("at most the default").isEqualTo(CONFIG.probeTimeoutMillis());
     }
 
     @Test
-    void onlyAPeerThatIsKnownToBeSlowIsTriedLongerByWayOfOthers() {
+    void knownSlowPeerGetsALongerIndirectTimeout() {
         assertThat(times.indirectTimeoutMillis(peer)).isEqualTo(CONFIG.indirectTimeoutMillis());
         times.sample(peer, 2);
         assertThat(times.indirectTimeoutMillis(peer)).isEqualTo(CONFIG.indirectTimeoutMillis());
@@ -47,7 +47,7 @@ class RoundTripTimesTest {
     }
 
     @Test
-    void whereAllAreFarAwayHelpersGetTheTimeThatTheyNeed() {
+    void indirectTimeoutGrowsWhenAllPeersAreSlow() {
         NodeId never = new NodeId(9, 9);
         for (int i = 0; i < 3; i++) {
             times.sample(peer, 200);
@@ -90,7 +90,7 @@ class RoundTripTimesTest {
     }
 
     @Test
-    void aMuchQuickerAnswerHalvesWhatIsExpected() {
+    void muchQuickerAnswerHalvesTheTimeout() {
         for (int i = 0; i < 20; i++) {
             times.sample(peer, 1_000);
         }
@@ -104,7 +104,7 @@ class RoundTripTimesTest {
     }
 
     @Test
-    void littleIsKnownUntilTheThirdAnswerAndThePeerIsTriedNoLonger() {
+    void singleSlowSampleLeavesTheTimeoutsAtTheirDefaults() {
         times.sample(peer, 200);
         assertThat(times.timeoutMillis(peer)).isEqualTo(CONFIG.probeTimeoutMillis());
         assertThat(times.indirectTimeoutMillis(peer)).isEqualTo(CONFIG.indirectTimeoutMillis());
@@ -122,7 +122,7 @@ class RoundTripTimesTest {
     }
 
     @Test
-    void whoAnswersLateThreeTimesInARowIsFarAway() {
+    void threeLateAnswersInARowRaiseTheTimeout() {
         knownAsQuick();
         for (int i = 0; i < DetectorConfig.TRUSTED_ANSWERS; i++) {
             times.late(peer, 700);
@@ -131,7 +131,7 @@ class RoundTripTimesTest {
     }
 
     @Test
-    void lateAnswersCountWhileLittleIsKnown() {
+    void lateAnswersCountForAnUnmeasuredPeer() {
         for (int i = 0; i < DetectorConfig.TRUSTED_ANSWERS; i++) {
             assertThat(times.timeoutMillis(peer)).isEqualTo(CONFIG.probeTimeoutMillis());
             times.late(peer, 900);
@@ -146,7 +146,7 @@ class RoundTripTimesTest {
     }
 
     @Test
-    void aRefusalLeavesTimeForAnAnswerByWayOfAHelper() {
+    void refusalLeavesTimeForAnIndirectAnswer() {
         assertThat(times.refusedTimeoutMillis(peer)).isEqualTo(CONFIG.refusedTimeoutMillis());
         times.sample(peer, 5);
         assertThat(times.refusedTimeoutMillis(peer)).as("4 · (5 + 2.5)").isEqualTo(30);
@@ -161,7 +161,7 @@ class RoundTripTimesTest {
     }
 
     @Test
-    void thePeersNotAskedForLongestAreForgottenFirst() {
+    void leastRecentlyUsedPeersAreEvictedFirst() {
         times.sample(peer, 1);
         NodeId second = new NodeId(2, 1);
         times.sample(second, 1);

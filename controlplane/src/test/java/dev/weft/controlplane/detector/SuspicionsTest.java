@@ -9,7 +9,7 @@ import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When each suspicion is over. */
+/** When each suspicion expires. */
 class SuspicionsTest {
     private static final DetectorConfig CONFIG = DetectorConfig.DEFAULT;
     private static final long MAX = CONFIG.suspicionMaxMillis();
@@ -30,14 +30,14 @@ class SuspicionsTest {
     }
 
     @Test
-    void itIsOverWhenItsTimeIsAndNotBefore() {
+    void suspicionExpiresExactlyAtItsDeadline() {
         assertThat(suspicions.nextMillis()).isEqualTo(1_000 + MAX);
         assertThat(suspicions.due(1_000 + MAX - 1)).isEmpty();
         assertThat(suspicions.due(1_000 + MAX)).containsExactly(target);
     }
 
     @Test
-    void theSameLifeIsNoNewsAndDoesNotBeginAnew() {
+    void onlyANewIncarnationRestartsTheSuspicion() {
         assertThat(suspicions.hear(target, life, 2_000)).isFalse();
         assertThat(suspicions.nextMillis()).isEqualTo(1_000 + MAX);
         assertThat(suspicions.hear(target, new Incarnation(target, 2, 0), 2_000))
@@ -46,7 +46,7 @@ class SuspicionsTest {
     }
 
     @Test
-    void accusersShortenItAndTheOwnRankDelaysIt() {
+    void deadlineShrinksWithAccusersAndGrowsWithRank() {
         members.accuse(target, id(1), Evidence.SILENT);
         suspicions.plan(target, 1_500);
         assertThat(suspicions.nextMillis()).isEqualTo(1_000 + CONFIG.suspicionMillis(1, 0, 10));
@@ -57,16 +57,18 @@ class SuspicionsTest {
     }
 
     @Test
-    void whatIsShortenedIsOverNowAtTheEarliest() {
+    void shortenedSuspicionNeverExpiresInThePast() {
         members.accuse(target, id(1), Evidence.SILENT);
         suspicions.plan(target, 3_500);
         assertThat(suspicions.nextMillis()).isEqualTo(3_500);
         suspicions.plan(target, 3_600);
-        assertThat(suspicions.nextMillis()).as("but what was due stays so").isEqualTo(3_500);
+        assertThat(suspicions.nextMillis())
+                .as("an overdue deadline does not move")
+                .isEqualTo(3_500);
     }
 
     @Test
-    void itCanBePostponed() {
+    void suspicionCanBePostponed() {
         suspicions.postpone(500, 2_000);
         assertThat(suspicions.nextMillis()).isEqualTo(1_500 + MAX);
         suspicions.postponeUntil(target, 10_000);
@@ -75,15 +77,15 @@ class SuspicionsTest {
         assertThat(suspicions.nextMillis()).isEqualTo(10_000);
     }
 
-    /** The first that a node reads when it goes on after ten minutes may be a suspicion of a moment ago. */
+    /** The first thing that a node reads after a ten-minute stall may be a fresh suspicion. */
     @Test
-    void whatWasHeardAfterAStandstillIsNotPostponedByAllOfIt() {
+    void suspicionHeardAfterAStallIsNotPostponedByTheWholeStall() {
         suspicions.postpone(600_000, 1_010);
         assertThat(suspicions.nextMillis()).isEqualTo(1_010 + MAX);
     }
 
     @Test
-    void itCanBeForgotten() {
+    void suspicionCanBeForgotten() {
         NodeId other = id(6);
         members.accuse(other, id(3), Evidence.SILENT);
         suspicions.hear(other, new Incarnation(other, 1, 0), 1_200);
@@ -103,7 +105,7 @@ class SuspicionsTest {
     }
 
     @Test
-    void howManyArePresentMattersToAll() {
+    void changeOfMeshSizeReschedulesAllSuspicions() {
         suspicions.plan(target, 1_100);
         for (int i = 10; i < 1_000; i++) {
             members.alive(id(i));

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The encoding takes back what it wrote, and refuses everything else with one kind of exception. */
+/** The encoding reads back what it wrote, and refuses everything else with one kind of exception. */
 class CborTest {
     private static final long SEED = 20_260_101;
     private static final int FUZZ_CASES = 20_000;
@@ -64,7 +64,7 @@ class CborTest {
     }
 
     @Test
-    void takesBackWhatItWrote() throws MalformedException {
+    void valuesSurviveARoundTrip() throws MalformedException {
         RandomGenerator random = new SplittableRandom(SEED);
         for (int i = 0; i < 2_000; i++) {
             Sample sample = Sample.random(random);
@@ -187,7 +187,7 @@ class CborTest {
     }
 
     @Test
-    void refusesWhatIsNestedTooDeeplyEvenWhenAskedForIt() {
+    void excessiveNestingIsRefusedEvenIfTheReaderAsksForIt() {
         byte[] bytes = CborWriter.write(writer -> {
             for (int i = 0; i < 7; i++) {
                 writer.array(1);
@@ -211,7 +211,7 @@ class CborTest {
     }
 
     @Test
-    void refusesWhatIsOutOfBounds() {
+    void valuesOutOfBoundsAreRefused() {
         assertMalformed(() -> CborReader.read(number(5), reader -> reader.number(6, 7), CborTest::number), "too small");
         assertMalformed(() -> CborReader.read(number(8), reader -> reader.number(6, 7), CborTest::number), "too large");
         assertMalformed(() -> CborReader.read(bytes(3), reader -> reader.bytes(4, 5), value -> value), "too short");

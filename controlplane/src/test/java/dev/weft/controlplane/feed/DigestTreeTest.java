@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Every digest is what one gets by looking at all authors of the bucket, whatever came, changed and went before. */
+/** Every digest equals one computed from all authors in the bucket, after any additions, changes and removals. */
 class DigestTreeTest {
     private static final long SEED = 21;
     private final Random random = new Random(SEED);
@@ -87,7 +87,7 @@ class DigestTreeTest {
     }
 
     @Test
-    void whatIsNoBucketAndWhatWasNotContributedIsRefused() {
+    void invalidBucketsAndUnknownContributionsAreRefused() {
         assertThatThrownBy(() -> new Bucket(new NodeId(0, 1), 3)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Bucket(new NodeId(1, 0), 1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Bucket(new NodeId(0, 0), -1)).isInstanceOf(IllegalArgumentException.class);

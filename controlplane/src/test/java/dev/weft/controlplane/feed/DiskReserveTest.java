@@ -10,7 +10,7 @@ import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a file system that compresses, the reserve must hold its room, too. */
+/** The reserve must also occupy its space on a compressing file system. */
 class DiskReserveTest {
     private final Path store;
     private final Path file;
@@ -21,13 +21,13 @@ class DiskReserveTest {
     }
 
     @Test
-    void itCannotBeCompressed() throws IOException {
+    void reserveIsIncompressible() throws IOException {
         new DiskReserve(store).keep();
         assertThat(compressedBytes()).isGreaterThan(DiskReserve.BYTES * 99 / 100);
     }
 
     @Test
-    void oneOfZerosIsReplacedAndAGoodOneStays() throws IOException {
+    void zeroFilledReserveIsReplacedAndAGoodOneIsKept() throws IOException {
         Files.write(file, new byte[DiskReserve.BYTES]);
         DiskReserve reserve = new DiskReserve(store);
         assertThat(reserve.isHeld()).isTrue();

@@ -20,7 +20,7 @@ class EntryTest {
     private final Entry second = chain.entries.get(1);
 
     @Test
-    void isReadBack() throws MalformedException {
+    void entrySurvivesARoundTrip() throws MalformedException {
         for (Entry entry : chain.entries) {
             Entry read = Entry.decode(entry.wire(), Entry.MAX_WIRE_BYTES);
             assertThat(read).isEqualTo(entry).hasSameHashCodeAs(entry);
@@ -59,7 +59,7 @@ class EntryTest {
     }
 
     @Test
-    void anEntryCutOffOrWithMoreBehindItIsRefused() {
+    void truncatedOrExtendedEntryIsRefused() {
         byte[] wire = second.wire();
         for (int length = 0; length < wire.length; length++) {
             assertMalformed(Arrays.copyOf(wire, length), "cut to " + length);
@@ -68,7 +68,7 @@ class EntryTest {
     }
 
     @Test
-    void otherBytesAreRefused() {
+    void garbageIsRefusedAndAlteredEntriesAreReadExactlyOrRefused() {
         Random random = new Random(SEED);
         for (int i = 0; i < 5_000; i++) {
             byte[] noise = new byte[random.nextInt(300)];
@@ -116,7 +116,7 @@ class EntryTest {
     }
 
     @Test
-    void theFieldsAroundABodyTakeNoMoreThanPromised() {
+    void entryOverheadStaysWithinItsLimit() {
         Entry longest = Entry.sign(
                 Chain.CRYPTO,
                 chain.key,
@@ -130,7 +130,7 @@ class EntryTest {
     }
 
     @Test
-    void whatIsHandedOutIsACopy() {
+    void accessorsReturnCopies() {
         byte[] before = first.wire();
         first.wire()[0]++;
         first.body()[0]++;

@@ -21,15 +21,15 @@ class FeedSetTest {
         Chain chain = new Chain(random).write(4);
         List<Entry> entries = chain.entries;
         FeedSet feeds = new FeedSet();
-        assertThat(feeds.check(entries.get(1))).isEqualTo(Offer.GAP);
-        assertThat(feeds.check(entries.get(0))).isEqualTo(Offer.NEXT);
+        assertThat(feeds.check(entries.get(1))).isEqualTo(EntryFit.GAP);
+        assertThat(feeds.check(entries.get(0))).isEqualTo(EntryFit.NEXT);
         feeds.add(entries.get(0));
-        assertThat(feeds.check(entries.get(0))).isEqualTo(Offer.DUPLICATE);
-        assertThat(feeds.check(entries.get(2))).isEqualTo(Offer.GAP);
-        assertThat(feeds.check(entries.get(1))).isEqualTo(Offer.NEXT);
+        assertThat(feeds.check(entries.get(0))).isEqualTo(EntryFit.DUPLICATE);
+        assertThat(feeds.check(entries.get(2))).isEqualTo(EntryFit.GAP);
+        assertThat(feeds.check(entries.get(1))).isEqualTo(EntryFit.NEXT);
         feeds.add(entries.get(1));
         feeds.add(entries.get(2));
-        assertThat(feeds.check(entries.get(1))).isEqualTo(Offer.DUPLICATE);
+        assertThat(feeds.check(entries.get(1))).isEqualTo(EntryFit.DUPLICATE);
         for (Entry refused : List.of(entries.get(0), entries.get(2))) {
             assertThatThrownBy(() -> feeds.add(refused)).isInstanceOf(IllegalArgumentException.class);
         }
@@ -37,7 +37,7 @@ class FeedSetTest {
     }
 
     @Test
-    void whatContradictsAHeldEntryIsAFork() {
+    void entryThatContradictsAHeldOneIsAFork() {
         Chain chain = new Chain(random).write(3);
         FeedSet feeds = new FeedSet();
         chain.entries.forEach(feeds::add);
@@ -46,18 +46,18 @@ class FeedSetTest {
         Entry afterOtherThird = chain.sign(4, otherThird.hash(), new byte[] {4});
         Entry afterNothing = chain.sign(4, new byte[Entry.HASH_BYTES], new byte[] {4});
         for (Entry detached : List.of(afterOtherThird, afterNothing)) {
-            assertThat(feeds.check(detached)).as("%s", detached).isEqualTo(Offer.DETACHED);
+            assertThat(feeds.check(detached)).as("%s", detached).isEqualTo(EntryFit.DETACHED);
             assertThatThrownBy(() -> feeds.add(detached)).isInstanceOf(IllegalArgumentException.class);
         }
         NodeId author = otherFirst.author();
         assertThat(feeds.forkedAt(author)).isEmpty();
         for (Entry fork : List.of(otherThird, otherFirst)) {
-            assertThat(feeds.check(fork)).as("%s", fork).isEqualTo(Offer.FORK);
+            assertThat(feeds.check(fork)).as("%s", fork).isEqualTo(EntryFit.FORK);
             feeds.add(fork);
-            assertThat(feeds.check(fork)).as("%s", fork).isEqualTo(Offer.DUPLICATE);
+            assertThat(feeds.check(fork)).as("%s", fork).isEqualTo(EntryFit.DUPLICATE);
             assertThat(feeds.forkedAt(author)).hasValue(fork.sequence());
         }
-        assertThat(feeds.check(afterOtherThird)).isEqualTo(Offer.NEXT);
+        assertThat(feeds.check(afterOtherThird)).isEqualTo(EntryFit.NEXT);
         feeds.add(afterOtherThird);
         assertThat(feeds.contradictions(author))
                 .containsExactlyInAnyOrder(chain.entries.get(0), otherFirst, chain.entries.get(2), otherThird);
@@ -66,7 +66,7 @@ class FeedSetTest {
     }
 
     @Test
-    void forkedFeedsAreTheSameInWhateverOrderTheyCame() {
+    void forkedFeedsAreEqualInAnyArrivalOrder() {
         Chain chain = new Chain(random).write(6);
         List<Entry> all = new ArrayList<>(chain.entries);
         Entry before = chain.entries.get(2);
@@ -83,8 +83,8 @@ class FeedSetTest {
             List<Entry> open = new ArrayList<>(all);
             while (!open.isEmpty()) {
                 open.removeIf(entry -> {
-                    Offer offer = feeds.check(entry);
-                    if (offer == Offer.NEXT || offer == Offer.FORK) {
+                    EntryFit offer = feeds.check(entry);
+                    if (offer == EntryFit.NEXT || offer == EntryFit.FORK) {
                         feeds.add(entry);
                         return true;
                     }
@@ -113,7 +113,7 @@ class FeedSetTest {
     }
 
     @Test
-    void whatIsBeyondACutIsHeldAndNotSeen() {
+    void entriesBeyondACutAreHeldButHidden() {
         Chain chain = new Chain(random).write(5);
         NodeId author = chain.entries.get(0).author();
         FeedSet whole = new FeedSet();
@@ -127,7 +127,7 @@ class FeedSetTest {
         assertThat(whole.headSequence(author)).isEqualTo(3);
         assertThat(whole.entries()).isEqualTo(chain.entries.subList(0, 3)).isEqualTo(shorter.entries());
         assertThat(whole.entryCount()).isEqualTo(3);
-        assertThat(shorter.check(chain.entries.get(3))).isEqualTo(Offer.BEYOND_CUT);
+        assertThat(shorter.check(chain.entries.get(3))).isEqualTo(EntryFit.BEYOND_CUT);
         assertThat(whole.heldSequence(author)).isEqualTo(5);
         whole.cut(author, Feed.NO_CUT);
         assertThat(whole.digest()).isEqualTo(uncutDigest);
@@ -135,13 +135,13 @@ class FeedSetTest {
         whole.cut(author, 0);
         assertThat(whole.digest()).isZero();
         assertThat(whole.authors()).isEmpty();
-        assertThat(whole.check(chain.entries.get(0))).isEqualTo(Offer.DUPLICATE);
+        assertThat(whole.check(chain.entries.get(0))).isEqualTo(EntryFit.DUPLICATE);
         whole.cut(author, Feed.NO_CUT);
         assertThat(whole.entries()).isEqualTo(chain.entries);
     }
 
     @Test
-    void notMoreThanSoManyBranchesAreTaken() {
+    void branchesAreBounded() {
         Chain chain = new Chain(random).write(2);
         FeedSet feeds = new FeedSet();
         chain.entries.forEach(feeds::add);
@@ -149,7 +149,7 @@ class FeedSetTest {
             feeds.add(chain.sign(2, chain.entries.get(0).hash(), new byte[] {(byte) i, 7}));
         }
         Entry oneMore = chain.sign(2, chain.entries.get(0).hash(), new byte[] {6});
-        assertThat(feeds.check(oneMore)).isEqualTo(Offer.TOO_MANY_BRANCHES);
+        assertThat(feeds.check(oneMore)).isEqualTo(EntryFit.TOO_MANY_BRANCHES);
         assertThat(feeds.isFullOfForks(oneMore.author())).isTrue();
     }
 
@@ -189,7 +189,7 @@ class FeedSetTest {
     }
 
     @Test
-    void equalSetsHaveEqualDigestsAndOthersHaveOthers() {
+    void digestsAreEqualExactlyWhenTheSetsAre() {
         List<Chain> chains = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             chains.add(new Chain(random).write(5));

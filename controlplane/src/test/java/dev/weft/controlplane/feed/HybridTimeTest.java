@@ -6,19 +6,19 @@ import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Time that only grows, follows the wall clock, and is not carried away by somebody's wrong one. */
+/** Hybrid time only increases, follows the wall clock, and ignores another node's wrong clock. */
 class HybridTimeTest {
     private static final long WALL = 1_700_000_000_000L;
 
     @Test
-    void followsTheWallClock() {
+    void timeFollowsTheWallClock() {
         assertThat(HybridTime.wallMillis(HybridTime.of(WALL))).isEqualTo(WALL);
         assertThat(HybridTime.toInstant(HybridTime.of(WALL))).isEqualTo(Instant.ofEpochMilli(WALL));
         assertThat(HybridTime.next(HybridTime.of(WALL - 1), WALL)).isEqualTo(HybridTime.of(WALL));
     }
 
     @Test
-    void countsWithinOneMillisecondAndWhenTheClockGoesBack() {
+    void counterAdvancesWhenTheClockStandsOrGoesBack() {
         long first = HybridTime.next(0, WALL);
         long second = HybridTime.next(first, WALL);
         assertThat(second).isEqualTo(first + 1);
@@ -27,14 +27,14 @@ class HybridTimeTest {
     }
 
     @Test
-    void isLaterThanWhatWasRead() {
+    void nextTimeIsLaterThanAnyWitnessedTime() {
         long read = HybridTime.of(WALL + 5_000);
         assertThat(HybridTime.next(HybridTime.witness(0, read, WALL), WALL)).isGreaterThan(read);
         assertThat(HybridTime.witness(read, HybridTime.of(WALL), WALL)).isEqualTo(read);
     }
 
     @Test
-    void doesNotFollowAWrongClock() {
+    void timeTooFarAheadIsIgnored() {
         long limit = HybridTime.of(WALL + HybridTime.MAX_AHEAD_MILLIS);
         assertThat(HybridTime.witness(7, limit, WALL)).isEqualTo(limit);
         assertThat(HybridTime.witness(7, limit + 1, WALL)).isEqualTo(7);
@@ -42,7 +42,7 @@ class HybridTimeTest {
     }
 
     @Test
-    void onlyGrowsWhateverTheClockDoes() {
+    void timeIncreasesWhateverTheClockDoes() {
         long seed = 3;
         Random random = new Random(seed);
         long last = 0;

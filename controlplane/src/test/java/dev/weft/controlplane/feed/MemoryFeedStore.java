@@ -25,7 +25,7 @@ public final class MemoryFeedStore implements FeedStore {
     }
 
     @Override
-    public String tend() {
+    public String maintain() {
         return "";
     }
 

@@ -58,7 +58,7 @@ class SqliteFeedStoreTest {
     }
 
     @Test
-    void whatIsHeldAlreadyIsNotWrittenTwice() {
+    void storedEntryIsNotWrittenTwice() {
         List<Entry> entries = entries(1, 4);
         try (SqliteFeedStore store = open(file)) {
             store.append(entries.subList(0, 2), true);
@@ -69,7 +69,7 @@ class SqliteFeedStoreTest {
     }
 
     @Test
-    void whatACrashLeavesIsWhatWasAppended() throws IOException {
+    void appendedEntriesSurviveACrash() throws IOException {
         List<Entry> entries = entries(1, 40);
         try (SqliteFeedStore store = open(file)) {
             for (int i = 0; i < entries.size(); i++) {
@@ -85,7 +85,7 @@ class SqliteFeedStoreTest {
     }
 
     @Test
-    void aLogCutOffAnywhereGivesABeginningOfWhatWasAppended() throws IOException {
+    void truncatedLogYieldsAPrefixOfTheEntries() throws IOException {
         List<Entry> entries = entries(1, 12);
         try (SqliteFeedStore store = open(file)) {
             for (Entry entry : entries) {
@@ -103,7 +103,7 @@ class SqliteFeedStoreTest {
                     assertThat(left).as("log of %s bytes", length).isEqualTo(entries.subList(0, left.size()));
                     loaded++;
                 } catch (StoreException refused) {
-                    // Cut within what makes the store: there was nothing to lose yet.
+                    // Truncated within the store's creation: there was nothing to lose yet.
                     assertThat(refused).hasMessageContaining(copy.toString());
                 }
             }
@@ -257,7 +257,7 @@ class SqliteFeedStoreTest {
     }
 
     @Test
-    void aFullDiskTakesTheRoomThatWasKeptAndThenIsNamedAndLosesNothing() {
+    void fullDiskReleasesTheReserveThenFailsWithoutLoss() {
         List<Entry> entries = entries(1, 2_000);
         int stored = 0;
         SQLiteConfig small = new SQLiteConfig();
@@ -265,7 +265,7 @@ class SqliteFeedStoreTest {
         try (SqliteFeedStore store = SqliteFeedStore.open(
                 file, SqliteFeedStore.MEMBERS_REMEDY, NETWORK, Chain.CRYPTO, MAX_ENTRY_BYTES, small)) {
             assertThat(reserve()).hasSize(DiskReserve.BYTES);
-            assertThat(store.tend()).isEmpty();
+            assertThat(store.maintain()).isEmpty();
             Throwable refused = null;
             while (refused == null) {
                 int from = stored;
@@ -279,7 +279,7 @@ class SqliteFeedStoreTest {
                     .hasMessageContaining("Is the disk full or read-only?");
             assertThat(reserve()).doesNotExist();
             assertThat(store.load()).isEqualTo(entries.subList(0, stored));
-            assertThat(store.tend()).as("the disk itself has room").isEmpty();
+            assertThat(store.maintain()).as("the disk itself has room").isEmpty();
             assertThat(reserve()).exists();
         }
         try (SqliteFeedStore store = open(file)) {

@@ -33,7 +33,7 @@ class TornTailTest {
     private final Random random = new Random(23);
 
     @Test
-    void whatIsLeftAreWholeTransactions() throws IOException {
+    void tornLogLeavesOnlyWholeTransactions() throws IOException {
         List<Entry> entries = new Chain(random).write(TRANSACTIONS * ENTRIES_PER_TRANSACTION).entries;
         Path file = folder.resolve("ledger.db");
         try (SqliteFeedStore empty = open(file)) {

@@ -31,7 +31,7 @@ class CryptoVectorsTest {
                 + " 6291d657deec24024827e69c3abe01a30ce548a284743a445e3680d7db5ac3ac"
                 + "18ff9b538d16f290ae67f760984dc6594a7c15e9716ed28dc027beceea1ec40a"
     })
-    void ed25519(String name, String privateHex, String publicHex, String message, String signatureHex) {
+    void ed25519MatchesRfc8032(String name, String privateHex, String publicHex, String message, String signatureHex) {
         PrivateKey32 privateKey = PrivateKey32.fromBytes(hex(privateHex));
         PublicKey32 publicKey = PublicKey32.fromBytes(hex(publicHex));
         byte[] signature = hex(signatureHex);
@@ -51,9 +51,7 @@ class CryptoVectorsTest {
         assertThat(crypto.verify(publicKey, hex(message), new byte[0])).isFalse();
     }
 
-    /**
-     * Keys that are no point, points of small order, and second encodings of a point: all machines must judge alike.
-     */
+    /** Keys that are not points, points of small order, and non-canonical encodings: all machines must judge alike. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -65,7 +63,7 @@ class CryptoVectorsTest {
                 "eeffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f",
                 "c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a"
             })
-    void oddKeysAreJudgedAsByTheLibraryItself(String odd) {
+    void degenerateKeysAreJudgedAsTheLibraryJudgesThem(String odd) {
         byte[] key = hex(odd);
         byte[] message = hex("72");
         for (String commitment : new String[] {odd, "01" + "00".repeat(31)}) {
@@ -85,14 +83,14 @@ class CryptoVectorsTest {
                 + " e5210f12786811d3f4b7959d0538ae2c31dbe7106fc03c3efc4cd549c715a493,"
                 + " 95cbde9476e8907d7aade45cb4b873f88b595a68799fa152e6f8f7647aac7957"
     })
-    void x25519(String scalar, String point, String result) {
+    void x25519MatchesRfc7748(String scalar, String point, String result) {
         assertThat(crypto.agree(PrivateKey32.fromBytes(hex(scalar)), PublicKey32.fromBytes(hex(point))))
                 .isEqualTo(hex(result));
     }
 
     /** RFC 7748, section 6.1. */
     @Test
-    void x25519BetweenTwo() {
+    void x25519KeyAgreementMatchesRfc7748() {
         PublicKey32 alice =
                 PublicKey32.fromBytes(hex("8520f0098930a754748b7ddcb43ef75a0dbf3a0d26381af4eba4a98eaa9b4e6a"));
         PrivateKey32 bob =
@@ -124,7 +122,7 @@ class CryptoVectorsTest {
 
     /** RFC 8439, section 2.8.2. */
     @Test
-    void chaCha20Poly1305() {
+    void chaCha20Poly1305MatchesRfc8439() {
         byte[] key = hex("808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9f");
         byte[] nonce = hex("070000004041424344454647");
         byte[] associatedData = hex("50515253c0c1c2c3c4c5c6c7");
@@ -175,7 +173,7 @@ class CryptoVectorsTest {
         "3, 0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b0b, '', '',"
                 + " 8da4e775a563c18f715f802a063c5a31b8a11f5c5ee1879ec3454e5f3c738d2d"
     })
-    void hkdf(String number, String secret, String salt, String info, String key) {
+    void hkdfMatchesRfc5869(String number, String secret, String salt, String info, String key) {
         assertThat(crypto.deriveKey(hex(secret), hex(salt), hex(info))).isEqualTo(hex(key));
     }
 

@@ -28,7 +28,7 @@ class IdTextTest {
     }
 
     @Test
-    void idsReadWhatTheyWrite() {
+    void idsSurviveARoundTrip() {
         RandomGenerator random = new SplittableRandom(SEED);
         for (int i = 0; i < 1_000; i++) {
             NodeId node = new NodeId(random.nextLong(), random.nextLong());
@@ -82,7 +82,7 @@ class IdTextTest {
     }
 
     @Test
-    void publicKeysReadWhatTheyWrite() {
+    void publicKeysSurviveARoundTrip() {
         RandomGenerator random = new SplittableRandom(SEED);
         for (int i = 0; i < 500; i++) {
             byte[] bytes = new byte[32];

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Private keys on disk: nobody else can read them, and a damaged file is refused with the way out. */
+/** Private keys on disk: nobody else can read them, and a damaged file is refused with a remedy. */
 class KeyFilesTest {
     private static final List<String> FILES = List.of("identity.key", "control.key", "wireguard.key");
 
@@ -147,7 +147,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void theMessageAboutADamagedFileDoesNotShowIt() throws IOException {
+    void errorAboutADamagedFileDoesNotRevealTheKey() throws IOException {
         keys.save(state);
         String secret = Base64.getEncoder().encodeToString(keys.signing().toBytes());
         overwrite("identity.key", (secret.substring(0, 40) + "?").getBytes(StandardCharsets.US_ASCII));
@@ -158,7 +158,7 @@ class KeyFilesTest {
     }
 
     @Test
-    void whatACrashLeftBehindIsNoProblem() throws IOException {
+    void temporaryFileLeftByACrashIsHarmless() throws IOException {
         keys.save(state);
         Path leftover = state.resolve("keys").resolve(".identity.key.new");
         Files.writeString(leftover, "half a k");

@@ -26,7 +26,7 @@ class MeshAddressesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"10.86.0.0/16", "10.0.0.0/8", "192.168.5.0/24", "198.18.0.0/15", "172.31.240.0/20"})
-    void rangesReadWhatTheyWrite(String text) {
+    void rangesSurviveARoundTrip(String text) {
         assertThat(Ipv4Range.parse(text)).hasToString(text);
     }
 
@@ -134,7 +134,7 @@ class MeshAddressesTest {
     }
 
     @Test
-    void whatIsRememberedMakesNoDifference() {
+    void cachedAssignmentEqualsAFreshOne() {
         MeshAddresses remembering = new MeshAddresses();
         Random random = new Random(1);
         List<Claim> claims = claims(random, SMALL.capacity());
@@ -146,7 +146,7 @@ class MeshAddressesTest {
     }
 
     @Test
-    void whoComesWhenTheRangeIsFullGetsNone() {
+    void latecomersGetNoAddressFromAFullRange() {
         List<Claim> claims = claims(new Random(1), SMALL.capacity() + 5);
         claims.sort(Claim.ORDER);
         Map<NodeId, Inet4Address> held = MeshAddresses.assign(SMALL, claims);
@@ -156,7 +156,7 @@ class MeshAddressesTest {
     }
 
     @Test
-    void ofTwoAdmittedAtOneTimeTheLowerIdGoesFirst() {
+    void lowerIdWinsATieInAdmissionTime() {
         NodeId low = new NodeId(1, 0);
         NodeId high = new NodeId(-1, 0);
         assertThat(List.of(new Claim(high, 5), new Claim(low, 5), new Claim(high, 4)).stream()
@@ -181,7 +181,7 @@ class MeshAddressesTest {
     private static List<Claim> claims(Random random, int count) {
         List<Claim> claims = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            // Few times, so that some are admitted at once.
+            // Few distinct times, so that some admissions are simultaneous.
             claims.add(new Claim(new NodeId(random.nextLong(), random.nextLong()), random.nextInt(50)));
         }
         return claims;

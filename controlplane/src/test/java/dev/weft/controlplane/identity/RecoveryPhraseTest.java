@@ -22,7 +22,7 @@ class RecoveryPhraseTest {
     }
 
     @Test
-    void isReadAsPeopleWriteItDown() {
+    void phraseIsParsedInCommonNotations() {
         for (String typed : List.of(
                 words.toUpperCase(Locale.ROOT),
                 "\uFEFF  " + words.replace(" ", "\r\n") + "\r\n",

@@ -75,7 +75,7 @@ class SignatureEdgeCasesTest {
                 + " 5866666666666666666666666666666666666666666666666666666666666666"
                 + "0100000000000000000000000000000000000000000000000000000000000000"
     })
-    void theVerdictIsFixed(String name, boolean isValid, String keyHex, String signatureHex) {
+    void edgeCaseSignaturesVerifyAsPinned(String name, boolean isValid, String keyHex, String signatureHex) {
         PublicKey32 key = PublicKey32.fromBytes(HexFormat.of().parseHex(keyHex));
         byte[] signature = HexFormat.of().parseHex(signatureHex);
         Crypto crypto = new BouncyCastleCrypto();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A token is taken whole and as it was made, or not at all. */
+/** A token is accepted only if it is complete and unaltered. */
 class InviteTokenTest {
     private static final Crypto CRYPTO = new BouncyCastleCrypto();
     private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_=+/ .\n";
@@ -32,7 +32,7 @@ class InviteTokenTest {
             Invite.sign(CRYPTO, inviter, network, CRYPTO.signingPublicKey(inviteKey), true, 1_800_000_000_000L, 25);
 
     @Test
-    void isReadBack() throws MalformedException {
+    void tokenSurvivesARoundTrip() throws MalformedException {
         for (int contacts = 1; contacts <= InviteToken.MAX_CONTACTS; contacts++) {
             InviteToken token = new InviteToken(invite, inviteKey, contacts(contacts, Contact.MAX_ENDPOINTS));
             String text = token.toText();
@@ -56,7 +56,7 @@ class InviteTokenTest {
         }
     }
 
-    /** Such a token is another kind of text: an agent that does not know it says with what a token starts. */
+    /** Such a token has its own prefix, so an agent that does not support it names the prefix it expects. */
     @Test
     void aCoordinatorIsReadBackAndChangesNothingElse() throws MalformedException {
         InviteToken plain = new InviteToken(invite, inviteKey, contacts(4, Contact.MAX_ENDPOINTS));
@@ -124,17 +124,17 @@ class InviteTokenTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "weft1-", "weft2-AAAA", "weft1_AAAA", "hello", "weft1-AAAA", "weft1-AAAAAA", "WEFT1-"})
-    void otherTextsAreNoTokens(String text) {
+    void malformedTokensAreRefused(String text) {
         assertRefused(text, text);
     }
 
     @Test
-    void aTextWithoutEndIsRefused() {
+    void oversizedTokenIsRefused() {
         assertRefused("weft1-" + "A".repeat(1_000_000), "a long one");
     }
 
     @Test
-    void everyFieldIsUnderTheSignature() {
+    void everyFieldIsCoveredByTheSignature() {
         PublicKey32 otherKey = CRYPTO.signingPublicKey(PrivateKey32.random(random));
         byte[] signature = invite.signature();
         List<Invite> altered = List.of(
@@ -169,14 +169,14 @@ class InviteTokenTest {
     }
 
     @Test
-    void theKeyMustBeTheInvitesOwn() {
+    void keyOfAnotherInviteIsRefused() {
         assertRefused(
                 new InviteToken(invite, PrivateKey32.random(random), contacts(1, 1)).toText(),
                 "the key of another invite");
     }
 
     @Test
-    void limitsAreKept() {
+    void limitsAreEnforced() {
         assertThatThrownBy(() -> new InviteToken(invite, inviteKey, contacts(InviteToken.MAX_CONTACTS + 1, 1)))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> contacts(1, Contact.MAX_ENDPOINTS + 1)).isInstanceOf(IllegalArgumentException.class);
@@ -187,7 +187,7 @@ class InviteTokenTest {
         }
         Invite endless =
                 Invite.sign(CRYPTO, inviter, network, CRYPTO.signingPublicKey(inviteKey), false, Long.MAX_VALUE, 1);
-        assertRefused(new InviteToken(endless, inviteKey, contacts(1, 1)).toText(), "expires never");
+        assertRefused(new InviteToken(endless, inviteKey, contacts(1, 1)).toText(), "never expires");
     }
 
     private List<Contact> contacts(int count, int endpoints) {

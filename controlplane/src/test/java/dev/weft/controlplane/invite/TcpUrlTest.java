@@ -18,7 +18,7 @@ class TcpUrlTest {
         "wss://192.0.2.1:8443, wss://192.0.2.1:8443/",
         "[2001:DB8::1], wss://[2001:db8::1]/"
     })
-    void whatUsersTypeIsAnnouncedInOneForm(String typed, String announced) {
+    void typedUrlsAreNormalised(String typed, String announced) {
         TcpUrl url = TcpUrl.parse(typed);
 
         assertThat(url).hasToString(announced);
@@ -38,7 +38,7 @@ class TcpUrlTest {
                 "wss://::1/",
                 "wss://1.2.3/"
             })
-    void nothingElseIsAUrl(String text) {
+    void malformedUrlsAreRefused(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> TcpUrl.parse(text));
         assertThat(TcpUrl.in(List.of(new Service(TcpUrl.SERVICE, 443, Map.of("url", text)))))
                 .isEmpty();

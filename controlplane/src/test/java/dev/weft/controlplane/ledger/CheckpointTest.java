@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What checkpoints let go goes, and nothing changes for it. */
+/** Entries that checkpoints release are pruned without changing the view. */
 class CheckpointTest extends LedgerStory {
     private static final long DAY = 24 * 3_600_000L;
     private static final long RETENTION = 2 * DAY;
@@ -65,11 +65,9 @@ class CheckpointTest extends LedgerStory {
         assertThat(ledger.feeds().entryCount()).isLessThan(4 * 33 + 10);
     }
 
-    /**
-     * Its times never go back again, so what it lets go would be old for nobody, and its feed would grow without end.
-     */
+    /** Its timestamps never go back, so its released entries would never age, and its feed would grow forever. */
     @Test
-    void whoseClockWasFarAheadOnceIsNotKeptForEver() {
+    void feedIsPrunedEvenIfItsClockWasOnceFarAhead() {
         foundWithTwoMembers();
         anna.at(now + 10_000 * DAY);
         for (int i = 0; i < 50; i++) {
@@ -77,14 +75,14 @@ class CheckpointTest extends LedgerStory {
         }
         add(anna.write(Checkpoints.of(ledger, anna.id, now).orElseThrow()));
         assertThat(ledger.prune(Author.START_MILLIS - 1, RETENTION))
-                .as("by a clock that stands before the founding")
+                .as("with a clock set before the founding")
                 .isEmpty();
         assertThat(ledger.prune(now, RETENTION)).isNotEmpty();
         assertThat(ledger.feeds().size(anna.id)).isLessThan(5);
     }
 
     @Test
-    void whoHasDroppedAndWhoHasNotAgree() {
+    void prunedAndUnprunedLedgersAgree() {
         foundWithTwoMembers();
         flap(5, 3);
         add(founder.at(now++).write(new InviteIssued(invite)));
@@ -104,14 +102,14 @@ class CheckpointTest extends LedgerStory {
             assertThat(Replay.ofHeld(network, CRYPTO, founder.id, shuffled).view())
                     .isEqualTo(view);
         }
-        // What is kept, then the checkpoint that keeps it, and what makes them acceptable at all at the end.
+        // Kept entries first, then the checkpoint that keeps them, and last the admissions that they depend on.
         shuffled.sort(java.util.Comparator.comparing((Entry entry) -> entry.sequence() == 1)
                 .thenComparingLong(Entry::sequence));
         assertThat(Replay.ofHeld(network, CRYPTO, founder.id, shuffled).view()).isEqualTo(view);
     }
 
     @Test
-    void aNewcomerAndOneWhoWasAwayLongerThanThePastIsKept() {
+    void newcomerAndLongAbsentMemberCatchUpAfterPruning() {
         foundWithTwoMembers();
         Ledger away = new Ledger(network, CRYPTO, boris.id);
         for (int i = 0; i < 2; i++) {
@@ -136,7 +134,7 @@ class CheckpointTest extends LedgerStory {
     }
 
     @Test
-    void inSendingOrderOneRoundIsEnough() {
+    void entriesInSendingOrderAreAcceptedInOneRound() {
         foundWithTwoMembers();
         flap(10, 3);
         Ledger other = new Ledger(network, CRYPTO, boris.id);
@@ -155,7 +153,7 @@ class CheckpointTest extends LedgerStory {
     }
 
     @Test
-    void whatStillMattersStays() {
+    void relevantEntriesSurvivePruning() {
         foundWithTwoMembers();
         Entry issued = add(founder.at(now++).write(new InviteIssued(invite)));
         Entry revocation = add(founder.at(now++).write(new Revoked(boris.id, 2)));
@@ -178,14 +176,14 @@ class CheckpointTest extends LedgerStory {
         long expiry = invite.expiresAtMillis();
         assertThat(Checkpoints.of(alone, founder.id, expiry + 1).orElseThrow().kept())
                 .contains(issued.sequence());
-        assertThat(Checkpoints.of(alone, founder.id, expiry + Checkpoints.GUESTS_UNKNOWN_MILLIS)
+        assertThat(Checkpoints.of(alone, founder.id, expiry + Checkpoints.LATE_INVITEE_GRACE_MILLIS)
                         .orElseThrow()
                         .kept())
                 .doesNotContain(issued.sequence());
     }
 
     @Test
-    void aCheckpointWithAWrongSignatureBringsNothing() throws Exception {
+    void checkpointWithAWrongSignatureIsRefused() throws Exception {
         foundWithTwoMembers();
         Entry jump = Entry.sign(
                 CRYPTO,
@@ -227,7 +225,7 @@ class CheckpointTest extends LedgerStory {
 
     /** Hosts that are killed and never come back, without {@code weft leave}. */
     @Test
-    void whatIsKeptOfTheDeadIsOneVerdictOfOneMember() {
+    void checkpointsKeepOnlyOneVerdictPerDeadMember() {
         foundWithTwoMembers();
         Entry annas = add(anna.at(now++).suspect(life(boris)));
         Entry founders = add(founder.at(now++).suspect(life(boris)));
@@ -245,9 +243,9 @@ class CheckpointTest extends LedgerStory {
         assertThat(ledger.feeds().kept(anna.id)).containsExactly(2L);
     }
 
-    /** Of a machine that was cloned two entries have one number, and both count. */
+    /** A cloned machine has two entries with one number, and both count. */
     @Test
-    void theCheckpointOfOneThatHasForkedCanBeReadAndNamesNoOtherOneThatCannot() {
+    void checkpointOfAForkedFeedIsValidAndOmitsInvalidOnes() {
         foundWithTwoMembers();
         Entry one = add(anna.at(now++).announce("anna"));
         anna.feed.remove(one);

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 
 class ContradictionsTest extends LedgerStory {
     @Test
-    void whoSignsOneNumberOnceHasNotForked() {
+    void feedWithoutDuplicateNumbersHasNoFork() {
         foundWithTwoMembers();
         assertThat(Contradictions.forks(ledger)).isEmpty();
     }
 
     @Test
-    void eachForkIsToldWithItsNumberAndTimes() {
+    void eachForkIsReportedWithItsNumberAndTimes() {
         foundWithTwoMembers();
         fork(anna, 5_000, 9_000, 7_000);
         take(anna.at(Author.START_MILLIS + 20_000).announce("anna"));

@@ -51,7 +51,7 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void fromTheInviteToTheVerdict() {
+    void explanationRunsFromTheInviteToTheVerdict() {
         foundWithTwoMembers();
         take(next(founder).write(new InviteIssued(invite)));
         killAnna();
@@ -80,7 +80,7 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void aReturnIsToldAfterTheVerdict() {
+    void returnIsListedAfterTheVerdict() {
         foundWithTwoMembers();
         killAnna();
         take(next(anna).announce("anna"));
@@ -90,7 +90,7 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void fromTheFirstMissedPingToTheReturn() {
+    void explanationRunsFromTheFirstMissedPingToTheReturn() {
         foundWithTwoMembers();
         Entry first = take(next(boris).write(new Suspected(life(anna), Evidence.SILENT, 700)));
         Entry second = take(next(founder).write(new Suspected(life(anna), Evidence.SILENT, 650)));
@@ -151,14 +151,14 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void newFactsAreNoAnswer() {
+    void announcementWithoutASuspicionIsNotARefutation() {
         foundWithTwoMembers();
         take(next(anna).announce("anya"));
         assertThat(texts(anna)).endsWith("it announced itself (now called anya)");
     }
 
     @Test
-    void whatItSaidBeforeTheAccusationIsNoAnswerToIt() {
+    void announcementBeforeTheAccusationIsNotARefutation() {
         foundWithTwoMembers();
         Event.Incarnation before = life(anna);
         take(next(anna).announce("anna"));
@@ -167,7 +167,7 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void aVerdictByHearsayIsToldAsOne() {
+    void hearsayVerdictIsMarkedAsNotCounting() {
         foundWithTwoMembers();
         Entry suspicion = take(next(boris).suspect(life(anna)));
         take(next(founder).declareDead(life(anna), suspicion));
@@ -178,7 +178,7 @@ class ExplanationTest extends LedgerStory {
         assertThat(texts(anna)).last().asString().startsWith("it answered");
     }
 
-    /** Its first suspicion may have been let go when it looked at the same life anew. */
+    /** Its first suspicion may have been released by the time it probed the same life again. */
     @Test
     void aVerdictMayRestOnALaterSuspicionOfItsAuthor() {
         foundWithTwoMembers();
@@ -194,7 +194,7 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void accusationsThatCountForNothingAreNotTold() {
+    void voidAccusationsAreOmitted() {
         foundWithTwoMembers();
         Event.Incarnation life = life(anna);
         take(next(boris).suspect(new Event.Incarnation(life.node(), life.sequence(), life.shortHash() + 1)));
@@ -212,7 +212,7 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void whatItSignsAfterItLeftIsNotTold() {
+    void entriesSignedAfterLeavingAreOmitted() {
         foundWithTwoMembers();
         take(next(anna).write(new Left()));
         take(next(anna).announce("anna"));
@@ -236,7 +236,7 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void bothSidesOfAForkAreToldAndBothLivesKeepTheirAccusers() {
+    void bothSidesOfAForkAreListedWithTheirAccusers() {
         foundWithTwoMembers();
         Entry first = take(next(anna).announce("anna"));
         anna.feed.remove(first);
@@ -253,7 +253,7 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void contradictingEntriesAboutOthersAreToldToo() {
+    void contradictingEntriesAboutOthersAreListedToo() {
         foundWithTwoMembers();
         Entry first = take(next(anna).suspect(life(boris)));
         anna.feed.remove(first);
@@ -265,7 +265,7 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void whoForkedTooOftenIsSaidToBeOutForThat() {
+    void expulsionForTooManyForksIsExplained() {
         foundWithTwoMembers();
         for (int i = 0; i < 9; i++) {
             anna.feed.remove(anna.feed.size() - 1);
@@ -276,13 +276,13 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void theFounderFounded() {
+    void explanationOfTheFounderBeginsWithTheFounding() {
         foundWithTwoMembers();
         assertThat(texts(founder)).startsWith("it founded the network net");
     }
 
     @Test
-    void aLongLifeIsToldShortButItsLastDeathIsKept() {
+    void longHistoryIsShortenedButKeepsTheLastDeath() {
         foundWithTwoMembers();
         take(next(boris).suspect(life(anna)));
         take(next(anna).announce("anna"));
@@ -304,7 +304,7 @@ class ExplanationTest extends LedgerStory {
     @Test
     void manyAccusersAreBounded() {
         foundWithTwoMembers();
-        int accusers = IncarnationRecord.MAX_TOLD + 7;
+        int accusers = IncarnationRecord.MAX_REPORTED + 7;
         for (int i = 0; i < accusers; i++) {
             Author accuser = new Author(CRYPTO, random);
             // One invite has room for ten.
@@ -312,7 +312,7 @@ class ExplanationTest extends LedgerStory {
             take(accuser.join(founder.invite(network, key, false, LATER, 1), key));
             take(next(accuser).suspect(life(anna)));
         }
-        assertThat(texts(anna)).hasSize(2 + IncarnationRecord.MAX_TOLD);
+        assertThat(texts(anna)).hasSize(2 + IncarnationRecord.MAX_REPORTED);
         assertThat(explain(anna).leftOut()).isEqualTo(7);
     }
 
@@ -325,7 +325,7 @@ class ExplanationTest extends LedgerStory {
     }
 
     @Test
-    void kindsHaveWordsBothWays() {
+    void kindsMapToWordsAndBack() {
         assertThat(EntryKinds.words()).contains("genesis", "suspected", "dead");
         EntryKinds.words()
                 .forEach(word -> assertThat(

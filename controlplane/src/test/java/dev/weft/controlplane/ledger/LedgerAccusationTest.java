@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Which accusations and verdicts count. */
 class LedgerAccusationTest extends LedgerStory {
     @Test
-    void aVerdictNeedsTheOwnSuspicionOfItsAuthor() {
+    void verdictNeedsASuspicionByItsAuthor() {
         foundWithTwoMembers();
         Entry suspicion = take(boris.suspect(life(anna)));
         take(founder.declareDead(life(anna), suspicion));
@@ -27,14 +27,14 @@ class LedgerAccusationTest extends LedgerStory {
     }
 
     @Test
-    void aVerdictThatCitesAnotherEntryThanTheSuspicionDoesNotCount() {
+    void verdictThatDoesNotCiteTheSuspicionDoesNotCount() {
         foundWithTwoMembers();
         take(boris.suspect(life(anna)), boris.declareDead(life(anna), boris.feed.get(0)));
         assertThat(status(anna)).isEqualTo(MemberStatus.SUSPECT);
     }
 
     @Test
-    void aVerdictMayRestOnAnyOfTheSuspicionsOfItsAuthorAndFollowOneThatDoesNotCount() {
+    void verdictMayCiteAnyOfItsAuthorsSuspicionsAndFollowAVoidOne() {
         foundWithTwoMembers();
         Entry first = take(boris.suspect(life(anna)));
         Entry second = take(boris.suspect(life(anna)));
@@ -48,10 +48,10 @@ class LedgerAccusationTest extends LedgerStory {
     }
 
     @Test
-    void ofOneAccusersWordsAgainstOneLifeTheFirstAreKept() {
+    void onlyTheFirstAccusationsPerAccuserAndLifeAreKept() {
         foundWithTwoMembers();
         Entry suspicion = take(boris.suspect(life(anna)));
-        for (int i = 0; i < Accusations.MAX_WORDS; i++) {
+        for (int i = 0; i < Accusations.MAX_CHARGES; i++) {
             take(boris.declareDead(life(anna), boris.feed.get(0)));
         }
         take(boris.declareDead(life(anna), suspicion));
@@ -59,7 +59,7 @@ class LedgerAccusationTest extends LedgerStory {
     }
 
     @Test
-    void aVerdictThatArrivesBeforeTheMemberItIsAboutCounts() {
+    void verdictThatArrivesBeforeItsTargetsAdmissionCounts() {
         Entry admission = anna.join(invite, inviteKey);
         take(genesis, boris.join(invite, inviteKey));
         Entry suspicion = take(boris.suspect(Author.lifeOf(admission)));
@@ -69,7 +69,7 @@ class LedgerAccusationTest extends LedgerStory {
     }
 
     @Test
-    void aVerdictCitesTheOwnSuspicionFirst() {
+    void verdictCitesItsAuthorsSuspicionFirst() {
         foundWithTwoMembers();
         assertThat(record(anna).verdictBy(founder.id)).isEmpty();
         Entry other = take(boris.suspect(life(anna)));
@@ -104,7 +104,7 @@ class LedgerAccusationTest extends LedgerStory {
     }
 
     @Test
-    void manyAccusationsOfTheFutureAreBounded() {
+    void accusationsAgainstFutureLivesAreBounded() {
         foundWithTwoMembers();
         for (int i = 100; i > 0; i--) {
             take(boris.suspect(new Incarnation(anna.id, 10_000L * i, 0)));
@@ -117,7 +117,7 @@ class LedgerAccusationTest extends LedgerStory {
     }
 
     @Test
-    void nobodyAccusesItself() {
+    void selfAccusationDoesNotCount() {
         foundWithTwoMembers();
         Entry suspicion = take(anna.suspect(life(anna)));
         take(anna.declareDead(life(anna), suspicion));

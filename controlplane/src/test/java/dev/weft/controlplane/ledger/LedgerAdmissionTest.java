@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Who becomes a member. */
 class LedgerAdmissionTest extends LedgerStory {
     @Test
-    void anInviteLetsInAsManyAsItHasUsesTheEarliestFirst() {
+    void inviteAdmitsTheEarliestInviteesUpToItsUses() {
         Invite forTwo = founder.invite(network, inviteKey, false, LATER, 2);
         Author carol = new Author(CRYPTO, random);
         Entry third = carol.at(Author.START_MILLIS + 30).join(forTwo, inviteKey);
@@ -76,7 +76,7 @@ class LedgerAdmissionTest extends LedgerStory {
     }
 
     @Test
-    void theProofIsForExactlyTheseKeys() {
+    void proofIsBoundToTheInviteesKeys() {
         take(genesis);
         anna.join(invite, inviteKey);
         Admission proven = (Admission) EventCodec.decode(anna.head());
@@ -93,7 +93,7 @@ class LedgerAdmissionTest extends LedgerStory {
     }
 
     @Test
-    void theOwnFeedIsTakenBeforeTheInviterIsKnown() {
+    void localFeedIsAcceptedBeforeTheInviterIsKnown() {
         Ledger fresh = new Ledger(network, CRYPTO, anna.id);
         assertThat(fresh.offer(anna.join(invite, inviteKey))).isEqualTo(Verdict.ACCEPTED);
         assertThat(fresh.isFounded()).isFalse();

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How much a ledger takes: of one author without a checkpoint, and of how many authors. */
+/** A ledger's limits: on one author's entries without a checkpoint, and on the number of authors. */
 @Tag("slow")
 class LedgerLimitsTest extends LedgerStory {
     private static final int SOME_KIND = 4_711;
@@ -39,55 +39,56 @@ class LedgerLimitsTest extends LedgerStory {
     }
 
     @Test
-    void whatAnAuthorWritesWithoutACheckpointIsBoundedAlikeWhereItsPastIsGone() {
+    void entriesSinceACheckpointAreBoundedWithOrWithoutThePast() {
         Ledger other = new Ledger(NetworkId.of(start.wire()), quick, chief.id);
-        Author guest = guest(other);
+        Author invitee = invitee(other);
         for (int i = 0; i < LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT; i++) {
-            assertThat(full.offer(guest.write(SOME_KIND, new byte[0]))).isEqualTo(Verdict.ACCEPTED);
+            assertThat(full.offer(invitee.write(SOME_KIND, new byte[0]))).isEqualTo(Verdict.ACCEPTED);
         }
-        guest.at(LATER);
-        assertThat(full.offer(guest.next(SOME_KIND, new byte[0]))).isEqualTo(Verdict.TOO_MANY_ENTRIES);
-        assertBothTake(guest, other, guest.write(new Event.Checkpoint(List.of())));
+        invitee.at(LATER);
+        assertThat(full.offer(invitee.next(SOME_KIND, new byte[0]))).isEqualTo(Verdict.TOO_MANY_ENTRIES);
+        assertBothTake(invitee, other, invitee.write(new Event.Checkpoint(List.of())));
         for (int i = 1; i < LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT; i++) {
-            Entry entry = guest.write(SOME_KIND, new byte[0]);
+            Entry entry = invitee.write(SOME_KIND, new byte[0]);
             assertThat(full.offer(entry)).isEqualTo(Verdict.ACCEPTED);
             assertThat(other.offer(entry)).isEqualTo(Verdict.ACCEPTED);
         }
-        Entry tooMuch = guest.write(SOME_KIND, new byte[0]);
+        Entry tooMuch = invitee.write(SOME_KIND, new byte[0]);
         assertThat(full.offer(tooMuch)).isEqualTo(Verdict.TOO_MANY_ENTRIES);
         assertThat(other.offer(tooMuch)).isEqualTo(Verdict.TOO_MANY_ENTRIES);
         // Its next checkpoint comes without the entry before it.
-        Entry checkpoint = guest.write(new Event.Checkpoint(List.of()));
+        Entry checkpoint = invitee.write(new Event.Checkpoint(List.of()));
         assertThat(full.offer(checkpoint)).isEqualTo(Verdict.JUMPED);
         assertThat(other.offer(checkpoint)).isEqualTo(Verdict.JUMPED);
-        assertThat(full.offer(guest.announce("later still"))).isEqualTo(Verdict.ACCEPTED);
-        assertThat(other.offer(guest.head())).isEqualTo(Verdict.ACCEPTED);
+        assertThat(full.offer(invitee.announce("later still"))).isEqualTo(Verdict.ACCEPTED);
+        assertThat(other.offer(invitee.head())).isEqualTo(Verdict.ACCEPTED);
         assertThat(full.digest()).isEqualTo(other.digest());
     }
 
     /** A revocation may take back the checkpoint that named an entry far after the one before. */
     @Test
-    void whatStandsTooFarFromItsCheckpointCountsForNobodyOnceThatIsTheNewest() {
+    void ledgersAgreeOnAnEntryTooFarFromARestoredCheckpoint() {
         Ledger other = new Ledger(NetworkId.of(start.wire()), quick, chief.id);
-        Author guest = guest(other);
+        Author invitee = invitee(other);
         for (int i = 0; i < LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT + 10; i++) {
-            full.offer(guest.write(SOME_KIND, new byte[0]));
+            full.offer(invitee.write(SOME_KIND, new byte[0]));
         }
-        Entry named = guest.announce("far");
+        Entry named = invitee.announce("far");
         long cut = named.sequence();
-        assertThat(full.offer(guest.write(new Event.Checkpoint(List.of(cut))))).isEqualTo(Verdict.JUMPED);
+        assertThat(full.offer(invitee.write(new Event.Checkpoint(List.of(cut)))))
+                .isEqualTo(Verdict.JUMPED);
         assertThat(full.offer(named)).isEqualTo(Verdict.ACCEPTED);
-        Entry revocation = chief.write(new Event.Revoked(guest.id, cut));
+        Entry revocation = chief.write(new Event.Revoked(invitee.id, cut));
         assertThat(full.offer(revocation)).isEqualTo(Verdict.ACCEPTED);
         assertThat(other.offer(revocation)).isEqualTo(Verdict.ACCEPTED);
-        guest.feed.forEach(other::offer);
+        invitee.feed.forEach(other::offer);
         assertThat(other.digest()).isEqualTo(full.digest());
         assertThat(other.view()).isEqualTo(full.view());
     }
 
-    /** Each without the entry before it, and so far away that neither would ever be told to others. */
+    /** Both lack their predecessor, and are so far ahead that neither would ever be passed on. */
     @Test
-    void twoSidesOfAForkFarAwayCountForNobody() {
+    void forkFarBeyondTheHeadIsRefused() {
         foundWithTwoMembers();
         byte[] previous = new byte[Entry.noPrevious().length];
         random.nextBytes(previous);
@@ -141,33 +142,33 @@ class LedgerLimitsTest extends LedgerStory {
         assertThat(full.view()).isEqualTo(other.view());
     }
 
-    private Author guest(Ledger other) {
-        Author guest = new Author(quick, random);
+    private Author invitee(Ledger other) {
+        Author invitee = new Author(quick, random);
         PrivateKey32 key = PrivateKey32.random(random);
-        Entry admission = guest.join(inviteForMany(1), key);
+        Entry admission = invitee.join(inviteForMany(1), key);
         for (Ledger each : List.of(full, other)) {
             assertThat(each.offer(start)).isEqualTo(Verdict.ACCEPTED);
             assertThat(each.offer(admission)).isEqualTo(Verdict.ACCEPTED);
         }
-        return guest;
+        return invitee;
     }
 
     @Test
-    void whatWasLetGoDoesNotCountForTheBound() {
+    void releasedEntriesDoNotCountTowardsTheLimit() {
         Ledger other = new Ledger(NetworkId.of(start.wire()), quick, chief.id);
-        Author guest = guest(other);
-        while (guest.feed.size() < LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT) {
-            assertThat(full.offer(guest.write(SOME_KIND, new byte[0]))).isEqualTo(Verdict.ACCEPTED);
+        Author invitee = invitee(other);
+        while (invitee.feed.size() < LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT) {
+            assertThat(full.offer(invitee.write(SOME_KIND, new byte[0]))).isEqualTo(Verdict.ACCEPTED);
         }
-        assertBothTake(guest, other, guest.write(new Event.Checkpoint(List.of())));
+        assertBothTake(invitee, other, invitee.write(new Event.Checkpoint(List.of())));
     }
 
     @Test
-    void aCheckpointMayBeEarlierThanWhatItLetsGo() {
+    void checkpointMayBeDatedBeforeTheEntriesItReleases() {
         Ledger other = new Ledger(NetworkId.of(start.wire()), quick, chief.id);
-        Author guest = guest(other).at(LATER);
-        assertThat(full.offer(guest.write(SOME_KIND, new byte[0]))).isEqualTo(Verdict.ACCEPTED);
-        guest.at(Author.START_MILLIS);
-        assertBothTake(guest, other, guest.write(new Event.Checkpoint(List.of())));
+        Author invitee = invitee(other).at(LATER);
+        assertThat(full.offer(invitee.write(SOME_KIND, new byte[0]))).isEqualTo(Verdict.ACCEPTED);
+        invitee.at(Author.START_MILLIS);
+        assertBothTake(invitee, other, invitee.write(new Event.Checkpoint(List.of())));
     }
 }

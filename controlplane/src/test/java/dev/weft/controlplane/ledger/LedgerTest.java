@@ -8,7 +8,7 @@ import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.Event.Left;
 import org.junit.jupiter.api.Test;
 
-/** In which state the entries put a node. */
+/** The state that a node's entries put it in. */
 class LedgerTest extends LedgerStory {
     @Test
     void anAnnouncedNodeIsAlive() {
@@ -43,7 +43,7 @@ class LedgerTest extends LedgerStory {
     }
 
     @Test
-    void ofTwoSuspicionsTheEarlierIsTheCause() {
+    void earlierOfTwoSuspicionsIsTheCause() {
         foundWithTwoMembers();
         Entry late = founder.at(LATER).suspect(life(anna));
         Entry early = boris.at(LATER - 1).suspect(life(anna));
@@ -86,7 +86,7 @@ class LedgerTest extends LedgerStory {
     }
 
     @Test
-    void whoHasLeftIsNeitherSuspectedNorDead() {
+    void departedMemberIsNeitherSuspectNorDead() {
         foundWithTwoMembers();
         Entry suspicion = take(boris.suspect(life(anna)));
         take(boris.declareDead(life(anna), suspicion));
@@ -99,7 +99,7 @@ class LedgerTest extends LedgerStory {
     }
 
     @Test
-    void whoHasLeftDoesNotComeBackByAnAnnouncement() {
+    void departedMemberCannotReturnByAnnouncing() {
         foundWithTwoMembers();
         Entry left = take(anna.write(new Left()));
         take(anna.announce("back"));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Of anna's entries more matter than one checkpoint names, so that each names the one before it. */
+/** Anna has more relevant entries than one checkpoint can name, so each checkpoint links to the previous one. */
 @Tag("slow")
 class LinkedCheckpointsTest extends LedgerStory {
     private static final long MUCH_LATER = Author.START_MILLIS + 3_600_000_000L;
@@ -30,7 +30,7 @@ class LinkedCheckpointsTest extends LedgerStory {
     private Instant written = Instant.EPOCH;
 
     @BeforeEach
-    void writeThem() {
+    void writeLinkedCheckpoints() {
         foundWithTwoMembers();
         for (int i = 0; i < PARTS * 100; i++) {
             mattering.add(take(anna.write(SOME_KIND, new byte[0])));
@@ -62,19 +62,19 @@ class LinkedCheckpointsTest extends LedgerStory {
     private Ledger newcomer() {
         Ledger newcomer = new Ledger(network, CRYPTO, boris.id);
         for (int i = 0; i < 8; i++) {
-            tell(ledger, newcomer);
+            copyEntries(ledger, newcomer);
         }
         return newcomer;
     }
 
-    private static void tell(Ledger from, Ledger to) {
+    private static void copyEntries(Ledger from, Ledger to) {
         List.copyOf(from.feeds().authors()).stream()
                 .flatMap(author -> from.feeds().after(author, 0, 10_000).stream())
                 .forEach(to::offer);
     }
 
     @Test
-    void allThatTheyNameCountsForANewcomerToo() {
+    void entriesKeptByLinkedCheckpointsCountForANewcomer() {
         Ledger newcomer = newcomer();
         assertThat(newcomer.digest()).isEqualTo(ledger.digest());
         assertThat(newcomer.view()).isEqualTo(ledger.view());
@@ -84,9 +84,9 @@ class LinkedCheckpointsTest extends LedgerStory {
         assertThat(ledger.feeds().size(anna.id)).isLessThan(mattering.size() + 20);
     }
 
-    /** One entry has no room for so much; until all are there, each says only how far the revoked one counts. */
+    /** The list does not fit into one entry; until all parts arrive, each gives only the position of the cut. */
     @Test
-    void aRevocationNamesAllThatTheyKeepInSeveralEntries() {
+    void revocationSpansSeveralEntriesToNameAllKeptOnes() {
         Entry last = take(anna.announce("anna"));
         assertThat(whole.offer(last)).isEqualTo(Verdict.ACCEPTED);
         List<Entry> revocations = Revocation.upTo(ledger, anna.id, last.sequence()).stream()
@@ -123,17 +123,17 @@ class LinkedCheckpointsTest extends LedgerStory {
 
     /** Then the newest checkpoint before it counts again, with those that it names. */
     @Test
-    void aRevocationFromAnEarlierCheckpointOn() {
+    void cutBeforeACheckpointRestoresTheEarlierOnes() {
         Entry revocation = founder.write(new Revoked(anna.id, anna.head().sequence() - 1));
         take(revocation);
         assertThat(whole.offer(revocation)).isEqualTo(Verdict.ACCEPTED);
-        tell(whole, ledger);
+        copyEntries(whole, ledger);
         assertThat(whole.digest()).isEqualTo(ledger.digest());
         assertThat(whole.feeds().counting(anna.id)).containsAll(mattering);
     }
 
     @Test
-    void theyTellSinceWhenNothingIsMissing() {
+    void pastViewReportsSinceWhenItIsComplete() {
         LedgerCopy copy =
                 new LedgerCopy(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
         assertThat(PastView.at(copy, written)).isEqualTo(new PastView(ledger.view(), List.of(), null));

@@ -20,7 +20,7 @@ class LongPastTest {
     private final Random random = new Random(5);
     private final Crypto quick = QuickCrypto.make();
 
-    /** A member of ten is cut off for 20 s and back for 20 s, without end: so many entries come of it each time. */
+    /** One of ten members is cut off for 20 s and back for 20 s, endlessly; each cycle adds this many entries. */
     @Test
     void aHostThatFlapsAllTheTimeDoesNotFillTheMemory() {
         Author chief = new Author(quick, random);
@@ -44,7 +44,7 @@ class LongPastTest {
 
     /** Each keeps a few older entries; the checkpoint is old, and all else was dropped. */
     @Test
-    void whatIsLeftOfALongPastIsLoadedWithoutBuildingAllAnewForEachEntry() {
+    void prunedHistoryLoadsWithFewRebuilds() {
         Author chief = new Author(quick, random);
         Entry genesis = chief.found("net", Ipv4Range.DEFAULT);
         NetworkId network = NetworkId.of(genesis.wire());

@@ -16,14 +16,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Some have dropped what a checkpoint lets go, others hold it, and it matters: it forks, it is cut, or it should not
- * have been let go. All come to the same digest and the same view, whatever they have heard and dropped in whatever
- * order.
+ * Some ledgers have pruned released entries and others hold them, when a fork, a cut or a wrong release makes them
+ * matter. All reach the same digest and the same view, whatever they have received and pruned, and in whatever order.
  */
 class LostPastTest extends LedgerStory {
     private static final long MUCH_LATER = Author.START_MILLIS + 3_600_000_000L;
 
-    /** Another node's; it drops what it may. */
+    /** Another node's ledger, which prunes what it can. */
     private Ledger other;
 
     @BeforeEach
@@ -37,7 +36,7 @@ class LostPastTest extends LedgerStory {
         exchange(ledger, other);
     }
 
-    /** Each tells the other what it would tell when asked for all, until nothing changes. */
+    /** Runs full syncs in both directions until nothing changes. */
     private static void exchange(Ledger one, Ledger another) {
         for (int round = 0; round < 8; round++) {
             for (Ledger from : List.of(one, another)) {
@@ -68,7 +67,7 @@ class LostPastTest extends LedgerStory {
         other.offer(entry);
     }
 
-    private void otherDropsIt() {
+    private void pruneOtherLedger() {
         assertThat(other.prune(MUCH_LATER, 1)).isNotEmpty();
     }
 
@@ -82,9 +81,9 @@ class LostPastTest extends LedgerStory {
     }
 
     @Test
-    void whoHasDroppedTheOneSideOfAForkIsShownBoth() {
+    void ledgerThatPrunedOneSideOfAForkReceivesBoth() {
         both(anna.write(new Checkpoint(List.of(6L))));
-        otherDropsIt();
+        pruneOtherLedger();
         asOldCopy(anna, 3, copy -> ledger.offer(copy.announce("from-a-backup")));
         assertThat(ledger.contradictions(anna.id)).hasSize(2);
         assertAgreement();
@@ -93,11 +92,11 @@ class LostPastTest extends LedgerStory {
     }
 
     @Test
-    void anOldCopyThatNobodyCanPlaceAnyMoreGoesOnWithTheOthers() {
+    void backupOlderThanThePrunedPastConvergesWithTheOthers() {
         Ledger copy = new Ledger(network, CRYPTO, anna.id);
         exchange(ledger, copy);
         both(anna.write(new Checkpoint(List.of(6L))));
-        otherDropsIt();
+        pruneOtherLedger();
         assertThat(ledger.prune(MUCH_LATER, 1)).isNotEmpty();
         asOldCopy(anna, 3, old -> {
             for (int i = 0; i < 9; i++) {
@@ -112,10 +111,10 @@ class LostPastTest extends LedgerStory {
     }
 
     @Test
-    void aRevocationFromAnEntryOnThatSomeHaveDropped() {
+    void ledgersAgreeOnACutAtAPrunedEntry() {
         both(anna.suspect(life(boris)));
         both(anna.write(new Checkpoint(List.of(6L))));
-        otherDropsIt();
+        pruneOtherLedger();
         other.offer(founder.write(new Revoked(anna.id, 4)));
         assertThat(other.view()).isNotEqualTo(ledger.view());
         assertAgreement();
@@ -125,13 +124,13 @@ class LostPastTest extends LedgerStory {
     }
 
     @Test
-    void whatIsRevokedWithdrawnOrLeftStaysSoWhateverACheckpointSays() {
+    void checkpointCannotUndoARevocationWithdrawalOrLeave() {
         both(anna.write(new Left()));
         both(founder.write(new InviteWithdrawn(invite.inviteKey(), 1, 1, List.of(anna.id, boris.id))));
         both(founder.write(new Revoked(boris.id, 2)));
         both(founder.write(new Checkpoint(List.of())));
         both(anna.write(new Checkpoint(List.of())));
-        otherDropsIt();
+        pruneOtherLedger();
         assertAgreement();
         assertThat(status(boris)).isEqualTo(MemberStatus.REVOKED);
         assertThat(status(anna)).isEqualTo(MemberStatus.LEFT);
@@ -139,7 +138,7 @@ class LostPastTest extends LedgerStory {
     }
 
     @Test
-    void aBackupThatDoesNotKnowWhatItRevokedBringsNobodyBack() {
+    void restoredBackupDoesNotUndoItsLaterRevocation() {
         both(founder.write(new Revoked(boris.id, 2)));
         asOldCopy(founder, 2, copy -> {
             for (int i = 0; i < 5; i++) {
@@ -154,14 +153,14 @@ class LostPastTest extends LedgerStory {
     @Test
     void theNewestAnnouncementCountsWhateverACheckpointSays() {
         both(anna.write(new Checkpoint(List.of())));
-        otherDropsIt();
+        pruneOtherLedger();
         assertAgreement();
         assertThat(member(anna).name()).isEqualTo("anna-3");
         assertThat(member(anna).incarnation()).isEqualTo(6);
     }
 
     @Test
-    void whoJumpsAndWhoHasAllSeeTheSameAtOnce() {
+    void entryReleasedByACheckpointStopsCountingEverywhereAtOnce() {
         both(anna.suspect(life(boris)));
         assertThat(status(boris)).isEqualTo(MemberStatus.SUSPECT);
         Entry bad = anna.write(new Checkpoint(List.of()));
@@ -171,24 +170,24 @@ class LostPastTest extends LedgerStory {
     }
 
     @Test
-    void aCheckpointThatKeepsWhatNeverWasHoldsUpNobody() {
+    void checkpointThatKeepsAWithheldEntryBlocksNobody() {
         Entry withheld = anna.announce("unheard");
         both(anna.write(new Checkpoint(List.of(3L, 5L, withheld.sequence()))));
         both(anna.announce("anna"));
-        otherDropsIt();
+        pruneOtherLedger();
         assertAgreement();
         assertThat(member(anna).name()).isEqualTo("anna");
     }
 
     @Test
-    void whoForkedTooOftenIsOutForWhoComesLaterToo() {
+    void expulsionForTooManyForksHoldsForLatecomers() {
         for (int i = 0; i < FeedSet.MAX_BRANCHES; i++) {
             int times = i;
             asOldCopy(anna, 3, copy -> ledger.offer(copy.announce("again-" + times)));
         }
         assertThat(status(anna)).isEqualTo(MemberStatus.REVOKED);
         assertAgreement();
-        // And for who has heard of other forks.
+        // The same holds for a ledger that has seen other forks.
         Ledger third = new Ledger(network, CRYPTO, boris.id);
         exchange(third, new Ledger(network, CRYPTO, boris.id));
         List.of(genesis, founder.feed.get(1)).forEach(third::offer);
@@ -204,7 +203,7 @@ class LostPastTest extends LedgerStory {
     }
 
     @Test
-    void ofTwoCheckpointsWithOneNumberTheSameOneCounts() {
+    void ledgersAgreeOnTwoCheckpointsWithOneNumber() {
         asOldCopy(anna, 4, copy -> {
             copy.announce("left");
             copy.announce("right");
@@ -213,13 +212,13 @@ class LostPastTest extends LedgerStory {
             ledger.offer(copy.write(new Checkpoint(List.of(2L))));
         });
         other.offer(anna.write(new Checkpoint(List.of(6L))));
-        otherDropsIt();
+        pruneOtherLedger();
         assertAgreement();
     }
 
-    /** Its accuser has told of all these lives, and is read before it where everything is read anew. */
+    /** Its accuser has accused all these lives, and a replay reads the accuser's feed first. */
     @Test
-    void whoHasComeAndGoneOftenIsDeadForAll() {
+    void memberWithManyLivesIsStillDeadAfterAReplay() {
         for (Author accuser : List.of(anna, boris)) {
             Author target = accuser == anna ? boris : anna;
             for (int i = 0; i <= Accusations.MAX_LIVES; i++) {

@@ -83,16 +83,16 @@ class OwnersTest {
         PrivateKey32 key = PrivateKey32.random(random);
         Invite invite = inviter.invite(network, key, admin, LATER, 1);
         write(inviter, new InviteIssued(invite));
-        Author guest = new Author(CRYPTO, random);
-        all.add(guest.join(invite, key));
-        all.add(guest.announce(name));
-        return guest;
+        Author invitee = new Author(CRYPTO, random);
+        all.add(invitee.join(invite, key));
+        all.add(invitee.announce(name));
+        return invitee;
     }
 
     private Author owner(String name) {
-        Author guest = invite(founder, name, false);
-        setRole(founder, guest, Role.OWNER);
-        return guest;
+        Author invitee = invite(founder, name, false);
+        setRole(founder, invitee, Role.OWNER);
+        return invitee;
     }
 
     private void setRole(Author by, Author target, Role role) {
@@ -126,7 +126,7 @@ class OwnersTest {
                 .entries());
     }
 
-    /** The author writes on from an earlier entry, as a thief can. */
+    /** The author continues from an earlier entry, as a thief can. */
     private static void rewind(Author author, int length) {
         author.feed.subList(length, author.feed.size()).clear();
     }
@@ -200,22 +200,22 @@ class OwnersTest {
     }
 
     private Author join(Token token, String name) {
-        Author guest = new Author(CRYPTO, random);
-        guest.at(Author.START_MILLIS + all.size());
-        all.add(guest.join(token.invite(), token.key()));
-        all.add(guest.announce(name));
-        return guest;
+        Author invitee = new Author(CRYPTO, random);
+        invitee.at(Author.START_MILLIS + all.size());
+        all.add(invitee.join(token.invite(), token.key()));
+        all.add(invitee.announce(name));
+        return invitee;
     }
 
-    private void forget(Author by, Token token, Author guest) {
+    private void forget(Author by, Token token, Author invitee) {
         write(
                 by,
                 new Forgotten(List.of(new Gone(
-                        guest.id, ForgettingCodec.inviteOf(token.invite().inviteKey())))));
+                        invitee.id, ForgettingCodec.inviteOf(token.invite().inviteKey())))));
     }
 
     @Test
-    void whoeverKnowsAMemberKnowsItsTags() {
+    void tagsApplyFromTheAdmissionAlone() {
         found(true);
         Author server = invite(founder, "server", false);
         signRules(
@@ -241,7 +241,7 @@ class OwnersTest {
     }
 
     @Test
-    void aGuestCannotShedOrChangeItsTerms() {
+    void inviteeCannotShedOrChangeItsTerms() {
         found(true);
         Token token = token(founder, 5, new JoinTerms(List.of("ci"), 600));
         Invite real = token.invite();
@@ -329,13 +329,13 @@ class OwnersTest {
     }
 
     @Test
-    void aSecondOwnerRevokesTheFoundersGuestsAndTheFounder() {
+    void secondOwnerRevokesTheFoundersInviteesAndTheFounder() {
         found(true);
-        Author guest = invite(founder, "guest", false);
+        Author invitee = invite(founder, "invitee", false);
         invite(founder, "other", false);
         Author anna = owner("anna");
         signRules(ledger(), founder, "deny all to all port 22\n");
-        revoke(anna, guest);
+        revoke(anna, invitee);
         revoke(anna, founder);
         invite(anna, "later", false);
         invite(founder, "friend", true);
@@ -348,27 +348,27 @@ class OwnersTest {
     }
 
     @Test
-    void anAdminGainsNothing() {
+    void adminCannotActAsAnOwner() {
         found(true);
-        Author guest = invite(founder, "guest", false);
+        Author invitee = invite(founder, "invitee", false);
         Author admin = invite(founder, "admin", true);
         Author below = invite(admin, "below", false);
         setRole(founder, below, Role.OWNER);
-        revoke(admin, guest);
+        revoke(admin, invitee);
         revoke(admin, below);
         revoke(admin, founder);
-        setRole(admin, guest, Role.OWNER);
+        setRole(admin, invitee, Role.OWNER);
         signRules(ledger(), admin, "deny all to all\n");
 
         View view = view();
 
-        assertThat(members(view)).containsExactly("admin", "below", "founder", "guest");
+        assertThat(members(view)).containsExactly("admin", "below", "founder", "invitee");
         assertThat(owners(view)).containsExactly("founder", "below");
         assertThat(rules(view)).isEmpty();
     }
 
     @Test
-    void ofTwoOwnersWhoRevokeEachOtherTheSeniorStays() {
+    void seniorOwnerSurvivesAMutualRevocation() {
         found(true);
         Author anna = owner("anna");
         Author boris = owner("boris");
@@ -381,7 +381,7 @@ class OwnersTest {
     }
 
     @Test
-    void ofTwoOwnersWhoDemoteEachOtherTheSeniorStays() {
+    void seniorOwnerSurvivesAMutualDemotion() {
         found(true);
         Author anna = owner("anna");
         Author boris = owner("boris");
@@ -396,11 +396,11 @@ class OwnersTest {
     void aRevokedOwnerCannotReturnThroughAnAccomplice() {
         found(true);
         Author anna = owner("anna");
-        Author guest = invite(founder, "guest", false);
+        Author invitee = invite(founder, "invitee", false);
         Ledger before = ledger();
         revoke(founder, anna);
-        write(anna, roleSet(before, guest, Role.OWNER));
-        revoke(before, guest, founder);
+        write(anna, roleSet(before, invitee, Role.OWNER));
+        revoke(before, invitee, founder);
         revoke(before, anna, founder);
 
         assertThat(owners(view())).containsExactly("founder");
@@ -416,7 +416,7 @@ class OwnersTest {
     }
 
     @Test
-    void appointmentsProveARevocationOnlyIfTheyLeadFromAnOwnerAndAreNews() {
+    void onlyNewAppointmentsFromAnOwnerProveARevocation() {
         found(true);
         Author anna = owner("anna");
         Author carl = invite(founder, "carl", false);
@@ -455,7 +455,7 @@ class OwnersTest {
         Author second = invite(founder, "second", false);
         Author anna = owner("anna");
         int beforeItsDecisions = anna.feed.size();
-        invite(anna, "annas-guest", false);
+        invite(anna, "annas-invitee", false);
         revoke(anna, first);
         signRules(ledger(), anna, "deny all to all port 22\n");
         setRole(founder, anna, Role.MEMBER);
@@ -467,7 +467,7 @@ class OwnersTest {
 
         View view = view();
 
-        assertThat(members(view)).containsExactly("anna", "annas-guest", "founder", "second");
+        assertThat(members(view)).containsExactly("anna", "annas-invitee", "founder", "second");
         assertThat(view.member(anna.id).map(view.owners()::roleOf)).contains(Role.MEMBER);
         assertThat(rules(view)).containsExactly("deny all to all port 22");
     }
@@ -475,16 +475,16 @@ class OwnersTest {
     @Test
     void aPromotedMemberCannotReleaseItsRevocation() {
         found(true);
-        Author guest = invite(founder, "guest", false);
+        Author invitee = invite(founder, "invitee", false);
         Author anna = owner("anna");
-        revoke(anna, guest);
+        revoke(anna, invitee);
         write(anna, new Event.Checkpoint(List.of()));
 
         assertThat(members(view())).containsExactly("anna", "founder");
     }
 
     @Test
-    void editsAtTheSameTimeBothApplyUntilAnOwnerMergesThem() {
+    void concurrentEditsBothApplyUntilAnOwnerMergesThem() {
         found(true);
         Author anna = owner("anna");
         signRules(ledger(), founder, "deny all to all port 1\n");
@@ -572,10 +572,10 @@ class OwnersTest {
     @Test
     void aThiefCannotMakeMembersDropWhatTheRecoveryNeeds() {
         found(true);
-        List<Author> guests = IntStream.range(0, Cut.MAX_OLDER + 5)
+        List<Author> invitees = IntStream.range(0, Cut.MAX_OLDER + 5)
                 .mapToObj(number -> {
                     all.add(founder.announce("founder"));
-                    return invite(founder, "guest" + number, false);
+                    return invite(founder, "invitee" + number, false);
                 })
                 .toList();
         signRules(ledger(), founder, "deny all to all port 22\n");
@@ -591,13 +591,13 @@ class OwnersTest {
                         member,
                         CRYPTO,
                         phrase,
-                        guests.get(0).id,
+                        invitees.get(0).id,
                         List.of(new Loss(founder.id, (long) stolenAt, null)),
                         LATER)
                 .entries()
                 .forEach(member::offer);
 
-        assertThat(members(member.view())).hasSameSizeAs(guests);
+        assertThat(members(member.view())).hasSameSizeAs(invitees);
         assertThat(rules(member.view())).containsExactly("deny all to all port 22");
         assertThat(ledgerOf(member.feeds().entries()).view()).isEqualTo(member.view());
     }

@@ -71,12 +71,12 @@ class PublishedFactsTest {
         PrivateKey32 key = PrivateKey32.random(random);
         Invite invite = founder.invite(network, key, false, LATER, 1);
         write(founder, new InviteIssued(invite));
-        Author guest = new Author(CRYPTO, random);
-        all.add(guest.join(invite, key));
+        Author invitee = new Author(CRYPTO, random);
+        all.add(invitee.join(invite, key));
         if (role != Role.MEMBER) {
-            write(founder, new RoleSet(guest.id, role, 1, List.of()));
+            write(founder, new RoleSet(invitee.id, role, 1, List.of()));
         }
-        return guest;
+        return invitee;
     }
 
     /** @param value empty for a removal */
@@ -141,7 +141,7 @@ class PublishedFactsTest {
     }
 
     @Test
-    void aRemovalWinsOverAConcurrentChangeAndIsKeptWhileWhatItRemovedIsHeld() {
+    void removalBeatsAConcurrentChangeAndOutlivesTheRemovedFact() {
         Author owner = member(Role.OWNER);
         state(founder, SHARED, "a", 1, "1");
         Entry removal = state(owner, SHARED, "a", 2, "");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Access rules travel as entries, whole or not at all, and last as long as they are in force. */
 class PublishedRulesTest extends LedgerStory {
     private static final long DAY = 24 * 3_600_000L;
-    /** Of ids, which do not compress, and so of several entries. */
+    /** Made of ids, which do not compress, so it takes several entries. */
     private final String longText = IntStream.range(0, 200)
             .mapToObj(i -> "allow " + new NodeId(random.nextLong(), random.nextLong()) + " to " + anna.id + "\n")
             .collect(Collectors.joining());
@@ -58,7 +58,7 @@ class PublishedRulesTest extends LedgerStory {
     }
 
     @Test
-    void theLastTextCountsAlsoWhenItWasSignedBefore() {
+    void latestTextCountsEvenIfItWasSignedBefore() {
         take(sign(founder, longText, 0).toArray(Entry[]::new));
         take(sign(founder, "deny all to all\n", 0).toArray(Entry[]::new));
         assertThat(texts()).containsExactly("deny all to all\n");
@@ -71,7 +71,7 @@ class PublishedRulesTest extends LedgerStory {
     }
 
     @Test
-    void aTrialStandsBesideWhatWasBeforeUntilItIsSignedForGood() {
+    void trialCoexistsWithThePreviousRulesUntilItIsKept() {
         take(sign(founder, "a", 0).toArray(Entry[]::new));
         take(sign(founder, "b", 60_000).toArray(Entry[]::new));
         assertThat(texts()).containsExactly("a", "b");
@@ -80,7 +80,7 @@ class PublishedRulesTest extends LedgerStory {
     }
 
     @Test
-    void checkpointsKeepWhatIsInForceAndLetGoOfTheRest() {
+    void checkpointsKeepTheRulesInForceAndReleaseTheRest() {
         take(sign(founder, "deny all to all\n", 0).toArray(Entry[]::new));
         take(sign(founder, longText, 0).toArray(Entry[]::new));
         take(sign(founder, "# trial\n", 60_000).toArray(Entry[]::new));
@@ -108,7 +108,7 @@ class PublishedRulesTest extends LedgerStory {
     }
 
     @Test
-    void whoMayInviteNobodySignsFewLines() {
+    void nonAdminCanSignOnlyShortRules() {
         take(sign(anna, "deny all to all\n", 0).toArray(Entry[]::new));
         assertThat(texts()).containsExactly("deny all to all\n");
         take(sign(anna, longText, 0).toArray(Entry[]::new));
@@ -116,7 +116,7 @@ class PublishedRulesTest extends LedgerStory {
     }
 
     @Test
-    void whatIsNoTextOfItsDigestIsLeftOut() {
+    void textThatDoesNotMatchItsDigestIsIgnored() {
         AccessRules good = RulesText.split("deny all to all\n", 0).get(0);
         take(founder.write(new AccessRules(good.digest() + 1, 1, 1, 0, good.piece())));
         take(founder.write(new AccessRules(good.digest(), 1, 1, 0, new byte[] {1, 2, 3})));

@@ -23,7 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The view follows from the set of entries: from their order nothing, from the whole of them everything. */
+/** The view depends only on the set of entries, not on their order. */
 class ReplayTest {
     private static final Crypto CRYPTO = new BouncyCastleCrypto();
     private static final int HISTORIES = 25;
@@ -125,13 +125,13 @@ class ReplayTest {
             }
         }
         assertThat(seen)
-                .as("the histories lead everywhere")
+                .as("the histories reach every status")
                 .containsExactlyInAnyOrder(
                         MemberStatus.ALIVE, MemberStatus.SUSPECT, MemberStatus.DEAD, MemberStatus.LEFT);
     }
 
     @Test
-    void whatIsOfferedTwiceOrTooEarlyDoesNotMatter() {
+    void duplicateAndEarlyEntriesDoNotChangeTheView() {
         for (long seed = 1; seed <= HISTORIES; seed++) {
             History history = new History(seed);
             Ledger ledger = new Ledger(history.network, CRYPTO, NOBODY);

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * After a checkpoint an entry need not follow one that is held. So a bad member can sign many with one number, each as
- * if after another one. All nodes come to the same, whatever reached them first.
+ * After a checkpoint an entry need not follow a held one. So a malicious member can sign many with one number, each
+ * with a different predecessor. All nodes reach the same state, whatever they received first.
  */
 @Tag("slow")
 class SameNumberTest extends LedgerStory {
@@ -50,14 +50,14 @@ class SameNumberTest extends LedgerStory {
 
     private Ledger copy() {
         Ledger copy = new Ledger(network, CRYPTO, boris.id);
-        tell(ledger, copy);
+        copyEntries(ledger, copy);
         // Again, for those whose inviter came after them.
-        tell(ledger, copy);
+        copyEntries(ledger, copy);
         assertThat(copy.digest()).isEqualTo(ledger.digest());
         return copy;
     }
 
-    private static void tell(Ledger from, Ledger to) {
+    private static void copyEntries(Ledger from, Ledger to) {
         List.copyOf(from.feeds().authors()).stream()
                 .flatMap(author -> from.feeds().after(author, 0, 10_000).stream())
                 .forEach(to::offer);
@@ -66,9 +66,9 @@ class SameNumberTest extends LedgerStory {
     private void assertAgreement() {
         Ledger newcomer = new Ledger(network, CRYPTO, boris.id);
         for (int round = 0; round < 4; round++) {
-            tell(ledger, other);
-            tell(other, ledger);
-            tell(other, newcomer);
+            copyEntries(ledger, other);
+            copyEntries(other, ledger);
+            copyEntries(other, newcomer);
         }
         for (Ledger each : List.of(other, newcomer)) {
             assertThat(each.digest()).isEqualTo(ledger.digest());
@@ -89,16 +89,16 @@ class SameNumberTest extends LedgerStory {
         return Entry.sign(CRYPTO, anna.keys.signing(), anna.publicKey, sequence, previous, time, kind, body);
     }
 
-    /** Entries with one number, each after another one that nobody has. */
+    /** Entries with one number, each with a different predecessor that nobody holds. */
     private List<Entry> strays(long sequence, int count) {
         List<Entry> strays = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            strays.add(sign(sequence, somewhere(), 1_000 + i, SOME_KIND, new byte[0]));
+            strays.add(sign(sequence, unknownHash(), 1_000 + i, SOME_KIND, new byte[0]));
         }
         return strays;
     }
 
-    private byte[] somewhere() {
+    private byte[] unknownHash() {
         byte[] previous = new byte[Entry.HASH_BYTES];
         random.nextBytes(previous);
         return previous;
@@ -126,9 +126,9 @@ class SameNumberTest extends LedgerStory {
                 .matches(fork -> fork.sequence() == sequence && fork.times().size() == 1 + FeedSet.MAX_BRANCHES);
     }
 
-    /** Its last announcement is let go by another one after its leave, which shows nothing any more. */
+    /** Its last announcement is released by a later one, which follows its leave and so is not shown. */
     @Test
-    void whatACheckpointAfterALeaveLetsGoIsNotShown() {
+    void ledgersAgreeOnACheckpointAfterALeave() {
         offer(ledger, checkpoint);
         long next = checkpoint.sequence() + 1;
         Entry shown = sign(next, checkpoint.hash(), 1_000, named("before"));
@@ -139,19 +139,19 @@ class SameNumberTest extends LedgerStory {
         assertAgreement();
     }
 
-    /** Who comes later has no checkpoint near these, and learns of one from nobody else. */
+    /** A latecomer holds no checkpoint near these entries, and has no other source for one. */
     @Test
-    void whoIsOutFarFromItsFirstEntryIsOutForWhoComesLaterToo() {
+    void expulsionFarIntoAFeedHoldsForLatecomers() {
         long far = 5L * LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT;
-        checkpoint = sign(far, somewhere(), 1_000, new Checkpoint(List.of(3L, 4L)));
+        checkpoint = sign(far, unknownHash(), 1_000, new Checkpoint(List.of(3L, 4L)));
         assertNoMoreAreTaken(far + 1);
         assertAgreement();
     }
 
     @Test
-    void norDoForksNeedToBeNearTheFirstEntry() {
+    void tooManyForksFarIntoAFeedExpelTheAuthor() {
         long far = 5L * LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT;
-        checkpoint = sign(far, somewhere(), 1_000, new Checkpoint(List.of(3L, 4L)));
+        checkpoint = sign(far, unknownHash(), 1_000, new Checkpoint(List.of(3L, 4L)));
         offer(ledger, checkpoint);
         for (int i = 0; i <= FeedSet.MAX_BRANCHES; i++) {
             offer(ledger, sign(far + 1, checkpoint.hash(), 2_000 + i, named("anna")));
@@ -161,19 +161,19 @@ class SameNumberTest extends LedgerStory {
     }
 
     @Test
-    void whoSignsManyWithOneNumberIsOut() {
+    void manyEntriesWithOneNumberExpelTheAuthor() {
         assertNoMoreAreTaken(checkpoint.sequence() + 1);
         assertAgreement();
     }
 
     @Test
-    void soIsWhoDoesItWhereACheckpointKeepsTheNumber() {
+    void manyEntriesWithAKeptNumberExpelTheAuthor() {
         assertNoMoreAreTaken(4);
         assertAgreement();
     }
 
     @Test
-    void soItIsForWhoHoldsOtherOnes() {
+    void expulsionHoldsForALedgerWithOtherConflictingEntries() {
         assertNoMoreAreTaken(checkpoint.sequence() + 1);
         offer(other, checkpoint);
         strays(checkpoint.sequence() + 1, 5).forEach(stray -> offer(other, stray));
@@ -181,17 +181,17 @@ class SameNumberTest extends LedgerStory {
     }
 
     @Test
-    void soItIsForWhoHoldsACheckpointThatLetsThemGo() {
+    void expulsionHoldsForALedgerWhoseCheckpointReleasesTheConflict() {
         assertNoMoreAreTaken(checkpoint.sequence() + 1);
         offer(other, checkpoint, anna.announce("anna"), anna.write(new Checkpoint(List.of())), anna.announce("anna"));
         assertAgreement();
     }
 
     @Test
-    void ofTwoAnnouncementsTheSameOneCounts() {
+    void ledgersAgreeOnTwoAnnouncementsWithOneNumber() {
         for (int i = 0; i < 4; i++) {
             Entry one = sign(checkpoint.sequence() + 1, checkpoint.hash(), 1_000, named("one-" + i));
-            Entry another = sign(checkpoint.sequence() + 1, somewhere(), 1_000, named("another-" + i));
+            Entry another = sign(checkpoint.sequence() + 1, unknownHash(), 1_000, named("another-" + i));
             Ledger first = copy();
             Ledger second = copy();
             offer(first, checkpoint, one, another);
@@ -202,10 +202,10 @@ class SameNumberTest extends LedgerStory {
     }
 
     @Test
-    void anAnnouncementBesideALeaveBringsNobodyBack() {
+    void ledgersAgreeOnAnAnnouncementThatConflictsWithALeave() {
         for (int i = 0; i < 4; i++) {
             Entry leave = sign(checkpoint.sequence() + 1, checkpoint.hash(), 1_000 + i, new Left());
-            Entry another = sign(checkpoint.sequence() + 1, somewhere(), 1_000, named("another-" + i));
+            Entry another = sign(checkpoint.sequence() + 1, unknownHash(), 1_000, named("another-" + i));
             Ledger first = copy();
             Ledger second = copy();
             offer(first, checkpoint, leave, another);
@@ -215,10 +215,10 @@ class SameNumberTest extends LedgerStory {
         }
     }
 
-    /** It counts for nothing, but as the newest one lets go of the one before the checkpoint. */
+    /** It is void, but as the newest announcement it releases the one before the checkpoint. */
     @Test
-    void norDoesOneAfterALeaveMakeADifference() {
-        Entry leave = sign(checkpoint.sequence() + 1, somewhere(), 1_000, new Left());
+    void ledgersAgreeOnAnAnnouncementAfterALeave() {
+        Entry leave = sign(checkpoint.sequence() + 1, unknownHash(), 1_000, new Left());
         Entry next = sign(checkpoint.sequence() + 1, checkpoint.hash(), 1_000, new Checkpoint(List.of()));
         Entry announcement = sign(next.sequence() + 1, next.hash(), 1_000, named("back"));
         offer(ledger, checkpoint, leave, next, announcement);
@@ -228,7 +228,7 @@ class SameNumberTest extends LedgerStory {
     }
 
     @Test
-    void anEarlierTimeMakesNoDifferenceWhereTheOneBeforeMayBeMissing() {
+    void ledgersAgreeOnABackdatedEntryWhosePredecessorMayBeMissing() {
         Entry beside = sign(checkpoint.sequence(), beforeCheckpoint.hash(), 5_000, named("beside"));
         Entry earlier = sign(checkpoint.sequence() + 1, beside.hash(), 2_000, named("earlier"));
         offer(ledger, checkpoint, beside, earlier);
@@ -238,9 +238,9 @@ class SameNumberTest extends LedgerStory {
         assertAgreement();
     }
 
-    /** Without the one before them both are proof of a fork, and have a place by that alone. */
+    /** Without their predecessor, the two prove a fork, and are accepted for that reason alone. */
     @Test
-    void norDoesItForTwoThatClaimOnePlace() {
+    void ledgersAgreeOnTwoBackdatedEntriesWithOneNumber() {
         Entry before = sign(checkpoint.sequence(), beforeCheckpoint.hash(), 5_000, named("before"));
         Entry one = sign(checkpoint.sequence() + 1, before.hash(), 2_000, named("one"));
         Entry another = sign(checkpoint.sequence() + 1, before.hash(), 2_000, named("another"));
@@ -251,7 +251,7 @@ class SameNumberTest extends LedgerStory {
     }
 
     @Test
-    void whateverABadMemberSignsIsTheSameForAll() {
+    void ledgersConvergeWhateverAMaliciousMemberSigns() {
         for (int seed = 0; seed < SEEDS; seed++) {
             Random dice = new Random(seed);
             List<Entry> all = manyEntries(dice);
@@ -265,15 +265,15 @@ class SameNumberTest extends LedgerStory {
                 }
             }
             for (int round = 0; round < 12; round++) {
-                tell(one, another);
-                tell(another, one);
+                copyEntries(one, another);
+                copyEntries(another, one);
             }
             assertThat(another.digest()).as("seed %s", seed).isEqualTo(one.digest());
             assertThat(another.view()).as("seed %s", seed).isEqualTo(one.view());
         }
     }
 
-    /** Some follow others, some nothing that is here. */
+    /** Some follow other entries, and some have unknown predecessors. */
     private List<Entry> manyEntries(Random dice) {
         List<Entry> known = new ArrayList<>(anna.feed);
         int count = 3 + dice.nextInt(40);
@@ -289,7 +289,7 @@ class SameNumberTest extends LedgerStory {
                 case 3, 4, 5, 6 -> named("name-" + i);
                 default -> new Suspected(life(boris), Evidence.SILENT);
             };
-            byte[] previous = dice.nextInt(3) == 0 ? somewhere() : before.hash();
+            byte[] previous = dice.nextInt(3) == 0 ? unknownHash() : before.hash();
             known.add(sign(before.sequence() + 1, previous, 1_000 + dice.nextInt(-50, 50), event));
         }
         return known.subList(anna.feed.size() - 1, known.size());

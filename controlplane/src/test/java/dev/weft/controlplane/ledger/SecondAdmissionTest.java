@@ -18,7 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** No honest machine signs two admissions: its key is made for one. Who does is out, and gains nothing by it. */
+/** No honest machine signs two admissions: its key is made for one. A node that does is expelled and gains nothing. */
 class SecondAdmissionTest extends LedgerStory {
     private final PrivateKey32 annasKey = PrivateKey32.random(random);
     private final PrivateKey32 herOwnKey = PrivateKey32.random(random);
@@ -65,7 +65,7 @@ class SecondAdmissionTest extends LedgerStory {
         for (int i = 0; i < 40; i++) {
             Collections.shuffle(all, random);
             if (i % 2 == 0) {
-                // What the founder takes back is known before anybody comes in.
+                // The founder's revocations and withdrawals arrive before any admission.
                 all.sort(Comparator.comparing(entry -> !entry.author().equals(founder.id)));
                 all.subList(0, founder.feed.size()).sort(Comparator.comparing(Entry::sequence));
             }
@@ -79,7 +79,7 @@ class SecondAdmissionTest extends LedgerStory {
     }
 
     @Test
-    void whoInvitesItselfIsNotOutOfReach() {
+    void memberThatReadmitsItselfIsExpelled() {
         grow();
         Entry second = again(anna, herOwn, herOwnKey);
         all.add(second);
@@ -101,7 +101,7 @@ class SecondAdmissionTest extends LedgerStory {
     }
 
     @Test
-    void whoIsAnAdminByOneAndNoneByTheOtherDividesNobody() {
+    void ledgersAgreeOnAdmissionsWithConflictingRoles() {
         grow();
         Entry second = again(anna, founder.invite(network, plainKey, false, LATER, 1), plainKey);
         all.add(second);
@@ -111,7 +111,7 @@ class SecondAdmissionTest extends LedgerStory {
 
     /** In the order in which they are on the disk; an entry that is "not allowed" there would be a damaged store. */
     @Test
-    void norDoesItKeepAnybodyFromStarting() {
+    void secondAdmissionDoesNotMakeTheStoreLookDamaged() {
         grow();
         all.add(again(anna, founder.invite(network, plainKey, false, LATER, 1), plainKey));
         all.sort(Comparator.comparing(Entry::author).thenComparing(Entry::sequence));
@@ -123,7 +123,7 @@ class SecondAdmissionTest extends LedgerStory {
     }
 
     @Test
-    void norDoesItWhenOneInviteIsWithdrawnOrBoth() {
+    void ledgersAgreeWhenOneOrBothInvitesAreWithdrawn() {
         grow();
         Invite plain = founder.invite(network, plainKey, false, LATER, 1);
         Entry second = again(anna, plain, plainKey);

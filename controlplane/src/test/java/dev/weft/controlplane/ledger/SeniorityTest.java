@@ -66,7 +66,7 @@ class SeniorityTest extends LedgerStory {
     }
 
     @Test
-    void nobodyLosesItsAddressToSomebodyWhoseInviteWasIssuedLater() {
+    void memberKeepsItsAddressAgainstALaterInvite() {
         add(founding);
         PrivateKey32 key = PrivateKey32.random(random);
         add(anna.at(Author.START_MILLIS + 10).join(issue(root, key, true), key));
@@ -79,7 +79,7 @@ class SeniorityTest extends LedgerStory {
     }
 
     @Test
-    void withAnInviteThatWasNeverToldOfNobodyIsOlderThanItsInviter() {
+    void unpublishedInviteGivesNoSeniorityOverTheInviter() {
         add(founding);
         PrivateKey32 key = PrivateKey32.random(random);
         Invite first = issue(root, key, true);
@@ -94,7 +94,7 @@ class SeniorityTest extends LedgerStory {
     }
 
     @Test
-    void whatACheckpointLetsGoIsTheSameForWhoHoldsItAndWhoDoesNot() {
+    void releasedInviteGivesNoSeniorityEvenWhereItIsHeld() {
         add(founding);
         PrivateKey32 key = PrivateKey32.random(random);
         Invite issued = issue(root, key, true);

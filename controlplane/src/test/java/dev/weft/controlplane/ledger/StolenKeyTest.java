@@ -88,7 +88,7 @@ class StolenKeyTest extends LedgerStory {
                 EventCodec.encode(event));
     }
 
-    private void assertThatTheKeyIsOfNoUse() {
+    private void assertStolenKeyIsUseless() {
         assertThat(status(anna)).isEqualTo(MemberStatus.REVOKED);
         assertThat(member(anna).forked()).isFalse();
         assertThat(status(carl)).isEqualTo(MemberStatus.ALIVE);
@@ -104,29 +104,29 @@ class StolenKeyTest extends LedgerStory {
     }
 
     @Test
-    void whatAStolenKeySignsBelowTheCutCountsForNothing() {
+    void forgeriesBelowTheCutAreVoid() {
         grow();
         add(founder.write(revocationUpTo(anna.feed.size())));
         forge();
         forged.forEach(entry -> assertThat(ledger.offer(entry)).matches(Verdict::isOverruled, "overruled"));
-        assertThatTheKeyIsOfNoUse();
+        assertStolenKeyIsUseless();
     }
 
     @Test
-    void norDoesWhatWasTakenBeforeTheRevocationCame() {
+    void forgeriesAcceptedBeforeTheRevocationBecomeVoid() {
         grow();
         Entry revocation = founder.write(revocationUpTo(anna.feed.size()));
         forge();
         forged.forEach(ledger::offer);
         assertThat(ledger.view().member(carl.id))
-                .as("came by one who has forked too often")
+                .as("invited by a member that has forked too often")
                 .isEmpty();
         add(revocation);
-        assertThatTheKeyIsOfNoUse();
+        assertStolenKeyIsUseless();
     }
 
     @Test
-    void norDoesWhatWasTakenBeforeTheLastEntryThatCountsCame() {
+    void forgeriesAcceptedBeforeTheLastGenuineEntryBecomeVoid() {
         grow();
         Entry revocation = founder.write(revocationUpTo(anna.feed.size()));
         forge();
@@ -139,11 +139,11 @@ class StolenKeyTest extends LedgerStory {
         assertThat(late.offer(anna.head())).matches(Verdict::isTaken);
         assertThat(late.digest()).isEqualTo(ledger.digest());
         assertThat(late.view()).isEqualTo(ledger.view());
-        assertThatTheKeyIsOfNoUse();
+        assertStolenKeyIsUseless();
     }
 
     @Test
-    void norWhereThePastWasDropped() {
+    void forgeriesInAPrunedPastAreVoid() {
         grow();
         add(anna.write(new Checkpoint(List.of(3L, 6L))), anna.announce("anna"));
         Ledger whole = Replay.ofHeld(network, CRYPTO, founder.id, all);
@@ -157,11 +157,11 @@ class StolenKeyTest extends LedgerStory {
         forged.forEach(ledger::offer);
         forged.forEach(whole::offer);
         assertThat(whole.digest()).isEqualTo(ledger.digest());
-        assertThatTheKeyIsOfNoUse();
+        assertStolenKeyIsUseless();
     }
 
     @Test
-    void aCutInAPastThatWasDroppedIsMadeAtTheEntryBeforeItThatIsHeld() {
+    void cutInAPrunedPastMovesToThePrecedingHeldEntry() {
         grow();
         add(anna.write(new Checkpoint(List.of(3L, 6L))), anna.announce("anna"));
         assertThat(ledger.prune(MUCH_LATER, 1)).isNotEmpty();
@@ -170,11 +170,11 @@ class StolenKeyTest extends LedgerStory {
         add(founder.write(revoked));
         forge();
         forged.forEach(ledger::offer);
-        assertThatTheKeyIsOfNoUse();
+        assertStolenKeyIsUseless();
     }
 
     @Test
-    void withACutOfOneTheAdmissionAloneCounts() {
+    void cutOfOneLeavesOnlyTheAdmission() {
         grow();
         add(founder.write(revocationUpTo(1)));
         forge();
@@ -185,7 +185,7 @@ class StolenKeyTest extends LedgerStory {
     }
 
     @Test
-    void ofAFeedThatHadForkedTheBranchCountsThatWasWrittenFirst() {
+    void revocationOfAForkedFeedKeepsTheEarlierBranch() {
         grow();
         forgedAt = Author.START_MILLIS + 10_000;
         forged.add(sign(7, anna.head().hash(), new Revoked(carl.id, 1)));
@@ -194,11 +194,11 @@ class StolenKeyTest extends LedgerStory {
         assertThat(status(carl)).isEqualTo(MemberStatus.REVOKED);
         add(founder.write(revocationUpTo(7)));
         forge();
-        assertThatTheKeyIsOfNoUse();
+        assertStolenKeyIsUseless();
     }
 
     @Test
-    void whoForksWithoutEndTakesNobodyAlong() {
+    void endlessForksByARevokedKeyExpelNoInvitee() {
         grow();
         add(founder.write(revocationUpTo(anna.feed.size())));
         for (int i = 0; i <= FeedSet.MAX_BRANCHES; i++) {
@@ -206,22 +206,22 @@ class StolenKeyTest extends LedgerStory {
             forged.add(sign(3, anna.feed.get(1).hash(), event));
         }
         forged.forEach(ledger::offer);
-        assertThatTheKeyIsOfNoUse();
+        assertStolenKeyIsUseless();
     }
 
     @Test
-    void ofTwoRevocationsWithOneCutTheOneThatNamesWhatCountsHolds() {
+    void exactRevocationWinsOverAPlainOneWithTheSameCut() {
         grow();
         add(founder.write(new Revoked(anna.id, anna.feed.size())));
         add(founder.write(revocationUpTo(anna.feed.size())));
         forge();
         forged.forEach(ledger::offer);
-        assertThatTheKeyIsOfNoUse();
+        assertStolenKeyIsUseless();
     }
 
-    /** Each holds a part of it all in the order in which it came, some drop what they may, and they tell each other. */
+    /** Each ledger receives a subset of the entries in its own order, some prune, and then they all sync. */
     @Test
-    void whoHoldsAnyPartsOfItComesToTheSame() {
+    void ledgersWithAnySubsetOfEntriesConverge() {
         grow();
         add(anna.write(new Checkpoint(List.of(3L, 6L))), anna.announce("anna"));
         Entry revocation = founder.write(revocationUpTo(7 + random.nextInt(2)));
@@ -241,7 +241,7 @@ class StolenKeyTest extends LedgerStory {
                 }
             }
             for (int i = 0; i < 10; i++) {
-                ledgers.forEach(from -> ledgers.forEach(to -> tell(from, to)));
+                ledgers.forEach(from -> ledgers.forEach(to -> copyEntries(from, to)));
             }
             for (Ledger each : ledgers) {
                 assertThat(each.digest())
@@ -256,7 +256,7 @@ class StolenKeyTest extends LedgerStory {
         }
     }
 
-    private static void tell(Ledger from, Ledger to) {
+    private static void copyEntries(Ledger from, Ledger to) {
         List.copyOf(from.feeds().authors()).stream()
                 .flatMap(author -> from.feeds().after(author, 0, 10_000).stream())
                 .forEach(to::offer);

@@ -67,7 +67,7 @@ class WireVectorsTest {
     private record Vector(String name, String wire, String hash, Map<String, String> fields) {}
 
     @Test
-    void theWireFormatIsWhatItWas() throws IOException {
+    void wireFormatMatchesTheStoredVectors() throws IOException {
         Vectors written = vectors();
         Vectors kept = FILE.keptBeside(written);
         assertThat(kept.entries()).containsExactlyElementsOf(written.entries());
@@ -75,7 +75,7 @@ class WireVectorsTest {
     }
 
     @Test
-    void whatIsKeptIsReadAndVerified() throws Exception {
+    void storedVectorsAreDecodedAndVerified() throws Exception {
         Vectors kept = FILE.read();
         assertThat(kept.entries()).hasSizeGreaterThan(7);
         for (Vector vector : kept.entries()) {
@@ -189,7 +189,7 @@ class WireVectorsTest {
         } else if (event instanceof Suspected suspected) {
             describe(suspected.target(), fields);
             fields.put("evidence", suspected.evidence().name());
-            if (suspected.tellsOfPing()) {
+            if (suspected.hasPingTime()) {
                 fields.put("unansweredMillis", Long.toString(suspected.unansweredMillis()));
             }
         } else if (event instanceof Dead dead) {

@@ -58,7 +58,7 @@ class MetricsTextTest {
     }
 
     @Test
-    void whatIsEmptyIsLeftOut() {
+    void emptyMetricFamiliesAreOmitted() {
         text.gauges("a", "x", Map.of());
         text.counters("a_total", "x", Map.of());
         text.histograms("b", "x", Map.of());

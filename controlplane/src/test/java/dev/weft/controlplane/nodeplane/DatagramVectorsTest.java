@@ -109,13 +109,13 @@ class DatagramVectorsTest {
     }
 
     @Test
-    void datagramsLookAsTheyDid() throws IOException {
+    void datagramsMatchTheStoredVectors() throws IOException {
         Vectors written = vectors();
         assertThat(FILE.keptBeside(written)).isEqualTo(written);
     }
 
     @Test
-    void whatIsKeptIsOpened() throws IOException {
+    void storedVectorsAreDecrypted() throws IOException {
         SealedDatagrams sealed = RECEIVER.sealed(RandomGenerator.getDefault());
         assertThat(FILE.read().datagrams()).hasSize(3);
         for (Vector vector : FILE.read().datagrams()) {
@@ -130,9 +130,9 @@ class DatagramVectorsTest {
         }
     }
 
-    /** With the JDK's own cryptography and what stands in {@code docs/6-understand/ledger.md}, nothing else. */
+    /** Uses only the JDK's own cryptography and the description in {@code docs/6-understand/ledger.md}. */
     @Test
-    void whoFollowsThePageOpensThem() throws IOException, GeneralSecurityException {
+    void documentedFormatSufficesToDecryptTheVectors() throws IOException, GeneralSecurityException {
         Vectors kept = FILE.read();
         byte[] network = HEX.parseHex(kept.network());
         byte[] receiver = HEX.parseHex(kept.receiver().node());

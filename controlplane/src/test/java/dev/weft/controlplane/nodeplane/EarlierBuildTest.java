@@ -42,7 +42,7 @@ class EarlierBuildTest {
                 LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT + 1,
                 LedgerLimits.MAX_ENTRIES_PER_AUTHOR + 1_000
             })
-    void startsWithACheckpoint(int entries) {
+    void nodeWithAnOverlongFeedStartsWithACheckpoint(int entries) {
         Entry genesis = author.found("net", Ipv4Range.DEFAULT);
         while (author.feed.size() < entries) {
             author.announce("founder");
@@ -62,7 +62,7 @@ class EarlierBuildTest {
     }
 
     @Test
-    void whoHoldsAllAndWhoDoesNotAgreeBeforeAndAfterItsCheckpoint() {
+    void fullAndPartialLedgersAgreeBeforeAndAfterTheCheckpoint() {
         Entry genesis = author.found("net", Ipv4Range.DEFAULT);
         for (int i = 0; i < LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT + 100; i++) {
             author.announce("name" + i);

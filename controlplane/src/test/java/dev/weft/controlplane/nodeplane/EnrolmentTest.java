@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The state folder: made once, used by one process, and refused with the way out when something is wrong with it. */
+/** The state folder: created once, used by one process, and refused with a remedy when something is wrong with it. */
 class EnrolmentTest {
     private static final Crypto CRYPTO = new BouncyCastleCrypto();
     private static final NodePlaneConfig CONFIG =
@@ -70,7 +70,7 @@ class EnrolmentTest {
     }
 
     @Test
-    void whoJoinsHasContactsAndNoNetworkYet() {
+    void inviteeStartsWithContactsAndAnEmptyView() {
         InviteToken token = token(Instant.now().plusSeconds(3_600));
         assertThat(Enrolment.join(state, token.toText()))
                 .isEqualTo(token.invite().network());
@@ -128,7 +128,7 @@ class EnrolmentTest {
     }
 
     @Test
-    void whereNobodyIsEnrolledNothingRuns() {
+    void planeDoesNotOpenWithoutAnEnrolment() {
         assertThatThrownBy(() -> NodePlane.open(state, CONFIG))
                 .isInstanceOf(ControlPlaneException.class)
                 .hasMessageContaining("not in a network yet")

@@ -58,7 +58,7 @@ class EventLoopTest {
         }
 
         @Override
-        public String tend() {
+        public String maintain() {
             return "";
         }
 
@@ -105,7 +105,7 @@ class EventLoopTest {
     }
 
     @Test
-    void alsoAnErrorIsAFailureThatIsTold() throws Exception {
+    void errorIsReportedAsAFailure() throws Exception {
         try (Running running = start(() -> new OutOfMemoryError("Java heap space"))) {
             assertThat(running.loop.failure().get(5, TimeUnit.SECONDS)).contains("Java heap space");
         }
@@ -122,7 +122,7 @@ class EventLoopTest {
     }
 
     @Test
-    void anUnexpectedExceptionInACommandIsToldCountedAndSurvived() throws Exception {
+    void unexpectedExceptionInACommandIsReportedCountedAndSurvived() throws Exception {
         try (Running running = start(() -> null)) {
             for (int i = 0; i < 3; i++) {
                 assertThatThrownBy(() -> running.loop
@@ -156,7 +156,7 @@ class EventLoopTest {
     }
 
     @Test
-    void aPartThatFailsKeepsNoOtherFromItsWork() {
+    void failingPartDoesNotStopTheOthers() {
         List<String> done = new ArrayList<>();
         IllegalStateException first = new IllegalStateException("first");
         assertThatThrownBy(() -> EveryPart.run(

@@ -123,7 +123,7 @@ class NodePlaneTest {
     }
 
     @Test
-    void whoWasInvitedAfterTheCutKnowsAlsoAfterARestartThatItIsOut() throws Exception {
+    void nodeInvitedAfterTheCutStaysRevokedAfterARestart() throws Exception {
         NodePlane founder = found();
         NodePlane second = join("second", get(founder.invite(new InviteRequest(Duration.ofHours(1), 1, true))));
         await(founder, snapshot -> allAnnounced(snapshot, 2));
@@ -144,7 +144,7 @@ class NodePlaneTest {
     }
 
     @Test
-    void nobodyWaitsForeverForANodeThatStops() throws Exception {
+    void pendingCommandsCompleteWhenTheNodeStops() throws Exception {
         NodePlane founder = found();
         List<CompletableFuture<String>> asked = new ArrayList<>();
         CompletableFuture<Void> stopped = CompletableFuture.runAsync(founder::close);

@@ -103,7 +103,7 @@ class PacketVectorsTest {
             List.of(new Introduction(ENTRY, 1), new Introduction(ENTRY, 300, new byte[] {5, 6, 7}));
 
     @Test
-    void packetsLookAsTheyDid() throws IOException {
+    void packetsMatchTheStoredVectors() throws IOException {
         Vectors written = new Vectors(
                 "Packets and introductions before they are sealed, written by a test. Entries are stand-ins.",
                 MESSAGES.stream()
@@ -117,7 +117,7 @@ class PacketVectorsTest {
     }
 
     @Test
-    void whatIsKeptIsRead() throws Exception {
+    void storedVectorsAreDecoded() throws Exception {
         Vectors kept = FILE.read();
         assertThat(kept.packets()).hasSameSizeAs(MESSAGES);
         for (int i = 0; i < MESSAGES.size(); i++) {

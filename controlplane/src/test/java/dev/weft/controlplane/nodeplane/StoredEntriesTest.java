@@ -41,12 +41,12 @@ class StoredEntriesTest {
         join(boris, carl);
     }
 
-    private void join(Author inviter, Author guest) {
+    private void join(Author inviter, Author invitee) {
         PrivateKey32 key = PrivateKey32.random(random);
         Invite invite = inviter.invite(network, key, true, Author.START_MILLIS + 3_600_000, 1);
         stored.add(inviter.write(new InviteIssued(invite)));
-        stored.add(guest.join(invite, key));
-        stored.add(guest.announce("guest"));
+        stored.add(invitee.join(invite, key));
+        stored.add(invitee.announce("invitee"));
     }
 
     private Ledger empty() {
@@ -54,7 +54,7 @@ class StoredEntriesTest {
     }
 
     @Test
-    void allThatIsInOrderIsTakenWhateverTheOrder() {
+    void validEntriesLoadInAnyOrder() {
         for (int round = 0; round < 20; round++) {
             Collections.shuffle(stored, random);
             Ledger ledger = empty();
@@ -64,7 +64,7 @@ class StoredEntriesTest {
     }
 
     @Test
-    void whatARevocationOverrulesIsLeftOutWithAllThatBuildsOnIt() {
+    void revokedEntriesAreSkippedWithTheirDependants() {
         // After the cut anna invited boris, and he carl: none of their entries counts.
         stored.add(founder.write(new Revoked(anna.id, 2)));
         for (int round = 0; round < 20; round++) {
@@ -77,14 +77,14 @@ class StoredEntriesTest {
 
     /** With the lowest id first, as they are stored, many are taken and then found to be too many. */
     @Test
-    void whoIsBeyondTheUsesOfAnInviteIsLeftOutWithAllThatBuildsOnIt() {
+    void surplusInviteesAreSkippedWithTheirDependants() {
         PrivateKey32 key = PrivateKey32.random(random);
         Invite forTwo = founder.invite(network, key, true, Author.START_MILLIS + 3_600_000, 2);
         for (int i = 0; i < 60; i++) {
-            Author guest = new Author(crypto, random);
-            stored.add(guest.at(Author.START_MILLIS + i).join(forTwo, key));
-            stored.add(guest.announce("guest"));
-            join(guest, new Author(crypto, random));
+            Author invitee = new Author(crypto, random);
+            stored.add(invitee.at(Author.START_MILLIS + i).join(forTwo, key));
+            stored.add(invitee.announce("invitee"));
+            join(invitee, new Author(crypto, random));
         }
         for (int round = 0; round < 20; round++) {
             Collections.shuffle(stored, random);
@@ -126,7 +126,7 @@ class StoredEntriesTest {
     }
 
     @Test
-    void whatIsMissingOrWrongIsNamed() {
+    void missingOrInvalidEntryIsReported() {
         Entry announcement = stored.get(6);
         assertThat(announcement.author()).isEqualTo(boris.id);
         List<Entry> gap = new ArrayList<>(stored);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The port of a node, over loopback; the times that the sockets are told are the test's own. */
+/** A node's port over loopback, with times supplied by the test. */
 class UdpSocketsTest {
     private static final long DEADLINE_MILLIS = 10_000;
     private static final int BINDS = 3_000;
@@ -143,7 +143,7 @@ class UdpSocketsTest {
     }
 
     @Test
-    void aRefusalIsToldWithItsProbe() throws IOException {
+    void refusalIsReportedWithItsProbe() throws IOException {
         sockets.send(new Step.Send(addressOf(peers.get(0)), bytes(1), probe(1)), now);
         sockets.send(new Step.Send(freeAddress(), bytes(2), probe(2)), now);
         waitUntil(() -> !received.refused.isEmpty());
@@ -154,7 +154,7 @@ class UdpSocketsTest {
     }
 
     @Test
-    void aSecondProbeOfWhoHasRefusedIsRefusedToo() throws IOException {
+    void secondProbeOfAClosedPortIsRefusedToo() throws IOException {
         InetSocketAddress closed = freeAddress();
         sockets.send(new Step.Send(closed, bytes(1), probe(1)), now);
         sockets.send(new Step.Send(closed, bytes(2), probe(2)), now);
@@ -162,7 +162,7 @@ class UdpSocketsTest {
     }
 
     @Test
-    void whoComesBackOnTheSamePortIsHeard() throws IOException {
+    void peerThatReturnsOnTheSamePortIsHeard() throws IOException {
         DatagramSocket peer = peers.get(0);
         InetSocketAddress peerAddress = addressOf(peer);
         peer.close();
@@ -196,7 +196,7 @@ class UdpSocketsTest {
 
     /** It may send from an address that this machine has left. */
     @Test
-    void aConnectedSocketWithoutAnAnswerIsMadeAnew() throws IOException {
+    void connectedSocketWithoutAnAnswerIsRecreated() throws IOException {
         DatagramSocket peer = peers.get(0);
         sockets.send(new Step.Send(addressOf(peer), bytes(1), probe(1)), now);
         long socket = inodeOfConnected();
@@ -208,7 +208,7 @@ class UdpSocketsTest {
     }
 
     @Test
-    void aProbeThatFindsNoRoomGoesByTheCommonSocket() throws IOException {
+    void probesBeyondTheSocketLimitUseTheSharedSocket() throws IOException {
         int count = ConnectedSockets.MAX_CONNECTED + 5;
         for (int i = 0; i < count; i++) {
             DatagramSocket peer = i == 0 ? peers.get(0) : addPeer();
@@ -272,7 +272,7 @@ class UdpSocketsTest {
         return connected().size();
     }
 
-    /** What tells the only one of them from one that was opened later. */
+    /** Distinguishes the only connected socket from one that was opened later. */
     private long inodeOfConnected() throws IOException {
         assertThat(connected()).hasSize(1);
         return Long.parseLong(connected().get(0)[9]);

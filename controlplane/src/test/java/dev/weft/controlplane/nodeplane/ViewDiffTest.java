@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The founder and two members; what its listeners hear when trust is taken back. */
+/** The founder and two members: the events that listeners get when trust is withdrawn. */
 class ViewDiffTest {
     private final Random random = new Random(9);
     private final Crypto crypto = new StandInCrypto();
@@ -54,14 +54,14 @@ class ViewDiffTest {
     }
 
     @Test
-    void aRevocationIsToldOnce() {
+    void revocationIsReportedOnce() {
         take(founder.write(new Revoked(anna.id, 2)));
         assertThat(news()).extracting(MembershipEvent::kind).containsExactly(Kind.REVOKED);
         assertThat(news()).isEmpty();
     }
 
     @Test
-    void whoseAdmissionBecameVoidIsToldAsRevokedByTheEntryThatDidIt() {
+    void voidedAdmissionIsReportedAsARevocationWithItsCause() {
         take(founder.write(new InviteWithdrawn(invite.inviteKey(), 1, 1, List.of(boris.id))));
         assertThat(ledger.view().member(anna.id)).isEmpty();
 
@@ -78,7 +78,7 @@ class ViewDiffTest {
     }
 
     @Test
-    void aForkIsToldAsAnUpdate() {
+    void forkIsReportedAsAnUpdate() {
         Entry first = anna.announce("anna");
         anna.feed.remove(first);
         take(first);

@@ -46,7 +46,7 @@ public final class Choices implements AutoCloseable {
     }
 
     /** The status of a running machine under this kind of plane. */
-    static MemberStatus whoIsThere(PlaneKind kind) {
+    static MemberStatus statusOfRunningMachine(PlaneKind kind) {
         return kind == PlaneKind.STATIC ? MemberStatus.UNKNOWN : MemberStatus.ALIVE;
     }
 

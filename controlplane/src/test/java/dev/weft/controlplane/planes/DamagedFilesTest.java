@@ -77,21 +77,21 @@ class DamagedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"network.json", "ledger.db", "keys/identity.key", "keys/control.key", "keys/wireguard.key"})
-    void ofAMember(String name) throws IOException {
+    void damagedMemberFileIsRefused(String name) throws IOException {
         Enrolment.found(state, "test", Ipv4Range.DEFAULT);
         assertAllDamageIsRefused(state.resolve(name), this::openMember, "Restore it from a backup");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"network", "tls.key", "reader.token"})
-    void ofACoordinator(String name) throws IOException {
+    void damagedCoordinatorFileIsRefused(String name) throws IOException {
         startCoordinator();
         assertAllDamageIsRefused(state.resolve(name), this::startCoordinator, "Restore it from a backup|Delete it");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ledger.db", "registrations.db"})
-    void thatTheMachinesRefill(String name) throws IOException {
+    void damagedCoordinatorDatabaseIsRefusedWithAdviceToMoveIt(String name) throws IOException {
         startCoordinator();
         assertAllDamageIsRefused(state.resolve(name), this::startCoordinator, "[Mm]ove it away: the machines");
     }
@@ -104,14 +104,14 @@ class DamagedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"keys/identity.key", "keys/control.key"})
-    void aKeyThatStillLooksLikeOne(String name) throws IOException {
+    void alteredButWellFormedKeyIsRefused(String name) throws IOException {
         Enrolment.found(state, "test", Ipv4Range.DEFAULT);
         Path file = state.resolve(name);
         assertRefused(file, withAnotherLetter(file, 20), this::openMember, "Restore");
     }
 
     @Test
-    void aTlsKeyWhoseHalvesDoNotMatch() throws IOException {
+    void mismatchedTlsKeyPairIsRefused() throws IOException {
         startCoordinator();
         Path file = state.resolve("tls.key");
         assertRefused(file, withAnotherLetter(file, 70), this::startCoordinator, "Restore");

@@ -14,30 +14,30 @@ import java.net.Socket;
  */
 final class DyingCoordinator implements AutoCloseable {
     private final CoordinatorService service;
-    private final ServerSocket door;
+    private final ServerSocket serverSocket;
 
     DyingCoordinator(CoordinatorService service) throws IOException {
         this.service = service;
-        this.door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        this.serverSocket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         start(this::serve);
     }
 
     CoordinatorAddress address() {
-        return new CoordinatorAddress("127.0.0.1", door.getLocalPort(), service.key());
+        return new CoordinatorAddress("127.0.0.1", serverSocket.getLocalPort(), service.key());
     }
 
     boolean isDead() {
-        return door.isClosed();
+        return serverSocket.isClosed();
     }
 
     private void serve() {
-        try (door;
-                Socket visitor = door.accept();
+        try (serverSocket;
+                Socket visitor = serverSocket.accept();
                 Socket inside = new Socket(
                         InetAddress.getLoopbackAddress(), service.address().getPort())) {
             start(() -> pass(visitor, inside));
             start(() -> pass(inside, visitor));
-            door.accept().close();
+            serverSocket.accept().close();
         } catch (IOException e) {
             // The test is over.
             return;
@@ -63,7 +63,7 @@ final class DyingCoordinator implements AutoCloseable {
     @Override
     public void close() {
         try {
-            door.close();
+            serverSocket.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -52,13 +52,13 @@ class PlaneContractTest {
         }
     }
 
-    /** Lets both be led by that plane. */
+    /** Puts both machines under that plane. */
     private void begin(PlaneKind kind) throws IOException {
         PlaneChoice choice = choices.of(kind, first);
         first.planes().use(choice);
         second.planes().use(choice);
         for (Machine machine : List.of(first, second)) {
-            await(machine.planes(), snapshot -> statusOfOther(snapshot) == Choices.whoIsThere(kind));
+            await(machine.planes(), snapshot -> statusOfOther(snapshot) == Choices.statusOfRunningMachine(kind));
         }
     }
 
@@ -82,9 +82,9 @@ class PlaneContractTest {
         begin(kind);
         List<Snapshot> heard = new CopyOnWriteArrayList<>();
         List<MembershipEvent> events = new CopyOnWriteArrayList<>();
-        Subscription subscription = first.planes().subscribe((snapshot, told) -> {
+        Subscription subscription = first.planes().subscribe((snapshot, reported) -> {
             heard.add(snapshot);
-            events.addAll(told);
+            events.addAll(reported);
         });
         assertThat(heard).containsExactly(first.planes().snapshot());
         assertThat(events).isEmpty();
@@ -109,7 +109,7 @@ class PlaneContractTest {
 
     @ParameterizedTest
     @EnumSource(PlaneKind.class)
-    void whoLeavesAndWhoIsThrownOutIsGoneUnderAllPlanes(PlaneKind kind) throws IOException {
+    void leaveAndRevocationTakeEffectUnderEveryPlane(PlaneKind kind) throws IOException {
         begin(kind);
         Snapshot left = get(second.planes().leave());
         assertThat(left.standing()).isEqualTo(Snapshot.Standing.LEFT);
@@ -121,7 +121,7 @@ class PlaneContractTest {
 
     @ParameterizedTest
     @EnumSource(PlaneKind.class)
-    void whatOnlyAnAdminMayDoIsRefusedToOthersWithTheReason(PlaneKind kind) throws IOException {
+    void adminCommandIsRefusedToOthersWithTheReason(PlaneKind kind) throws IOException {
         begin(kind);
         InviteRequest request = new InviteRequest(Duration.ofHours(1), 1, false);
         assertThat(get(first.planes().invite(request))).startsWith("weft1-");

@@ -70,7 +70,7 @@ class PlaneSwitchTest {
     }
 
     @Test
-    void nobodyIsMissingAtAnyMomentOfAChange() throws IOException {
+    void noMemberGoesMissingDuringASwitch() throws IOException {
         List<Snapshot> heard = new CopyOnWriteArrayList<>();
         first.planes().subscribe((snapshot, events) -> heard.add(snapshot));
         List<String> before = identities(first.planes().snapshot());
@@ -128,7 +128,7 @@ class PlaneSwitchTest {
     }
 
     @Test
-    void aCoordinatorThatDiesInTheMiddleOfAChangeLeavesTheOldPlaneInPlace() throws IOException {
+    void coordinatorThatDiesDuringASwitchLeavesTheOldPlaneInPlace() throws IOException {
         Machine third = mesh.add("third", PlaneChoice.GOSSIP, Duration.ofSeconds(2));
         await(third.planes(), snapshot -> isAnnounced(snapshot, 3));
         List<Snapshot> heard = new CopyOnWriteArrayList<>();
@@ -163,7 +163,7 @@ class PlaneSwitchTest {
     }
 
     @Test
-    void whoDiesIsDeadByTheWordOfTheCoordinator() throws IOException {
+    void deathReportedByTheCoordinatorSurvivesASwitch() throws IOException {
         try (Choices choices = new Choices(folder)) {
             PlaneChoice coordinator = choices.of(PlaneKind.COORDINATOR, first);
             first.planes().use(coordinator);
@@ -181,7 +181,7 @@ class PlaneSwitchTest {
             timersOfTheFirstSwitch.forEach(Runnable::run);
             await(first.node(), snapshot -> snapshot.view().count(MemberStatus.DEAD) == 1);
             assertThat(heard)
-                    .as("it is not alive again because another plane leads")
+                    .as("a switch of planes does not bring it back to life")
                     .allSatisfy(snapshot ->
                             assertThat(snapshot.view().count(MemberStatus.DEAD)).isEqualTo(1));
         }
@@ -220,7 +220,7 @@ class PlaneSwitchTest {
     }
 
     @Test
-    void aFileMayBeCopiedInAnyWay() throws IOException {
+    void membersFileToleratesOtherEncodingsAndWhitespace() throws IOException {
         String whole = Files.readString(LoopbackMesh.export(first, folder.resolve("members")));
         String windows = "\uFEFF" + whole.replace("\n", "\r\n");
         for (byte[] copy : List.of(

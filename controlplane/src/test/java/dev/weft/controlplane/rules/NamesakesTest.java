@@ -53,7 +53,7 @@ class NamesakesTest {
     }
 
     @Test
-    void theNameAtSigningCountsAfterARenameAndWhenTheMemberIsNoLongerListed() {
+    void nameAtSigningStillCountsAfterARenameOrRemoval() {
         tree.says("hub", "allow laptop to server port 22");
         tree.rename("server", "attic");
         reinstall("server");
@@ -85,7 +85,7 @@ class NamesakesTest {
     }
 
     @Test
-    void signingAgainEndsIt() {
+    void signingAgainClearsTheNamesakeRestriction() {
         tree.change("server", "server", MemberStatus.REVOKED);
         reinstall("server");
 

@@ -33,7 +33,7 @@ class OwnRulesTest {
     }
 
     @Test
-    void theyCloseThisMachineFurtherAndNobodyElse() {
+    void ownRulesRestrictOnlyThisMachine() {
         tree.says("hub", "tag staff = laptop", "allow all to server port 22,80");
         OwnRules own = new OwnRules(List.of("tag:staff port 22,443"), List.of());
 
@@ -43,7 +43,7 @@ class OwnRulesTest {
     }
 
     @Test
-    void whoeverIsDeniedAloneClosesNothingElse() {
+    void denyingOneMemberClosesNothingElse() {
         OwnRules own = new OwnRules(List.of(), List.of("printer"));
 
         assertThat(into("server", "printer", own).isEmpty()).isTrue();
@@ -51,7 +51,7 @@ class OwnRulesTest {
     }
 
     @Test
-    void aNameThatNobodyHasLetsNobodyInAndIsTold() {
+    void unknownAllowedNameAdmitsNobodyAndIsReported() {
         OwnRules own = new OwnRules(List.of("laptpo"), List.of());
 
         assertThat(into("server", "laptop", own).isEmpty()).isTrue();
@@ -59,7 +59,7 @@ class OwnRulesTest {
     }
 
     @Test
-    void aLineIsOneRuleWhateverStandsInIt() {
+    void lineMustBeExactlyOneValidRule() {
         assertThat(OwnRules.fault("laptop port 22")).isEmpty();
         for (String wrong : new String[] {
             "",

@@ -15,7 +15,7 @@ class RecipesTest {
     private static final Path PAGE = Path.of("..", "docs", "3-how-to", "rules.md");
     private static final Pattern RECIPE = Pattern.compile("```rules\n(.*?)```", Pattern.DOTALL);
 
-    /** What each comes to: from, to, ports. */
+    /** The expected results of each recipe: from, to, ports. */
     private static final List<List<String>> EXPECTED = List.of(
             List.of("ben server 443", "anna server all", "ben anna all", "anna ben all"),
             List.of("anna teacher all", "teacher anna all", "anna ben none", "ben anna none"),
@@ -48,7 +48,7 @@ class RecipesTest {
     }
 
     @Test
-    void theExamplesOfLinesAreLines() throws IOException {
+    void exampleLinesInTheManualParse() throws IOException {
         Matcher line = Pattern.compile("^\\| `((?:allow|deny|tag) [^`]+)` \\|", Pattern.MULTILINE)
                 .matcher(Files.readString(PAGE));
         List<String> lines = line.results().map(found -> found.group(1)).toList();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What people write is read kindly, and what makes no sense is refused with the line and what helps. */
+/** Parsing is lenient about formatting, and refuses invalid input with the line number and a remedy. */
 class RuleFileTest {
     private static final Tree TREE = new Tree()
             .add("hub", null)
@@ -37,7 +37,7 @@ class RuleFileTest {
     }
 
     @Test
-    void filesOfWindowsAndOfHurriedPeopleAreRead() {
+    void windowsFilesAndSloppyFormattingAreAccepted() {
         RuleFile file = parse("\uFEFF# servers\r\n\tAllow\tLAPTOP  to server Port 443, 22,8000-8100 # ssh\r\n\r\n"
                 + "tag Admins=laptop anna\r\nallow tag:ADMINS to all\r\nallow "
                 + Tree.id("anna").shortText()
@@ -61,7 +61,7 @@ class RuleFileTest {
     }
 
     @Test
-    void whatIsSignedHoldsIdsAndIsReadToTheSameFile() {
+    void signedTextUsesIdsAndParsesToTheSameFile() {
         RuleFile file = parse("tag a = anna\ndeny tag:a to server port 1-80 # not yet\nallow laptop to all");
         String signed = file.write(NodeId::toString);
 
@@ -70,7 +70,7 @@ class RuleFileTest {
     }
 
     @Test
-    void aCommentThatReachesOtherTerminalsMovesNoCursor() {
+    void controlCharactersInCommentsAreReplaced() {
         assertThat(write(parse("# a\u001b[2Jb\u202ec"))).isEqualTo("# a [2Jb c\n");
     }
 
@@ -100,7 +100,7 @@ class RuleFileTest {
                 "tag staff|say who gets which tag",
                 "tag -x = anna|'-x' is not a valid name for a tag",
             })
-    void whatMakesNoSenseIsRefusedWithTheWayOut(String line, String reason) {
+    void invalidLineIsRefusedWithARemedy(String line, String reason) {
         assertThat(refusal("# first\n" + line))
                 .startsWith("office.rules, line 2: ")
                 .contains(reason);

@@ -20,7 +20,7 @@ class RulebookPropertyTest {
     private static final int MEMBERS = 9;
 
     @Test
-    void nobodyWidensWhatSomebodyAboveHasClosed() {
+    void lowerAuthorCannotOpenPortsThatAHigherOneClosed() {
         int narrowed = 0;
         for (long seed = 1; seed <= WORLDS; seed++) {
             Tree tree = world(new Random(seed));
@@ -45,11 +45,11 @@ class RulebookPropertyTest {
                 }
             }
         }
-        assertThat(narrowed).as("lower authors close something more").isGreaterThan(1_000);
+        assertThat(narrowed).as("lower authors close further ports").isGreaterThan(1_000);
     }
 
     @Test
-    void theOrderOfWordsAndMembersDoesNotMatter() {
+    void orderOfRuleSetsAndMembersDoesNotMatter() {
         for (long seed = 1; seed <= WORLDS; seed++) {
             Random random = new Random(seed);
             Tree tree = world(random);

@@ -17,13 +17,13 @@ class RulebookTest {
             .add("printer", "admin");
 
     @Test
-    void withoutRulesAllIsOpen() {
+    void allPortsAreOpenWithoutRules() {
         assertThat(tree.rulebook().into(Tree.id("server")).isFree()).isTrue();
         assertThat(tree.ports("laptop", "server")).isEqualTo("all");
     }
 
     @Test
-    void whoIsNamedAsAReceiverGetsOnlyWhatALineAllows() {
+    void namedReceiverGetsOnlyAllowedTraffic() {
         tree.says("hub", "allow laptop to server port 22,443", "allow admin to server");
 
         assertThat(tree.ports("laptop", "server")).isEqualTo("22,443");
@@ -33,7 +33,7 @@ class RulebookTest {
     }
 
     @Test
-    void rulesBindTheirAuthorAndWhoeverCameInByIt() {
+    void rulesBindTheirAuthorAndItsDescendants() {
         tree.says("admin", "allow admin to all");
 
         assertThat(tree.ports("printer", "laptop")).isEqualTo("none");
@@ -42,7 +42,7 @@ class RulebookTest {
     }
 
     @Test
-    void everyAuthorAboveHasToAllowIt() {
+    void trafficNeedsTheConsentOfEveryAuthorAbove() {
         tree.says("hub", "allow all to laptop port 20-30").says("admin", "allow printer to laptop port 25-80");
         tree.says("laptop", "deny printer to laptop port 28");
 
@@ -60,7 +60,7 @@ class RulebookTest {
     }
 
     @Test
-    void aServiceIsOpenOnItsOwnPortAndStaysClosedOtherwiseWhenItStops() {
+    void serviceRuleOpensItsPortOnlyWhileItIsAnnounced() {
         tree.says("hub", "allow admin to all", "allow all to service:chat");
         assertThat(tree.ports("printer", "server")).isEqualTo("7000");
         assertThat(tree.ports("printer", "laptop")).isEqualTo("none");
@@ -83,7 +83,7 @@ class RulebookTest {
     }
 
     @Test
-    void whatSomebodySaidWhoHasLeftOrWasRevokedEnds() {
+    void rulesOfADepartedOrRevokedAuthorLapse() {
         for (MemberStatus gone : List.of(MemberStatus.LEFT, MemberStatus.REVOKED)) {
             tree.ruleSets.clear();
             tree.says("admin", "allow admin to all");
@@ -96,7 +96,7 @@ class RulebookTest {
     }
 
     @Test
-    void aVerdictIsExplainedByTheLinesOfAllWhoSpeak() {
+    void verdictIsExplainedByTheLinesOfEveryAuthor() {
         tree.says("hub", "# doors", "allow all to laptop port 22").says("admin", "allow server to laptop");
 
         List<Incoming.Reason> why = tree.rulebook().into(Tree.id("laptop")).why(Tree.id("printer"), Protocol.TCP, 22);
@@ -126,7 +126,7 @@ class RulebookTest {
     }
 
     @Test
-    void theMembersThatRulesSeemToCoverAndDoNotBindAreKnown() {
+    void membersThatRulesCoverButDoNotBindAreListed() {
         tree.says("admin", "deny printer to all").says("admin", "tag t = server, laptop", "allow admin to tag:t");
 
         assertThat(tree.rulebook().unbound(tree.ruleSets.get(0)))
@@ -148,7 +148,7 @@ class RulebookTest {
     }
 
     @Test
-    void aTagOnWhichTwoBranchesDisagreeGrantsWhatBothGrantAndDeniesWhatEitherDenies() {
+    void disputedTagGrantsTheIntersectionAndDeniesTheUnion() {
         tree.says("hub", "tag staff = laptop, server").says("hub", "tag staff = printer, server");
         tree.says("admin", "allow tag:staff to admin", "deny tag:staff to laptop");
 

@@ -29,7 +29,7 @@ class RulesInForceTest {
     }
 
     @Test
-    void aTrialLapsesAndWhatWasBeforeIsInForceAgain() {
+    void lapsedTrialRestoresThePreviousRules() {
         SignedRules trial = signed(2, TRIAL, CLOSED);
         assertThat(isOpen(WALL + 1_000, 50, trial)).isFalse();
         assertThat(isOpen(WALL + TRIAL - 1, 50 + TRIAL - 1_001, trial)).isFalse();
@@ -58,7 +58,7 @@ class RulesInForceTest {
     }
 
     @Test
-    void aClockThatIsSetAheadEndsIt() {
+    void clockSetAheadEndsTheTrial() {
         SignedRules trial = signed(2, TRIAL, CLOSED);
         assertThat(isOpen(WALL, 0, trial)).isFalse();
         assertThat(isOpen(WALL + 86_400_000, 10, trial)).isTrue();
@@ -66,7 +66,7 @@ class RulesInForceTest {
     }
 
     @Test
-    void anAgentThatRestartsGoesOnWithWhatIsLeft() {
+    void restartedAgentResumesTheRestOfTheTrial() {
         SignedRules trial = signed(2, TRIAL, CLOSED);
         RulesInForce restarted = new RulesInForce();
         assertThat(restarted.millisLeft(trial, WALL + 200_000, 7)).isEqualTo(100_000);
@@ -98,7 +98,7 @@ class RulesInForceTest {
     }
 
     @Test
-    void whatFollowsEachTrialIsKnownInAdvance() {
+    void rulesAfterEachTrialAreKnownInAdvance() {
         SignedRules longer = signed(2, 2 * TRIAL, "deny all to all port 1");
         SignedRules shorter = signed(3, TRIAL, "");
 

@@ -28,7 +28,7 @@ class SignedTextTest {
             Tree.id("n4").shortText());
 
     @Test
-    void printedRulesMeanTheSameWhateverMembersAreCalledAndWhicheverAreGone() {
+    void printedRulesKeepTheirMeaningAfterRenamesAndRemovals() {
         for (long seed = 1; seed <= WORLDS; seed++) {
             Random random = new Random(seed);
             Tree tree = world(random);

@@ -31,7 +31,7 @@ final class DelayVerb extends NamedLabVerb {
         }
         Lab lab = lab();
         int number = NodeNames.of(lab.state()).number(node);
-        lab.breakUp(faults -> faults.withDelay(List.of(number), millis));
+        lab.changeFaults(faults -> faults.withDelay(List.of(number), millis));
         out().println("faults: " + lab.state().faults().describe());
         return ExitCode.DONE;
     }

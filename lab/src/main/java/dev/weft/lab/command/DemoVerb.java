@@ -48,27 +48,27 @@ final class DemoVerb extends LabVerb {
         StepPrinter story = new StepPrinter(out(), Ansi.AUTO);
         Thread cleaner = new Thread(() -> new Removal(folder).run(), "demo-cleaner");
         Runtime.getRuntime().addShutdownHook(cleaner);
-        boolean told = false;
+        boolean completed = false;
         try {
             if (planes) {
-                new PlanesDemo(folder, story).tell();
+                new PlanesDemo(folder, story).run();
             } else {
-                new Demo(folder, story).tell();
+                new Demo(folder, story).run();
             }
-            told = true;
+            completed = true;
         } catch (StepPrinter.Failed e) {
             out().println();
             err().println("weft lab demo: failed at " + e.getMessage());
         } finally {
             end(folder, cleaner);
         }
-        if (told) {
+        if (completed) {
             story.table();
         }
         if (keep && Files.exists(folder.path())) {
-            tellHowToLookAround(folder);
+            printNextSteps(folder);
         }
-        return told ? ExitCode.DONE : ExitCode.FAILED;
+        return completed ? ExitCode.DONE : ExitCode.FAILED;
     }
 
     private void end(LabFolder folder, Thread cleaner) {
@@ -77,7 +77,7 @@ final class DemoVerb extends LabVerb {
         }
     }
 
-    private void tellHowToLookAround(LabFolder folder) {
+    private void printNextSteps(LabFolder folder) {
         out().println("The lab is still up. Look around:");
         for (String verb : new String[] {"status", "exec node1 -- weft members", "exec node3 -- wg show wg0", "down"}) {
             int blank = verb.indexOf(' ');

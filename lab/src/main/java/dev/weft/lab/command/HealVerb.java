@@ -13,7 +13,7 @@ final class HealVerb extends NamedLabVerb {
 
     @Override
     int run() {
-        lab().breakUp(faults -> Faults.NONE);
+        lab().changeFaults(faults -> Faults.NONE);
         return ExitCode.DONE;
     }
 }

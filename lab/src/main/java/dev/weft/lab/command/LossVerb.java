@@ -26,7 +26,7 @@ final class LossVerb extends NamedLabVerb {
         }
         Lab lab = lab();
         int number = NodeNames.of(lab.state()).number(node);
-        lab.breakUp(faults -> faults.withLoss(number, percent));
+        lab.changeFaults(faults -> faults.withLoss(number, percent));
         out().println("faults: " + lab.state().faults().describe());
         return ExitCode.DONE;
     }

@@ -60,7 +60,7 @@ final class ObserveVerb extends LabVerb {
         Runtime.getRuntime().addShutdownHook(cleaner);
         Observation observation;
         try {
-            observation = Observer.observe(folder, commandHere(), this::tell);
+            observation = Observer.observe(folder, commandHere(), this::printProgress);
         } finally {
             if (Runtime.getRuntime().removeShutdownHook(cleaner)) {
                 LabDown.run(folder);
@@ -82,7 +82,7 @@ final class ObserveVerb extends LabVerb {
         return lab.startsWith("./run") ? "./run observe" : lab + " observe";
     }
 
-    private void tell(String line) {
+    private void printProgress(String line) {
         err().println(Deadline.timeOfDay() + "  " + line);
         err().flush();
     }

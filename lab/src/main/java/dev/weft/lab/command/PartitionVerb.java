@@ -26,7 +26,7 @@ final class PartitionVerb extends NamedLabVerb {
     int run() {
         Lab lab = lab();
         var wanted = NodeNames.of(lab.state()).groups(groups);
-        lab.breakUp(faults -> faults.withGroups(wanted));
+        lab.changeFaults(faults -> faults.withGroups(wanted));
         out().println("faults: " + lab.state().faults().describe());
         return ExitCode.DONE;
     }

@@ -38,7 +38,7 @@ final class ChatDemo {
     }
 
     /** Runs this part; all three nodes must be up and see each other. Their chats stay up. */
-    void tell() {
+    void run() {
         story.step("A chat starts on each node, without privileges", this::start);
         story.step("Each writes to all, and node1 to node2 alone", this::greet);
         crashAndReturn();
@@ -119,7 +119,7 @@ final class ChatDemo {
         int before = chatLines.shown(1).messages().size();
         story.step("The network splits again: node1, node2 / node3; all keep writing", () -> {
             Deadline clock = Deadline.unlimited();
-            lab.breakUp(faults -> faults.withGroups(List.of(PAIR, List.of(3))));
+            lab.changeFaults(faults -> faults.withGroups(List.of(PAIR, List.of(3))));
             toNode3.add(chatLines.direct(1, 3, "across the cut"));
             ALL.parallelStream().forEach(node -> chatLines.send(node, "node%d on its side".formatted(node)));
             within(
@@ -143,7 +143,7 @@ final class ChatDemo {
         });
         story.step("The network heals", () -> {
             Deadline clock = Deadline.unlimited();
-            lab.breakUp(faults -> Faults.NONE);
+            lab.changeFaults(faults -> Faults.NONE);
             ChatTranscript node3 = awaitOneHistory(before + 3);
             long millis = clock.elapsedMillis();
             story.fact("histories merged after healing", millis);
@@ -163,11 +163,11 @@ final class ChatDemo {
     /** Whether a node's chat reports exactly these members as unreachable, with a banner if there are any. */
     private boolean lacks(int node, List<String> names) {
         JsonNode status = chatLines.status(node);
-        List<String> told = new ArrayList<>();
-        status.path("unreachable").forEach(name -> told.add(name.asText()));
+        List<String> unreachableNames = new ArrayList<>();
+        status.path("unreachable").forEach(name -> unreachableNames.add(name.asText()));
         return status.path("ready").asBoolean()
                 && status.path("members").path("total").asInt() == 2
-                && told.stream().sorted().toList().equals(names)
+                && unreachableNames.stream().sorted().toList().equals(names)
                 && status.path("banner").asText().isEmpty() == names.isEmpty();
     }
 
@@ -190,7 +190,7 @@ final class ChatDemo {
     }
 
     private static boolean isOneHistory(List<ChatTranscript> shown, int messages) {
-        check(shown.stream().noneMatch(ChatTranscript::hasTwice), "something is shown twice");
+        check(shown.stream().noneMatch(ChatTranscript::hasDuplicates), "something is shown twice");
         Stream<List<String>> histories = shown.stream().map(one -> each(one.messages(), "id"));
         return shown.stream().noneMatch(ChatTranscript::hasGap)
                 && shown.get(0).messages().size() == messages

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Sends and reads a lab's chat messages, using only the ordinary user commands inside the nodes. */
 public final class ChatLines {
-    private static final String MOST_ITEMS = "500";
+    private static final String MAX_ITEMS = "500";
 
     private final Lab lab;
 
@@ -44,7 +44,7 @@ public final class ChatLines {
 
     /** The conversation that a node currently shows. */
     public ChatTranscript shown(int node) {
-        return new ChatTranscript(run(node, "log", "--json", "--limit", MOST_ITEMS)
+        return new ChatTranscript(run(node, "log", "--json", "--limit", MAX_ITEMS)
                 .lines()
                 .map(ChatLines::parse)
                 .toList());

@@ -11,7 +11,7 @@ public record ChatTranscript(List<JsonNode> items) {
         items = List.copyOf(items);
     }
 
-    public boolean hasTwice() {
+    public boolean hasDuplicates() {
         List<String> ids = each(items, "id");
         return new HashSet<>(ids).size() != ids.size();
     }

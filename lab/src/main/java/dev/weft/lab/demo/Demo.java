@@ -34,14 +34,14 @@ public final class Demo {
     }
 
     /** Runs the demo; the lab stays up. */
-    public void tell() {
+    public void run() {
         story.step("Three nodes join one network by invite", this::join);
         Lab lab = Lab.open(folder);
         Mesh mesh = new Mesh(lab);
         story.step("Full mesh: every pair pings over its mesh addresses", () -> pingAll(mesh));
         crashAndReturn(lab, mesh);
         partitionAndHeal(lab, mesh);
-        new ChatDemo(lab, story).tell();
+        new ChatDemo(lab, story).run();
         story.step("node2 leaves for good", () -> leave(lab, mesh));
     }
 
@@ -100,7 +100,7 @@ public final class Demo {
 
     private void partitionAndHeal(Lab lab, Mesh mesh) {
         story.step("The network splits: node1, node2 / node3", () -> {
-            lab.breakUp(faults -> faults.withGroups(List.of(PAIR, List.of(3))));
+            lab.changeFaults(faults -> faults.withGroups(List.of(PAIR, List.of(3))));
             long millis = within(
                     SPLIT_LIMIT,
                     "each side shows the other as dead",
@@ -113,7 +113,7 @@ public final class Demo {
             return "both sides carry on: node1 ↔ node2 ping, node3 answers its commands";
         });
         story.step("The network heals", () -> {
-            lab.breakUp(faults -> Faults.NONE);
+            lab.changeFaults(faults -> Faults.NONE);
             long millis = within(SOON, "one view again, all alive", () -> mesh.allAlive(ALL) && mesh.sameView(ALL));
             story.fact("one view again after healing", millis);
             pings(mesh, ALL);

@@ -34,7 +34,7 @@ public final class PlanesDemo {
     }
 
     /** Runs the demo; the lab stays up. */
-    public void tell() {
+    public void run() {
         story.step("Three nodes with a chat, led by a coordinator", () -> {
             Deadline clock = Deadline.unlimited();
             LabUp.run(folder, ALL.size(), true, true, story::note);

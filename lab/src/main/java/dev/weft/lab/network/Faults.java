@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * The faults injected between the nodes, and the bridge rules that implement them.
  *
  * @param groups groups of node numbers that reach only each other; unlisted nodes form an extra group; empty if there
- *     is no partition
+ *     is not a partition
  * @param lossPercents packet loss by node number, applied to each direction separately
  * @param delayMillis delay of incoming packets by node number, which is also the increase in round-trip time
  */

@@ -40,7 +40,7 @@ final class Actions {
                 "node3 is cut off",
                 "node3 is cut off",
                 ALL,
-                () -> stage.lab().breakUp(faults -> faults.withGroups(List.of(PAIR, THIRD))),
+                () -> stage.lab().changeFaults(faults -> faults.withGroups(List.of(PAIR, THIRD))),
                 () -> stage.mesh().allSee(PAIR, 3, "dead")
                         && PAIR.stream()
                                 .allMatch(node -> stage.mesh().status(3, node).equals("dead")));
@@ -51,7 +51,7 @@ final class Actions {
                 "The partition heals",
                 "partition heals",
                 ALL,
-                () -> stage.lab().breakUp(faults -> Faults.NONE),
+                () -> stage.lab().changeFaults(faults -> Faults.NONE),
                 () -> stage.mesh().allAlive(running));
     }
 }

@@ -27,11 +27,11 @@ final class Crashes {
     static void kill(Stage stage) {
         List<RunningPing> pings = pings(stage);
         Actions.killThird(stage);
-        stage.foundNoticed(Promise.KILL_IS_NOTICED, KILL_IS_NOTICED, PAIR, 3);
+        stage.checkDetectionTime(Promise.KILL_IS_NOTICED, KILL_IS_NOTICED, PAIR, 3);
         stage.writeToAbsent(1, 3);
         Actions.start(stage, 3);
-        foundTunnels(stage, pings);
-        foundOneFeed(stage, Promise.WORDS_SURVIVE);
+        checkTunnels(stage, pings);
+        checkOneFeed(stage, Promise.WORDS_SURVIVE);
     }
 
     static void restart(Stage stage) {
@@ -44,7 +44,7 @@ final class Crashes {
                 () -> stage.mesh().allSee(PAIR, 3, "dead"));
         stage.writeToAbsent(1, 3);
         Actions.start(stage, 3);
-        foundTunnels(stage, pings);
+        checkTunnels(stage, pings);
     }
 
     private static List<RunningPing> pings(Stage stage) {
@@ -53,7 +53,7 @@ final class Crashes {
                 RunningPing.start(stage.lab(), 3, stage.mesh().addresses(2).get(0)));
     }
 
-    private static void foundTunnels(Stage stage, List<RunningPing> pings) {
+    private static void checkTunnels(Stage stage, List<RunningPing> pings) {
         List<RunningPing.Result> results = pings.stream().map(RunningPing::stop).toList();
         int lost = results.stream().mapToInt(RunningPing.Result::lost).sum();
         boolean answered = results.stream().allMatch(result -> result.answered() > 0);
@@ -63,7 +63,7 @@ final class Crashes {
                 lost == 0 && answered);
     }
 
-    private static void foundOneFeed(Stage stage, Promise promise) {
+    private static void checkOneFeed(Stage stage, Promise promise) {
         boolean forked = stage.isForked(3);
         stage.found(
                 promise,
@@ -102,13 +102,13 @@ final class Crashes {
                     lab.start(THIRD);
                 },
                 () -> stage.mesh().allAlive(ALL) && stage.incarnation(3) > before);
-        foundOneFeed(stage, Promise.OLD_DISK_CATCHES_UP);
+        checkOneFeed(stage, Promise.OLD_DISK_CATCHES_UP);
     }
 
     static void killDuringRecovery(Stage stage) {
         Actions.killThird(stage);
         stage.writeToAbsent(1, 3);
-        PAIR.forEach(stage.letters()::writeMuch);
+        PAIR.forEach(stage.letters()::writeBurst);
         stage.step(
                 "node3 starts and is killed again",
                 "starts, is killed",

@@ -43,8 +43,8 @@ record MemberChange(String observer, String subject, String status, Instant at) 
                 continue;
             }
             String before = last.put(entry.node() + " " + subject, status);
-            boolean isFirstLook = before == null && entry.event().equals("member-recovered");
-            if (!isFirstLook && !status.equals(before)) {
+            boolean isFirstObservation = before == null && entry.event().equals("member-recovered");
+            if (!isFirstObservation && !status.equals(before)) {
                 changes.add(new MemberChange(entry.node(), subject, status, entry.at()));
             }
         }

@@ -43,7 +43,7 @@ final class NodeLogs {
 
     private void readOn(String node, Path log) {
         logs.computeIfAbsent(log, GrowingLog::new)
-                .news()
+                .newLines()
                 .forEach(line -> LogEntry.parse(node, line).ifPresent(entries::add));
     }
 }

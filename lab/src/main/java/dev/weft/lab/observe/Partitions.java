@@ -14,7 +14,7 @@ final class Partitions {
 
     static void partition(Stage stage) {
         Actions.split(stage);
-        stage.foundNoticed(Promise.SILENCE_IS_NOTICED, SILENCE_IS_NOTICED, PAIR, 3);
+        stage.checkDetectionTime(Promise.SILENCE_IS_NOTICED, SILENCE_IS_NOTICED, PAIR, 3);
         boolean together = stage.mesh().allAlive(PAIR);
         stage.writeToAbsent(1, 3);
         stage.writeToAbsent(3, 2);

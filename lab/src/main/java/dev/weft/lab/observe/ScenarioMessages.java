@@ -67,7 +67,7 @@ final class ScenarioMessages {
     /**
      * Sends many messages at once, so that a node that missed them needs a moment to catch up. The report omits them.
      */
-    void writeMuch(int author) {
+    void writeBurst(int author) {
         chat.send(author, "much to catch up with\n".repeat(2_500));
     }
 
@@ -106,7 +106,9 @@ final class ScenarioMessages {
                                 || !state(last.get(nodes.indexOf(letter.author())), letter.id())
                                         .equals(DELIVERED)));
         findings.found(
-                Promise.SHOWN_ONCE, "no message is shown twice", last.stream().noneMatch(ChatTranscript::hasTwice));
+                Promise.SHOWN_ONCE,
+                "no message is shown twice",
+                last.stream().noneMatch(ChatTranscript::hasDuplicates));
         findings.found(Promise.ONE_ORDER, "all show the messages to all in one order", isOneHistory(last));
         return letters.stream()
                 .map(letter -> new MessageReport(
@@ -114,11 +116,11 @@ final class ScenarioMessages {
                         letter.receiver() == ALL ? "all" : LabState.nameOf(letter.receiver()),
                         letter.step(),
                         letter.first(),
-                        fate(last, nodes, letter)))
+                        deliveryOutcome(last, nodes, letter)))
                 .toList();
     }
 
-    private String fate(List<ChatTranscript> shown, List<Integer> nodes, Letter letter) {
+    private String deliveryOutcome(List<ChatTranscript> shown, List<Integer> nodes, Letter letter) {
         if (letter.receiver() == ALL) {
             return hasArrived(shown, nodes, letter) ? "shown by all" : "not shown by all";
         }

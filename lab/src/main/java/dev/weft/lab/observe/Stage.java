@@ -144,7 +144,7 @@ final class Stage {
     }
 
     /** Checks how long the observers took in the last step to show the subject as dead. */
-    void foundNoticed(Promise promise, Duration promised, List<Integer> observers, int subject) {
+    void checkDetectionTime(Promise promise, Duration promised, List<Integer> observers, int subject) {
         StepReport last = reports().get(steps.size() - 1);
         long slowest = last.changes().stream()
                 .filter(change -> change.subject().equals(LabState.nameOf(subject))

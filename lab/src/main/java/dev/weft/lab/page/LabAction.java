@@ -46,7 +46,7 @@ record LabAction(
     }
 
     /** Performs the action and blocks until it is done. */
-    void doTo(Lab lab) {
+    void applyTo(Lab lab) {
         switch (required(kind, "kind")) {
             case CUT -> {
                 List<Integer> some = some(lab);
@@ -54,9 +54,9 @@ record LabAction(
                     throw new Problem(
                             400, "choose some of the nodes: with all of them there is nobody to be cut off from");
                 }
-                lab.breakUp(faults -> faults.withGroups(List.of(some)));
+                lab.changeFaults(faults -> faults.withGroups(List.of(some)));
             }
-            case HEAL -> lab.breakUp(faults -> Faults.NONE);
+            case HEAL -> lab.changeFaults(faults -> Faults.NONE);
             case KILL -> lab.end(running(lab, true), true);
             case START -> lab.start(running(lab, false));
             case NAT -> {
@@ -66,12 +66,12 @@ record LabAction(
             case DELAY -> {
                 int millis = within(Faults.MAX_DELAY_MILLIS);
                 List<Integer> some = some(lab);
-                lab.breakUp(faults -> faults.withDelay(some, millis));
+                lab.changeFaults(faults -> faults.withDelay(some, millis));
             }
             case LOSS -> {
                 int percent = within(100);
                 List<Integer> some = some(lab);
-                lab.breakUp(faults -> {
+                lab.changeFaults(faults -> {
                     Faults changed = faults;
                     for (int node : some) {
                         changed = changed.withLoss(node, percent);

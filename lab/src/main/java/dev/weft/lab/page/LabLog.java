@@ -91,7 +91,7 @@ final class LabLog {
     }
 
     private List<Found> readOn(String node, Path log) {
-        return logs.computeIfAbsent(log, GrowingLog::new).news().stream()
+        return logs.computeIfAbsent(log, GrowingLog::new).newLines().stream()
                 .flatMap(line -> LogfmtPairs.of(line).stream())
                 .filter(fields -> fields.containsKey("ts") && fields.containsKey("event"))
                 .map(fields -> new Found(node, fields))

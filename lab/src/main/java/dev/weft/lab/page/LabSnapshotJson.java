@@ -74,7 +74,7 @@ record LabSnapshotJson(
         List<NodeJson> nodes = state.nodes().parallelStream()
                 .map(node -> {
                     boolean runs = lab.agents().runs(node);
-                    MembersJson members = runs ? lab.agents().glance(node).orElse(null) : null;
+                    MembersJson members = runs ? lab.agents().pollMembers(node).orElse(null) : null;
                     return new NodeJson(
                             node.number(),
                             node.name(),

@@ -61,7 +61,7 @@ public final class PageServer implements AutoCloseable {
         PageFiles files = new PageFiles(PageServer.class, "", ASSETS, AgentPage.FILES);
         config.routes.get("/", files::index);
         config.routes.get("/assets/{name}", files::asset);
-        config.routes.get("/v1/lab", this::look);
+        config.routes.get("/v1/lab", this::serveSnapshot);
         config.routes.post("/v1/deeds", this::change);
         ProblemAnswers.register(config.routes);
         config.routes.exception(LabException.class, (e, context) -> refuse(context, e));
@@ -77,7 +77,7 @@ public final class PageServer implements AutoCloseable {
         ProblemAnswers.answer(context, ProblemJson.of(409, String.valueOf(e.getMessage())));
     }
 
-    private void look(Context context) {
+    private void serveSnapshot(Context context) {
         String after = context.queryParam("after");
         long number;
         try {
@@ -90,7 +90,7 @@ public final class PageServer implements AutoCloseable {
     }
 
     private void change(Context context) throws IOException {
-        RequestBody.read(context, LabAction.class, MAX_BODY_BYTES).doTo(lab);
+        RequestBody.read(context, LabAction.class, MAX_BODY_BYTES).applyTo(lab);
         LabState state = lab.state();
         answer(context, LabSnapshotJson.of(lab, state, List.of()));
     }

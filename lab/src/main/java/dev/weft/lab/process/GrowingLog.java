@@ -22,19 +22,19 @@ public final class GrowingLog {
     }
 
     /** The complete lines added since the last call; empty while the file does not exist. */
-    public List<String> news() {
+    public List<String> newLines() {
         try (SeekableByteChannel channel = Files.newByteChannel(path)) {
-            ByteBuffer news = ByteBuffer.allocate((int) Math.min(MAX_BYTES, channel.size() - read));
+            ByteBuffer newLines = ByteBuffer.allocate((int) Math.min(MAX_BYTES, channel.size() - read));
             channel.position(read);
-            while (news.hasRemaining() && channel.read(news) >= 0) {
+            while (newLines.hasRemaining() && channel.read(newLines) >= 0) {
                 // Read until the buffer is full.
             }
-            int end = news.position();
-            while (end > 0 && news.get(end - 1) != '\n') {
+            int end = newLines.position();
+            while (end > 0 && newLines.get(end - 1) != '\n') {
                 end--;
             }
             read += end;
-            return new String(news.array(), 0, end, StandardCharsets.UTF_8)
+            return new String(newLines.array(), 0, end, StandardCharsets.UTF_8)
                     .lines()
                     .toList();
         } catch (NoSuchFileException e) {

@@ -67,7 +67,7 @@ class HelpTest {
     }
 
     @Test
-    void noCommandIsWrongUsage() {
+    void missingCommandIsWrongUsage() {
         CommandRun run = CommandRun.in(folder);
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
@@ -97,15 +97,15 @@ class HelpTest {
             lab up --name a_b | weft lab: 'a_b' is not a valid name for a lab: use up to 24 lower-case letters, digits and dashes
             lab loss node1 101 | weft lab: a loss is 0 to 100 percent
             """)
-    void aSlipIsToldInWordsForPeople(String arguments, String told) {
+    void usageMistakesAreExplainedInPlainWords(String arguments, String message) {
         CommandRun run = CommandRun.in(folder, arguments.split(" "));
 
-        assertThat(run.err().lines().findFirst()).contains(told);
-        assertThat(run.exitCode()).isEqualTo(told.contains("token") ? ExitCode.FAILED : ExitCode.WRONG_USAGE);
+        assertThat(run.err().lines().findFirst()).contains(message);
+        assertThat(run.exitCode()).isEqualTo(message.contains("token") ? ExitCode.FAILED : ExitCode.WRONG_USAGE);
     }
 
     @Test
-    void theLinesUnderneathFitIntoThePage() {
+    void helpFootersFitThePageWidth() {
         check(Weft.commandLine(InputStream.nullInputStream(), Map.of()));
     }
 

@@ -55,7 +55,7 @@ class FaultsTest {
     }
 
     @Test
-    void namesAreReadWithAndWithoutTheWord() {
+    void nodeNamesAreParsedWithAndWithoutThePrefix() {
         assertThat(names.numbers(List.of("3", "node1", "3"))).containsExactly(3, 1);
         assertThat(names.numbers(List.of("all"))).containsExactly(1, 2, 3, 4, 5);
     }
@@ -74,7 +74,7 @@ class FaultsTest {
     }
 
     @Test
-    void theCoordinatorIsANodeOfTheBridgeWhereThereIsOne() {
+    void coordinatorCanBePartitionedOnlyWhenTheLabHasOne() {
         NodeNames withCoordinator = NodeNames.of(LabState.starting(2, true));
         Faults faults = Faults.NONE.withGroups(withCoordinator.groups("coordinator"));
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Two runs tell one story, whatever chance had a hand in. */
+/** Two runs tell the same story, regardless of timing. */
 class ObservedStoryTest {
     private static final Map<String, String> NAMES =
             Map.of("aaaaaaaa", "node1", "bbbbbbbb", "node2", "cccccccc", "node3");
@@ -61,14 +61,14 @@ class ObservedStoryTest {
     }
 
     @Test
-    void theChangesAreTheSameWhoeverFindsOutFirst() {
+    void changesAreTheSameWhicheverNodeNoticesFirst() {
         assertThat(withoutTimes(FIRST))
                 .contains("node1: node3 dead", "node2: node3 dead")
                 .isEqualTo(withoutTimes(SECOND));
     }
 
     @Test
-    void aMemberThatWasShownAsDeadIsAnotherStory() {
+    void memberShownAsDeadMakesTheStoryDiffer() {
         List<String> third = Stream.concat(
                         SECOND.stream(),
                         Stream.of("node2 12:00:09.1 event=member-dead member=aaaaaaaa name=node1 cause=bbbbbbbb/9"))
@@ -78,7 +78,7 @@ class ObservedStoryTest {
     }
 
     @Test
-    void whatAnAgentLearnsWhenItStartsIsNoChange() {
+    void stateLearnedAtStartupIsNotAChange() {
         List<LogEntry> entries = log(List.of(
                 "node1 12:00:00.1 event=member-dead member=cccccccc name=node3",
                 "node1 12:00:00.2 event=starting version=1",
@@ -122,7 +122,7 @@ class ObservedStoryTest {
     }
 
     @Test
-    void whatDiffersFromAPromiseIsMarked() {
+    void deviationFromAPromiseIsMarked() {
         Finding broken = new Finding("It is noticed", "never:\n a | b", false);
         Observation observation = new Observation(
                 "./run observe",
@@ -137,7 +137,7 @@ class ObservedStoryTest {
     }
 
     @Test
-    void whatWasSeenInEachFailureIsToldOnce() {
+    void findingCommonToAllFailuresIsReportedOnce() {
         Finding always = new Finding("Nothing is lost", "all has arrived", true);
         Finding once = new Finding("It is noticed", "after 1.00 s", true);
         Observation observation = new Observation(
@@ -174,7 +174,7 @@ class ObservedStoryTest {
     }
 
     @Test
-    void promisesAreThoseOfTheManual() throws IOException {
+    void promisesMatchTheManual() throws IOException {
         String manual = Files.readString(Path.of("../docs/1-decide/guarantees.md"))
                 .replaceAll("\\]\\([^)]*\\)|[\\[`*]", "")
                 .replaceAll("\\s+", " ");
@@ -184,7 +184,7 @@ class ObservedStoryTest {
 
     /** Whoever commits a page with a difference should also mend Weft or the promise. */
     @Test
-    void theCommittedPageKnowsOfNoDifference() throws IOException {
+    void committedPageReportsNoDifference() throws IOException {
         assertThat(Files.readString(Path.of("../docs/1-decide/observed.md")))
                 .contains("## An agent is killed", "comparisons agree")
                 .doesNotContain("**differs:**");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class LabPageFilesTest {
     @Test
-    void allFilesAreListedAndKeepTextText() throws Exception {
+    void allPageFilesAreListedAndNeverRenderTextAsMarkup() throws Exception {
         Path index = Path.of(Objects.requireNonNull(PageServer.class.getResource("index.html"))
                 .toURI());
         assertThat(PageSource.offences(Files.readString(index))).isEmpty();

@@ -14,14 +14,14 @@ class GrowingLogTest {
     Path folder;
 
     @Test
-    void onlyWholeLinesComeAndEachOnce() throws IOException {
+    void onlyCompleteLinesAreReturnedAndEachOnce() throws IOException {
         Path file = folder.resolve("agent.log");
         GrowingLog log = new GrowingLog(file);
-        assertThat(log.news()).isEmpty();
+        assertThat(log.newLines()).isEmpty();
         Files.writeString(file, "one\ntwö\nthr");
-        assertThat(log.news()).containsExactly("one", "twö");
+        assertThat(log.newLines()).containsExactly("one", "twö");
         Files.writeString(file, "ee\n", StandardOpenOption.APPEND);
-        assertThat(log.news()).containsExactly("three");
-        assertThat(log.news()).isEmpty();
+        assertThat(log.newLines()).containsExactly("three");
+        assertThat(log.newLines()).isEmpty();
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class LauncherTest {
     @Test
-    void whatToTypeIsWhatIsThere() {
+    void labCommandMatchesHowWeftIsInstalled() {
         assertThat(new Launcher(Path.of("/usr/bin/weft")).labCommand()).isEqualTo("weft lab");
         assertThat(Launcher.find().labCommand()).isEqualTo("./run lab");
     }

@@ -10,7 +10,7 @@ class ProcessTableTest {
     }
 
     @Test
-    void aProcessIsThereUntilItsLastThreadHasEnded() {
+    void processExistsUntilItsLastThreadHasEnded() {
         ProcessMark mark = new ProcessMark(7, 1_984_469);
         assertThat(ProcessTable.mark(7, stat("S", 1))).contains(mark);
         assertThat(ProcessTable.mark(7, stat("Z", 2))).contains(mark);

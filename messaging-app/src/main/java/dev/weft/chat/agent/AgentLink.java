@@ -88,7 +88,7 @@ public final class AgentLink implements AutoCloseable {
                     .addKeyValue("network", network.network())
                     .log();
             if (!lastEventId.isEmpty()) {
-                tell();
+                reportMembers();
             }
             EventReader events = new EventReader(stream);
             Optional<AgentEvent> next = events.next();
@@ -115,7 +115,7 @@ public final class AgentLink implements AutoCloseable {
                 .addKeyValue("kind", event.name())
                 .log();
         announce();
-        tell();
+        reportMembers();
     }
 
     /** Fetches the network's id and name, as a view without members. */
@@ -135,7 +135,7 @@ public final class AgentLink implements AutoCloseable {
         return new AgentView(network.network(), network.networkName(), members.all());
     }
 
-    private void tell() {
+    private void reportMembers() {
         listener.members(view());
     }
 

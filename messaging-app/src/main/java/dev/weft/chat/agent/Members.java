@@ -47,11 +47,11 @@ final class Members {
         }
     }
 
-    private void reset(List<AgentMember> told) {
+    private void reset(List<AgentMember> reported) {
         boolean first = members.isEmpty();
         Map<NodeId, AgentMember> next = new LinkedHashMap<>();
         int explained = 0;
-        for (AgentMember member : told) {
+        for (AgentMember member : reported) {
             AgentMember before = members.get(member.id());
             boolean explain = !first && isNews(before, member) && explained < MAX_EXPLAINED;
             explained += explain ? 1 : 0;

@@ -37,8 +37,8 @@ final class FollowCommand extends ChatCommand {
 
     private static final int MAX_UNNUMBERED = 100_000;
     private static final long UNKNOWN = -1;
-    private static final int LOOKS_PER_SECOND = 2;
-    private static final long LOOK_MILLIS = 1_000 / LOOKS_PER_SECOND;
+    private static final int POLLS_PER_SECOND = 2;
+    private static final long POLL_MILLIS = 1_000 / POLLS_PER_SECOND;
 
     @Option(names = "--json", description = "Print one line of JSON for each item.")
     private boolean json;
@@ -133,7 +133,7 @@ final class FollowCommand extends ChatCommand {
                 if (line.startsWith("event: ")) {
                     event = line.substring(7);
                 } else if (line.startsWith("data: ") && event.equals("item")) {
-                    came(DaemonClient.parse(line.substring(6)));
+                    noteArrival(DaemonClient.parse(line.substring(6)));
                     if (out().checkError()) {
                         return false;
                     }
@@ -147,7 +147,7 @@ final class FollowCommand extends ChatCommand {
         return true;
     }
 
-    private void came(JsonNode item) {
+    private void noteArrival(JsonNode item) {
         if (item.has("arrival")) {
             arrival = Math.max(arrival, item.path("arrival").asLong());
         } else if (unnumbered.size() < MAX_UNNUMBERED) {
@@ -166,8 +166,8 @@ final class FollowCommand extends ChatCommand {
 
     /** Waits for the daemon, which may come back at a different address. */
     private DaemonClient awaitDaemon() throws InterruptedException {
-        for (int look = 0; look < LOOKS_PER_SECOND * waitSeconds; look++) {
-            Thread.sleep(LOOK_MILLIS);
+        for (int poll = 0; poll < POLLS_PER_SECOND * waitSeconds; poll++) {
+            Thread.sleep(POLL_MILLIS);
             try {
                 DaemonClient daemon = daemon();
                 if (daemon.get("/v1/status", Map.of()).path("ready").asBoolean()) {

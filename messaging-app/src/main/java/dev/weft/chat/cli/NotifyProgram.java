@@ -39,7 +39,7 @@ final class NotifyProgram {
     }
 
     /** Queues a run of the program with one line of JSON; does not block. */
-    void tell(String json) {
+    void enqueue(String json) {
         try {
             worker.execute(() -> run(json));
         } catch (RejectedExecutionException e) {

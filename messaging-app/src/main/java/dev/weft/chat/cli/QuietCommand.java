@@ -40,11 +40,11 @@ final class QuietCommand extends ChatCommand {
     @Override
     protected void run() throws Exception {
         DaemonClient daemon = daemon();
-        JsonNode preferences = span == null ? PreferencesText.ask(daemon) : daemon.post("/v1/quiet", wish(span));
+        JsonNode preferences = span == null ? PreferencesText.ask(daemon) : daemon.post("/v1/quiet", requestBody(span));
         out().println(json ? Json.pretty(preferences) : PreferencesText.quiet(preferences));
     }
 
-    private static ObjectNode wish(String typed) {
+    private static ObjectNode requestBody(String typed) {
         ObjectNode body = DaemonClient.object().put("quiet", !typed.equals("off"));
         if (typed.equals("off") || typed.equals("on")) {
             return body;

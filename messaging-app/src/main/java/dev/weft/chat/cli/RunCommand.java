@@ -148,7 +148,7 @@ final class RunCommand extends ChatCommand {
         web.onNotification(json -> {
             // The program may be installed while the daemon is running.
             if (notifyProgram != null || Files.isExecutable(program)) {
-                notify.tell(json);
+                notify.enqueue(json);
             }
         });
         file.write(web.url(), file.token());

@@ -127,14 +127,14 @@ public final class WeftChat extends ProgramContext implements Callable<Integer>,
             return Path.of(chosen);
         }
         String name = instance(network);
-        Path usual = usualFolder();
+        Path usual = defaultFolder();
         // The weft-chat@weft unit uses a subfolder for every network, including the default one.
         boolean isOfUnit = Files.notExists(usual.resolve("identity.key"))
                 && Files.exists(usual.resolve(DEFAULT_INSTANCE).resolve("identity.key"));
         return name.equals(DEFAULT_INSTANCE) && !isOfUnit ? usual : usual.resolve(name);
     }
 
-    private Path usualFolder() {
+    private Path defaultFolder() {
         String states = environment.getOrDefault("XDG_STATE_HOME", "");
         if (!states.isEmpty()) {
             return Path.of(states, "weft-chat");

@@ -55,13 +55,13 @@ public final class ChatLimits {
     public static final int MAX_PIECE_BYTES = 64 * 1024;
 
     /** Files that one frame may advertise. */
-    public static final int MAX_FILES_TOLD = 1_000;
+    public static final int MAX_FILES_PER_FRAME = 1_000;
 
     /** Rooms that a chat knows, including those it has left. */
     public static final int MAX_ROOMS = 200;
 
     /** Rooms created by one member, so that a single member cannot use up {@link #MAX_ROOMS}. */
-    public static final int MAX_ROOMS_OF_ONE_MAKER = 50;
+    public static final int MAX_ROOMS_PER_CREATOR = 50;
 
     public static final int MAX_ROOM_MEMBERS = 50;
     public static final int MAX_ROOM_NAME_CHARACTERS = 60;
@@ -78,7 +78,7 @@ public final class ChatLimits {
     public static final int MAX_PERSON_NAME_CHARACTERS = 32;
 
     /** Claims about persons in one frame. */
-    public static final int MAX_CLAIMS_TOLD = 128;
+    public static final int MAX_CLAIMS_PER_FRAME = 128;
 
     private ChatLimits() {}
 }

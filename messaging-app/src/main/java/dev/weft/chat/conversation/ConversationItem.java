@@ -80,7 +80,7 @@ public sealed interface ConversationItem {
                         .map(parent -> new MessageId.Group(parent.author(), parent.sequence()))
                         .toList();
             } catch (MalformedException e) {
-                throw new IllegalStateException("a stored message was checked before", e);
+                throw new IllegalStateException("a stored message is malformed despite validation", e);
             }
         }
 

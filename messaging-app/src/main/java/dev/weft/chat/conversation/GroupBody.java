@@ -35,7 +35,7 @@ public record GroupBody(long writtenAtMillis, List<Parent> parents, String text)
     public static GroupBody decode(byte[] body) throws MalformedException {
         return CborReader.read(body, GroupBody::read, read -> {
             byte[] encoded = read.encode();
-            return Arrays.equals(encoded, body) ? encoded : read.encode(CborWriter::textAsBefore);
+            return Arrays.equals(encoded, body) ? encoded : read.encode(CborWriter::legacyText);
         });
     }
 

@@ -24,7 +24,7 @@ public record Scope(Kind kind, @Nullable NodeId peer) {
 
     public Scope {
         if ((kind == Kind.DIRECT) != (peer != null)) {
-            throw new IllegalArgumentException("direct messages are with somebody");
+            throw new IllegalArgumentException("a direct scope needs a peer");
         }
     }
 

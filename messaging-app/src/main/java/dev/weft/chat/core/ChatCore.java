@@ -81,10 +81,10 @@ public final class ChatCore {
                 close(connection, "not-welcome");
             }
         }
-        parts.directOutbox.look(now);
-        parts.directOutbox.lookForNamesakes();
+        parts.directOutbox.expireAndRetry(now);
+        parts.directOutbox.flagNamesakes();
         parts.people.rosterCame();
-        parts.attention.rosterCame();
+        parts.attention.rosterChanged();
         parts.changed();
         context.outbox.viewChanged();
     }
@@ -117,7 +117,7 @@ public final class ChatCore {
         parts.peers.sawStart(peer, startNumber);
         parts.peers.heard(chatId, now);
         Connection made = new Connection(connection, chatId, startNumber);
-        made.tellAllAtMillis = now.millis();
+        made.fullReportAtMillis = now.millis();
         made.knowsFiles = knowsFiles;
         parts.connections.add(made);
         context.outbox.log(
@@ -230,8 +230,8 @@ public final class ChatCore {
     public void wake(Moment time) {
         now = time;
         parts.pulls.giveUp(now);
-        parts.directOutbox.look(now);
-        parts.ownFeed.look(now);
+        parts.directOutbox.expireAndRetry(now);
+        parts.ownFeed.checkSettled(now);
         parts.files.wake(now);
         if (now.millis() >= housekeepingAt) {
             housekeepingAt = now.millis() + HOUSEKEEPING_MILLIS;
@@ -252,12 +252,12 @@ public final class ChatCore {
     /** Returns the work accumulated since the last step. */
     public ChatStep takeStep() {
         // Messages accepted below are reported to peers in the next step, so this one need not wait for the disk.
-        parts.haves.tell(now);
+        parts.haves.report(now);
         dispatch.takeLive(now).forEach(connection -> close(connection, "bad-entry"));
-        parts.marks.look(now);
+        parts.marks.writeDueMarks(now);
         if (parts.takeChanged()) {
             parts.pulls.ask(now);
-            parts.ownFeed.look(now);
+            parts.ownFeed.checkSettled(now);
             List<Gap> found = new ArrayList<>(parts.gaps.all(now));
             found.addAll(parts.rooms.gaps(ChatLimits.MAX_GAPS, now));
             if (!found.equals(gaps)) {
@@ -265,10 +265,10 @@ public final class ChatCore {
                 context.outbox.viewChanged();
             }
         }
-        parts.rooms.look(now);
-        parts.additions.look();
-        parts.attention.look(now);
-        parts.files.look(now);
+        parts.rooms.runDueWork(now);
+        parts.additions.processStep();
+        parts.attention.processStep(now);
+        parts.files.processStep(now);
         ChatStep step = context.outbox.take();
         parts.feeds.settle();
         parts.signatures.settle();

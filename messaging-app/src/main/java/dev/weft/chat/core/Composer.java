@@ -101,7 +101,7 @@ public final class Composer {
     }
 
     private List<Message> ownText(Message part) throws ChatRefusedException {
-        if (!part.author().equals(context.self) || parts.additions.isOne(part)) {
+        if (!part.author().equals(context.self) || parts.additions.isAddition(part)) {
             throw new ChatRefusedException(
                     Reason.CONFLICT, "you can edit and delete only messages that you sent from this machine");
         }
@@ -190,7 +190,7 @@ public final class Composer {
     }
 
     private void requireSettled() throws ChatRefusedException {
-        parts.ownFeed.look(now);
+        parts.ownFeed.checkSettled(now);
         if (!parts.ownFeed.isSettled()) {
             throw new ChatRefusedException(
                     Reason.STARTING,

@@ -95,7 +95,7 @@ final class FrameDispatch {
             case RECEIPT -> parts.directOutbox.receipt(connection, ((Frame.ReceiptGiven) frame).wire(), now);
             case RECEIPT_ASKED -> parts.directInbox.asked(connection, ((Frame.ReceiptAsked) frame).id(), now);
             case OUTDATED -> outdated(((Frame.Outdated) frame).highestStart());
-            case FILES -> parts.files.told(connection, (Frame.Files) frame, now);
+            case FILES -> parts.files.advertised(connection, (Frame.Files) frame, now);
             case FILES_GONE -> parts.files.gone(connection, (Frame.FilesGone) frame, now);
             case PIECE_ASKED -> parts.files.asked(connection, (Frame.PieceAsked) frame);
             case PIECE -> parts.files.piece(connection, (Frame.Piece) frame, now);
@@ -112,7 +112,7 @@ final class FrameDispatch {
     private void have(Connection connection, Frame.Have have) {
         if (have.isComplete()) {
             connection.has.clear();
-            connection.hasSaidAll = true;
+            connection.hasReportedAll = true;
         }
         for (Frame.Held held : have.feeds()) {
             if (connection.has.size() < ChatLimits.MAX_AUTHORS || connection.has.containsKey(held.author())) {
@@ -174,16 +174,16 @@ final class FrameDispatch {
         NodeId author = entry.author();
         switch (verdict) {
             case STORED -> {
-                connection.hasToo(author, entry.sequence());
+                connection.addHeld(author, entry.sequence());
                 parts.haves.changed(author, now);
                 parts.retention.stored(author, now);
                 parts.changed();
             }
             case KNOWN -> {
-                connection.hasToo(author, entry.sequence());
+                connection.addHeld(author, entry.sequence());
                 parts.haves.changed(author, now);
             }
-            case MISFIT, NOBODYS, FORGED -> parts.pulls.isNoGood(connection, entry);
+            case MISFIT, NOBODYS, FORGED -> parts.pulls.rejectEntry(connection, entry);
         }
     }
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * thread may use it.
  */
 public final class FileFolder {
-    private static final String COMING = ".part";
+    private static final String PARTIAL = ".part";
     /** Marks a file that the user removed, so that it is not downloaded again automatically. */
     private static final String UNWANTED = ".unwanted";
 
@@ -57,7 +57,7 @@ public final class FileFolder {
                 String name = file.getFileName().toString();
                 if (name.startsWith(TAKEN)) {
                     Files.delete(file);
-                } else if (name.matches(WHOLE + "(\\" + COMING + ")?")) {
+                } else if (name.matches(WHOLE + "(\\" + PARTIAL + ")?")) {
                     found.add(new Found(new FileId(name.substring(0, 64)), Files.size(file), name.length() == 64));
                 }
             }
@@ -93,7 +93,7 @@ public final class FileFolder {
     }
 
     private Path coming(FileId file) {
-        return folder.resolve(file.hex() + COMING);
+        return folder.resolve(file.hex() + PARTIAL);
     }
 
     byte[] read(FileId file, long offset, int length) throws IOException {
@@ -211,7 +211,7 @@ public final class FileFolder {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("every JVM supports SHA-256", e);
         }
     }
 }

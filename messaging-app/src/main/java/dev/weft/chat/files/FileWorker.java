@@ -30,7 +30,7 @@ public final class FileWorker implements AutoCloseable {
     /** The outcome of a task, to be applied on the thread that owns the exchange. */
     @FunctionalInterface
     public interface Result {
-        void tell(FileExchange files, Moment now);
+        void applyTo(FileExchange files, Moment now);
     }
 
     public FileWorker(FileFolder folder, Consumer<Result> results) {

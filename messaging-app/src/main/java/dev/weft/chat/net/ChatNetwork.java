@@ -182,15 +182,15 @@ public final class ChatNetwork implements AutoCloseable {
         InetAddress source = ((InetSocketAddress) channel.getRemoteAddress()).getAddress();
         Peer peer = byAddress.get(source);
         if (peer == null) {
-            turnAway(channel, source, CloseReason.NOT_A_MEMBER);
+            reject(channel, source, CloseReason.NOT_A_MEMBER);
         } else if (!connections.hasRoomFor(peer.chatId())) {
-            turnAway(channel, source, CloseReason.TOO_MANY);
+            reject(channel, source, CloseReason.TOO_MANY);
         } else {
             add(channel, peer, false);
         }
     }
 
-    private void turnAway(SocketChannel channel, InetAddress source, CloseReason reason) throws IOException {
+    private void reject(SocketChannel channel, InetAddress source, CloseReason reason) throws IOException {
         channel.close();
         count(reason);
         LOG.atInfo()

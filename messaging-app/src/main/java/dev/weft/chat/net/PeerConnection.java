@@ -39,7 +39,7 @@ final class PeerConnection {
     private final Peer peer;
     private final boolean dialled;
     private final Handshake handshake;
-    private final long bornMillis;
+    private final long createdMillis;
     private final FrameReader reader = new FrameReader(Hello.MAX_BYTES + 1);
     private final SendQueue queue = new SendQueue();
     private final TokenBucket frames = new TokenBucket(MAX_FRAMES_PER_SECOND, MAX_FRAMES_PER_SECOND);
@@ -66,7 +66,7 @@ final class PeerConnection {
         this.peer = peer;
         this.dialled = dialled;
         this.handshake = handshake;
-        this.bornMillis = now;
+        this.createdMillis = now;
         this.heardMillis = now;
         this.wroteMillis = now;
         this.connecting = dialled && !channel.isConnected();
@@ -234,7 +234,7 @@ final class PeerConnection {
         if (closed != null) {
             return;
         }
-        if (!open && now - bornMillis >= HANDSHAKE_MILLIS) {
+        if (!open && now - createdMillis >= HANDSHAKE_MILLIS) {
             close(connecting ? CloseReason.UNREACHABLE : CloseReason.HANDSHAKE_TIMEOUT);
             return;
         }
@@ -259,13 +259,13 @@ final class PeerConnection {
     /** When {@link #tick} is next due. */
     long nextTickMillis() {
         if (!open) {
-            return bornMillis + HANDSHAKE_MILLIS;
+            return createdMillis + HANDSHAKE_MILLIS;
         }
         if (pausedUntilMillis != 0) {
             return pausedUntilMillis;
         }
         if (more) {
-            return bornMillis;
+            return createdMillis;
         }
         return Math.min(wroteMillis + (queue.isEmpty() ? PING_MILLIS : SILENCE_MILLIS), heardMillis + SILENCE_MILLIS);
     }

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Executes a line of input. */
 final class Commands {
-    private static final String FOUND_AT_MOST = "50";
+    private static final String MAX_SEARCH_RESULTS = "50";
     private static final int MAX_NUMBER_DIGITS = 7;
     /** A text of this size always fits in the number of messages that may be sent at once. */
-    private static final int MAX_SAID_BYTES = 32_000;
+    private static final int MAX_MESSAGE_BYTES = 32_000;
 
     private final ScreenState screenState;
     private final Requests requests;
@@ -45,10 +45,10 @@ final class Commands {
     /** If the input is refused, {@code line} is restored to the editor. */
     void run(Input input, String line) {
         if (input instanceof Input.Say say) {
-            send(screenState.aim, say.text(), line);
+            send(screenState.recipient, say.text(), line);
         } else if (input instanceof Input.Direct direct) {
             named(direct.name(), line).ifPresent(to -> send(to, direct.text(), line));
-        } else if (input instanceof Input.Answer answer) {
+        } else if (input instanceof Input.Reply answer) {
             answer(answer, line);
         } else if (input instanceof Input.Amend amend) {
             if (amend.text().isEmpty()) {
@@ -59,7 +59,7 @@ final class Commands {
         } else if (input instanceof Input.React react) {
             operate(react.number(), "react", DaemonClient.object().put("emoji", react.emoji()), line);
         } else if (input instanceof Input.SendFile file) {
-            Member to = screenState.aim;
+            Member to = screenState.recipient;
             Path path = Path.of(file.path().replaceFirst("^~(?=/)", System.getProperty("user.home")));
             requests.upload(
                     String.valueOf(path.getFileName()),
@@ -69,8 +69,8 @@ final class Commands {
         } else if (input instanceof Input.GetFiles files) {
             message(files.which(), line)
                     .ifPresent(id -> requests.save(id, words -> screenState.notice = words, why -> refused(why, line)));
-        } else if (input instanceof Input.Aim aim) {
-            aim(aim.name(), line);
+        } else if (input instanceof Input.SetRecipient setRecipient) {
+            setRecipient(setRecipient.name(), line);
         } else if (input instanceof Input.Invite invite) {
             invite(invite, line);
         } else if (input instanceof Input.ChangeRoom change) {
@@ -91,7 +91,7 @@ final class Commands {
             screenState.show(MemberLines.leaf(screenState.members, glyphs));
         } else if (input instanceof Input.ShowHelp) {
             screenState.show(help());
-        } else if (input instanceof Input.Wrong wrong) {
+        } else if (input instanceof Input.Invalid wrong) {
             refused(wrong.why(), line);
         }
     }
@@ -104,7 +104,7 @@ final class Commands {
     }
 
     /** Replies in the same conversation as the original message. */
-    private void answer(Input.Answer answer, String line) {
+    private void answer(Input.Reply answer, String line) {
         Item item = numbered(answer.number(), line).orElse(null);
         if (item == null) {
             return;
@@ -145,7 +145,7 @@ final class Commands {
     }
 
     private void send(@Nullable Member to, String text, String line) {
-        if (text.getBytes(StandardCharsets.UTF_8).length > MAX_SAID_BYTES) {
+        if (text.getBytes(StandardCharsets.UTF_8).length > MAX_MESSAGE_BYTES) {
             asFile(text, link -> send(to, link, line), why -> refused("not sent: " + why, line));
             return;
         }
@@ -191,11 +191,11 @@ final class Commands {
         return member;
     }
 
-    private void aim(String name, String line) {
+    private void setRecipient(String name, String line) {
         if (name.equalsIgnoreCase("everyone")) {
-            screenState.aim = null;
+            screenState.recipient = null;
         } else {
-            named(name, line).ifPresent(member -> screenState.aim = member);
+            named(name, line).ifPresent(member -> screenState.recipient = member);
         }
     }
 
@@ -211,10 +211,10 @@ final class Commands {
                     "/v1/rooms",
                     body.put("name", name),
                     json -> {
-                        screenState.aim = Member.readRooms(
+                        screenState.recipient = Member.readRooms(
                                         DaemonClient.object().putArray("rooms").add(json))
                                 .get(0);
-                        screenState.notice = "created " + screenState.aim.name() + "; you are now writing there";
+                        screenState.notice = "created " + screenState.recipient.name() + "; you are now writing there";
                     },
                     why -> refused(why, line));
         }
@@ -226,7 +226,7 @@ final class Commands {
                 body,
                 json -> {
                     boolean isLeft = json.path("left").asBoolean();
-                    screenState.aim = isLeft && room.equals(screenState.aim) ? null : screenState.aim;
+                    screenState.recipient = isLeft && room.equals(screenState.recipient) ? null : screenState.recipient;
                     screenState.notice = switch (what) {
                         case "/members" -> "added to " + room.name();
                         case "/remove" -> "removed from " + room.name() + "; they keep the earlier messages";
@@ -275,7 +275,7 @@ final class Commands {
     private void search(String words) {
         requests.get(
                 "/v1/search",
-                Map.of("q", words, "limit", FOUND_AT_MOST),
+                Map.of("q", words, "limit", MAX_SEARCH_RESULTS),
                 json -> screenState.show(found(words, json)),
                 why -> screenState.notice = "the search failed: " + why);
     }

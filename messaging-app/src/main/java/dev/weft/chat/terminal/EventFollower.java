@@ -19,7 +19,7 @@ final class EventFollower implements Runnable {
         /** The stream is open. If it was resumed, nothing was missed; otherwise all state must be reloaded. */
         void opened(boolean resumed) throws InterruptedException;
 
-        void told(String name, JsonNode data) throws InterruptedException;
+        void onEvent(String name, JsonNode data) throws InterruptedException;
 
         /** The stream ended, or could not be opened. */
         void lost(String why) throws InterruptedException;
@@ -77,7 +77,7 @@ final class EventFollower implements Runnable {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (line.isEmpty()) {
                 if (data.length() > 0) {
-                    tell(name, data.toString());
+                    dispatch(name, data.toString());
                     lastEventId = id.isEmpty() ? lastEventId : id;
                 }
                 name = "";
@@ -94,7 +94,7 @@ final class EventFollower implements Runnable {
         }
     }
 
-    private void tell(String name, String data) throws InterruptedException, JsonProcessingException {
-        listener.told(name, DaemonClient.parse(data));
+    private void dispatch(String name, String data) throws InterruptedException, JsonProcessingException {
+        listener.onEvent(name, DaemonClient.parse(data));
     }
 }

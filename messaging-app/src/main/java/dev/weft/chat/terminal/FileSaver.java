@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /** Saves a message's files outside the chat, waiting for any that are still downloading. */
 public final class FileSaver {
-    private static final long LOOK_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
     private static final int MAX_SAME_NAMES = 1_000;
 
     private final DaemonClient daemon;
@@ -47,7 +47,7 @@ public final class FileSaver {
 
     private JsonNode await(String message, int place) throws DaemonException, InterruptedException {
         boolean isWanted = false;
-        String told = "";
+        String reported = "";
         while (true) {
             JsonNode file = files(message).path(place);
             String state = file.path("state").asText();
@@ -61,11 +61,11 @@ public final class FileSaver {
                 throw new DaemonException(409, file.path("problem").asText());
             }
             String words = words(file);
-            if (!words.equals(told)) {
+            if (!words.equals(reported)) {
                 progress.accept(words);
-                told = words;
+                reported = words;
             }
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
     }
 

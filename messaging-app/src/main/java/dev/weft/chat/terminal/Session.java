@@ -67,14 +67,14 @@ final class Session {
         screenState.problem = why;
     }
 
-    void told(String name, JsonNode data) {
+    void onEvent(String name, JsonNode data) {
         if (loading > 0) {
             // The page being loaded may be older than this event.
             if (waiting.size() >= MAX_WAITING) {
                 waiting.clear();
                 waiting.add(this::reload);
             } else {
-                waiting.add(() -> told(name, data));
+                waiting.add(() -> onEvent(name, data));
             }
             return;
         }
@@ -83,7 +83,7 @@ final class Session {
                 if (Item.isAddition(data)) {
                     screenState.remove(data.path("id").asText());
                 } else {
-                    screenState.told(Item.read(data));
+                    screenState.addPushed(Item.read(data));
                 }
             }
             case "read" -> {
@@ -139,9 +139,9 @@ final class Session {
                 .filter(member -> all.stream().noneMatch(room -> room.isRoomOf(member)))
                 .sorted(Comparator.comparing(member -> !member.isRoom()))
                 .toList();
-        Member aim = screenState.aim;
+        Member aim = screenState.recipient;
         if (aim != null) {
-            screenState.aim = screenState.member(aim.chatId()).orElse(aim);
+            screenState.recipient = screenState.member(aim.chatId()).orElse(aim);
         }
     }
 

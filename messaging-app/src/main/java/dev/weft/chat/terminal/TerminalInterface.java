@@ -38,9 +38,9 @@ public final class TerminalInterface {
     private static final int MAX_REQUESTS = 32;
     private static final String DRAW_WITH_CHARACTERS = "org.jline.utils.disableAlternateCharset";
     /** Enables bracketed paste and focus reporting. */
-    private static final String TELLS_ON = "\u001b[?2004h\u001b[?1004h";
+    private static final String REPORTING_ON = "\u001b[?2004h\u001b[?1004h";
 
-    private static final String TELLS_OFF = "\u001b[?1004l\u001b[?2004l";
+    private static final String REPORTING_OFF = "\u001b[?1004l\u001b[?2004l";
 
     private final Terminal terminal;
     private final Glyphs glyphs;
@@ -58,7 +58,7 @@ public final class TerminalInterface {
         this.terminal = terminal;
         this.glyphs = Glyphs.of(System.getenv());
         this.client = new DaemonClient(address);
-        this.session = new Session(screenState, new Asker(), glyphs);
+        this.session = new Session(screenState, new DaemonRequests(), glyphs);
         this.painter = new Painter(terminal);
         this.title = new WindowTitle(terminal.getType());
         this.size = terminal.getSize();
@@ -92,9 +92,9 @@ public final class TerminalInterface {
         terminal.handle(Terminal.Signal.INT, signal -> tasks.offer(session::interrupted));
         terminal.handle(Terminal.Signal.TSTP, Terminal.SignalHandler.SIG_IGN);
         terminal.puts(Capability.enter_ca_mode);
-        terminal.writer().write(TELLS_ON);
+        terminal.writer().write(REPORTING_ON);
         terminal.writer().write(title.begin());
-        Thread events = daemonThread(new EventFollower(client, new Told(), Thread::sleep), "events");
+        Thread events = daemonThread(new EventFollower(client, new EventForwarder(), Thread::sleep), "events");
         try {
             events.start();
             daemonThread(this::readKeys, "keys").start();
@@ -106,7 +106,7 @@ public final class TerminalInterface {
             events.interrupt();
             asker.shutdownNow();
             terminal.writer().write(title.end());
-            terminal.writer().write(TELLS_OFF);
+            terminal.writer().write(REPORTING_OFF);
             terminal.puts(Capability.cursor_normal);
             terminal.puts(Capability.exit_ca_mode);
             terminal.setAttributes(before);
@@ -174,15 +174,15 @@ public final class TerminalInterface {
     }
 
     /** Turns daemon events into tasks; a full queue blocks the stream instead of growing. */
-    private final class Told implements EventFollower.Listener {
+    private final class EventForwarder implements EventFollower.Listener {
         @Override
         public void opened(boolean resumed) throws InterruptedException {
             tasks.put(() -> session.opened(resumed));
         }
 
         @Override
-        public void told(String name, JsonNode data) throws InterruptedException {
-            tasks.put(() -> session.told(name, data));
+        public void onEvent(String name, JsonNode data) throws InterruptedException {
+            tasks.put(() -> session.onEvent(name, data));
         }
 
         @Override
@@ -191,7 +191,7 @@ public final class TerminalInterface {
         }
     }
 
-    private final class Asker implements Requests {
+    private final class DaemonRequests implements Requests {
         @Override
         public void get(String path, Map<String, String> query, Consumer<JsonNode> then, Consumer<String> otherwise) {
             ask(() -> client.get(path, query), then, otherwise);
@@ -204,7 +204,7 @@ public final class TerminalInterface {
 
         @Override
         public void upload(String name, Content content, Consumer<String> then, Consumer<String> otherwise) {
-            slowly(
+            inBackground(
                     () -> {
                         try (InputStream in = content.open()) {
                             return client.upload(name, in);
@@ -217,11 +217,11 @@ public final class TerminalInterface {
         @Override
         public void save(String message, Consumer<String> then, Consumer<String> otherwise) {
             FileSaver saver = new FileSaver(client, words -> tasks.offer(() -> then.accept(words)));
-            slowly(() -> "saved: " + saver.save(message, Path.of("").toAbsolutePath()), then, otherwise);
+            inBackground(() -> "saved: " + saver.save(message, Path.of("").toAbsolutePath()), then, otherwise);
         }
 
         /** Runs a slow task on its own thread. */
-        private void slowly(Callable<String> task, Consumer<String> then, Consumer<String> otherwise) {
+        private void inBackground(Callable<String> task, Consumer<String> then, Consumer<String> otherwise) {
             daemonThread(() -> tasks.offer(outcome(task, then, otherwise)), "file")
                     .start();
         }

@@ -10,7 +10,7 @@ final class WindowTitle {
             Pattern.compile("(xterm|screen|tmux|rxvt|alacritty|foot|kitty|konsole|gnome|vte|wezterm|putty).*");
 
     private static final String KEEP = "\u001b[22;2t";
-    private static final String BRING_BACK = "\u001b[23;2t";
+    private static final String RESTORE = "\u001b[23;2t";
     private static final String DONE = "\u001b\\";
 
     private final boolean isKnown;
@@ -25,7 +25,7 @@ final class WindowTitle {
     }
 
     String end() {
-        return isKnown ? BRING_BACK : "";
+        return isKnown ? RESTORE : "";
     }
 
     /** The escape sequence that updates the title; empty if the title is unchanged or unsupported. */

@@ -18,7 +18,7 @@ public final class Mentions {
             Pattern.compile("(?<![\\p{L}\\p{N}_@./:-])@([\\p{L}\\p{N}](?:[\\p{L}\\p{N}-]*[\\p{L}\\p{N}])?)");
 
     /** Quotes and code, in which mentions are ignored. */
-    private static final Pattern NOT_SAID =
+    private static final Pattern QUOTES_AND_CODE =
             Pattern.compile("(?ms)^ {0,3}```.*?(?:^ {0,3}```\\s*?$|\\z)|^ {0,3}>.*?$|`[^`\\n]+`");
 
     private Mentions() {}
@@ -27,7 +27,7 @@ public final class Mentions {
     public static Set<String> in(String text) {
         Set<String> names = new LinkedHashSet<>();
         if (text.contains(SIGN)) {
-            Matcher found = MENTION.matcher(NOT_SAID.matcher(text).replaceAll(" "));
+            Matcher found = MENTION.matcher(QUOTES_AND_CODE.matcher(text).replaceAll(" "));
             while (found.find()) {
                 names.add(found.group(1).toLowerCase(Locale.ROOT));
             }

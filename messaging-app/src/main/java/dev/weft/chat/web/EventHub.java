@@ -46,7 +46,7 @@ final class EventHub implements ChatListener {
     private String roomList = "";
     private String status = "";
     private volatile boolean dirty;
-    private volatile Consumer<String> notificationTaker = json -> {};
+    private volatile Consumer<String> notificationConsumer = json -> {};
 
     EventHub(String run, String version) {
         this.history = new EventHistory(run);
@@ -75,7 +75,7 @@ final class EventHub implements ChatListener {
     }
 
     void onNotification(Consumer<String> taker) {
-        notificationTaker = taker;
+        notificationConsumer = taker;
     }
 
     void leave(EventQueue listener) {
@@ -97,9 +97,9 @@ final class EventHub implements ChatListener {
         for (Notice notice : notices) {
             if (notice instanceof Notice.Notified notified) {
                 String json = Json.text(NotificationJson.of(notified, chat));
-                notificationTaker.accept(json);
+                notificationConsumer.accept(json);
                 if (!isAsleep()) {
-                    tell("notification", json);
+                    emit("notification", json);
                 }
             }
         }
@@ -110,23 +110,23 @@ final class EventHub implements ChatListener {
         ItemJson json = new ItemJson(chat);
         for (Notice notice : notices) {
             if (notice instanceof Notice.ItemAdded added) {
-                tell("item", Json.text(json.of(added.item())));
+                emit("item", Json.text(json.of(added.item())));
             } else if (notice instanceof Notice.DirectMoved moved) {
-                chat.store().item(moved.id()).ifPresent(item -> tell("item", Json.text(json.of(item))));
+                chat.store().item(moved.id()).ifPresent(item -> emit("item", Json.text(json.of(item))));
             } else if (notice instanceof Notice.FileMoved moved) {
-                chat.store().item(moved.message()).ifPresent(item -> tell("item", Json.text(json.of(item))));
+                chat.store().item(moved.message()).ifPresent(item -> emit("item", Json.text(json.of(item))));
             } else if (notice instanceof Notice.MessageMarked marked) {
-                chat.store().item(marked.message()).ifPresent(item -> tell("item", Json.text(json.of(item))));
+                chat.store().item(marked.message()).ifPresent(item -> emit("item", Json.text(json.of(item))));
             } else if (notice instanceof Notice.HeldElsewhere held) {
                 marked(held, json, chat);
             } else if (notice instanceof Notice.MarkedRead read) {
-                tell("read", Json.text(read(read)));
+                emit("read", Json.text(read(read)));
             } else if (notice instanceof Notice.ViewChanged) {
                 gaps(json, chat);
                 rooms(chat);
             }
         }
-        affectedByChanges(notices, chat).forEach(item -> tell("item", Json.text(json.of(item))));
+        affectedByChanges(notices, chat).forEach(item -> emit("item", Json.text(json.of(item))));
         dirty = true;
     }
 
@@ -157,7 +157,7 @@ final class EventHub implements ChatListener {
                                     ContentCodec.targetSign(part.id().shortText())))
                             .forEach(affected::add));
             chat.store().containing(List.copyOf(changed.keySet()), MAX_MARKED).stream()
-                    .filter(item -> !chat.core().additions().isOne(item))
+                    .filter(item -> !chat.core().additions().isAddition(item))
                     .forEach(affected::add);
         }
         return affected;
@@ -176,7 +176,7 @@ final class EventHub implements ChatListener {
                 sequence++) {
             chat.store()
                     .item(new MessageId.Group(chat.view().self(), sequence))
-                    .ifPresent(item -> tell("item", Json.text(json.of(item))));
+                    .ifPresent(item -> emit("item", Json.text(json.of(item))));
         }
     }
 
@@ -186,12 +186,12 @@ final class EventHub implements ChatListener {
             String text = Json.text(json.of(gap));
             now.put(gap.key(), text);
             if (!text.equals(gaps.get(gap.key()))) {
-                tell("item", text);
+                emit("item", text);
             }
         }
         for (String key : gaps.keySet()) {
             if (!now.containsKey(key)) {
-                tell("item-gone", Json.text(Json.object().put("id", key)));
+                emit("item-gone", Json.text(Json.object().put("id", key)));
             }
         }
         gaps.clear();
@@ -206,7 +206,7 @@ final class EventHub implements ChatListener {
                 RoomJson json = new RoomJson(chat);
                 room.events().stream()
                         .filter(event -> before == null || !before.events().contains(event))
-                        .forEach(event -> tell("item", Json.text(json.event(room, event))));
+                        .forEach(event -> emit("item", Json.text(json.event(room, event))));
             }
         }
     }
@@ -216,7 +216,7 @@ final class EventHub implements ChatListener {
         List<Person> now = chat.view().people();
         if (!now.equals(people)) {
             people = now;
-            tell("reset", "{\"reason\":\"people\"}");
+            emit("reset", "{\"reason\":\"people\"}");
         }
     }
 
@@ -234,26 +234,26 @@ final class EventHub implements ChatListener {
         String newMembers = Json.text(PeopleJson.members(chat));
         if (!newMembers.equals(members)) {
             members = newMembers;
-            tell("members", newMembers);
+            emit("members", newMembers);
         }
         String newRooms = Json.text(RoomJson.all(chat));
         if (!newRooms.equals(roomList)) {
             roomList = newRooms;
-            tell("rooms", newRooms);
+            emit("rooms", newRooms);
         }
         String newStatus = Json.text(PeopleJson.status(chat, version));
         if (!newStatus.equals(status)) {
             status = newStatus;
-            tell("status", newStatus);
+            emit("status", newStatus);
         }
     }
 
     @Override
     public void restarted() {
-        tell("reset", "{\"reason\":\"restarted\"}");
+        emit("reset", "{\"reason\":\"restarted\"}");
     }
 
-    private void tell(String name, String data) {
+    private void emit(String name, String data) {
         byte[] event = history.add(name, data);
         unheard = listeners.isEmpty() ? unheard + 1 : 0;
         listeners.removeIf(listener -> !listener.offer(event));

@@ -17,7 +17,7 @@ final class EventRoute {
 
     private static final long HEARTBEAT_MILLIS = 10_000;
     /** How often to check for a cut-off listener or a daemon shutdown. */
-    private static final long LOOK_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
 
     private static final byte[] HEARTBEAT = ": still here\n\n".getBytes(StandardCharsets.UTF_8);
 
@@ -47,7 +47,7 @@ final class EventRoute {
                 return true;
             }));
             context.status(200).contentType(TYPE).header("Cache-Control", "no-store");
-            tell(queue, context.res().getOutputStream());
+            streamEvents(queue, context.res().getOutputStream());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -61,17 +61,18 @@ final class EventRoute {
         }
     }
 
-    private static void tell(EventQueue queue, ServletOutputStream out) throws IOException, InterruptedException {
+    private static void streamEvents(EventQueue queue, ServletOutputStream out)
+            throws IOException, InterruptedException {
         out.write(HEARTBEAT);
         out.flush();
         long silentMillis = 0;
         while (true) {
-            byte[] event = queue.take(LOOK_MILLIS);
+            byte[] event = queue.take(POLL_MILLIS);
             if (event == null) {
                 if (queue.isCutOff()) {
                     return;
                 }
-                silentMillis += LOOK_MILLIS;
+                silentMillis += POLL_MILLIS;
                 if (silentMillis < HEARTBEAT_MILLIS) {
                     continue;
                 }

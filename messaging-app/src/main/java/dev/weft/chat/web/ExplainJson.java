@@ -124,8 +124,8 @@ final class ExplainJson {
     /** Adds the arrival details stored in the item itself. */
     private void came(ConversationItem.Group group) {
         boolean isOwn = group.origin() == Origin.WRITTEN;
-        boolean isTold = lines.stream().anyMatch(line -> line.what.equals(Evidence.What.WRITTEN.word()));
-        if (!(isOwn && isTold)) {
+        boolean hasWrittenLine = lines.stream().anyMatch(line -> line.what.equals(Evidence.What.WRITTEN.word()));
+        if (!(isOwn && hasWrittenLine)) {
             // On equal timestamps, this goes first, since the other events follow from it.
             lines.add(
                     0,

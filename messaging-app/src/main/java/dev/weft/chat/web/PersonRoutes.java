@@ -36,20 +36,20 @@ final class PersonRoutes {
         Answers.give(context, 200, daemon.ask(inquiry));
     }
 
-    private interface Wish {
-        void tell(People people, ChatAccess chat) throws ChatRefusedException;
+    private interface ClaimChange {
+        void applyTo(People people, ChatAccess chat) throws ChatRefusedException;
     }
 
-    private void change(Context context, Wish wish) {
+    private void change(Context context, ClaimChange wish) {
         answer(context, chat -> {
-            wish.tell(chat.core().people(), chat);
+            wish.applyTo(chat.core().people(), chat);
             return json(chat, new Names(chat.core().view()));
         });
     }
 
     private void call(Context context) throws IOException {
         String name = Routes.text(Routes.body(context), "name");
-        change(context, (people, chat) -> people.call(name, chat.now()));
+        change(context, (people, chat) -> people.setName(name, chat.now()));
     }
 
     private void link(Context context) throws IOException {

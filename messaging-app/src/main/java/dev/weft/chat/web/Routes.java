@@ -29,7 +29,7 @@ final class Routes {
     static final int MAX_BODY_BYTES = 256 * 1024;
     static final int MAX_LIMIT = 500;
 
-    static final int USUAL_LIMIT = 50;
+    static final int DEFAULT_LIMIT = 50;
 
     private final ChatDaemon daemon;
     private final String version;
@@ -154,7 +154,7 @@ final class Routes {
     private static int limit(Context context) {
         String text = context.queryParam("limit");
         try {
-            int limit = text == null ? USUAL_LIMIT : Integer.parseInt(text);
+            int limit = text == null ? DEFAULT_LIMIT : Integer.parseInt(text);
             if (limit >= 1 && limit <= MAX_LIMIT) {
                 return limit;
             }

@@ -41,7 +41,7 @@ final class ShownMessage {
         this.chat = chat;
         this.message = message;
         this.first = new LongTexts(chat.store()).first(message);
-        this.content = additions.isOne(message) ? message.content() : ContentCodec.decodeAsReply(message.text());
+        this.content = additions.isAddition(message) ? message.content() : ContentCodec.decodeAsReply(message.text());
         this.changes = additions.changesOf(message);
     }
 

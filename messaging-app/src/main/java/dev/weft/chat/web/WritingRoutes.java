@@ -154,7 +154,7 @@ final class WritingRoutes {
                                 .isPresent())
                         .findFirst());
         return person.isPresent()
-                ? chat.core().rooms().talkWith(person.get(), before.people(), chat.now())
+                ? chat.core().rooms().recipientFor(person.get(), before.people(), chat.now())
                 : RoomLabels.receiver(chat.view(), to);
     }
 }

@@ -78,7 +78,7 @@ class AgentLinkTest {
     }
 
     @Test
-    void tellsWhoIsThere() throws Exception {
+    void linkReportsTheCurrentMembers() throws Exception {
         link.start();
         AgentView view = Heard.await(heard.views, any -> true);
         assertThat(view.network()).isEqualTo(NETWORK);
@@ -91,7 +91,7 @@ class AgentLinkTest {
     }
 
     @Test
-    void tellsWhatChangesAndWhy() throws Exception {
+    void linkReportsAStatusChangeWithItsReason() throws Exception {
         agent.answer(
                 "GET /v1/members/" + BETA + "/explain",
                 200,
@@ -111,7 +111,7 @@ class AgentLinkTest {
     }
 
     @Test
-    void anAgentThatEndsIsUnreachableAndNotEmpty() throws Exception {
+    void stoppedAgentIsReportedAsUnreachableNotAsEmpty() throws Exception {
         link.start();
         Heard.await(heard.views, any -> true);
         agent.close();
@@ -138,7 +138,7 @@ class AgentLinkTest {
     }
 
     @Test
-    void announcesWhatIsNotAnnounced() throws Exception {
+    void linkAnnouncesAMissingServiceAndRetries() throws Exception {
         agent.firstEvents = reset("first", member(OWN, "alpha", "alive", ""));
         agent.answer("PUT /v1/services/chat", 409, "{\"detail\": \"there are 8 already\"}");
         link.start();
@@ -153,7 +153,7 @@ class AgentLinkTest {
     }
 
     @Test
-    void givesInToAnotherProgramThatAnnouncesToo() throws Exception {
+    void linkYieldsToAnotherProgramThatAnnouncesTheService() throws Exception {
         String other = "{\"name\": \"chat\", \"port\": 1, \"attributes\": {}}";
         link.start();
         Heard.await(heard.views, any -> true);
@@ -171,7 +171,7 @@ class AgentLinkTest {
     }
 
     @Test
-    void aFolderThatIsClosedToUsIsSaid() throws Exception {
+    void inaccessibleSocketFolderIsReported() throws Exception {
         Path closed = Files.createDirectory(folder.resolve("closed"));
         Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("---------"));
         try (AgentLink shutOut = new AgentLink(closed.resolve("sock"), view -> Optional.of(CHAT), heard)) {

@@ -36,7 +36,7 @@ final class Heard implements AgentListener {
             T next = queue.poll(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (next == null) {
                 throw new AssertionError(
-                        "nothing that fits came within " + DEADLINE_SECONDS + " s; the last was " + last);
+                        "no matching callback within " + DEADLINE_SECONDS + " s; the last was " + last);
             }
             if (wanted.test(next)) {
                 return next;

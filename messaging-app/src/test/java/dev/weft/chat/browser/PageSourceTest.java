@@ -21,7 +21,7 @@ class PageSourceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"element.textContent = text", "<script type=\"module\" src=\"/assets/app.js\"></script>"})
-    void whatIsFineIsNone(String source) {
+    void harmlessSourceHasNoOffences(String source) {
         assertThat(PageSource.offences(source)).isEmpty();
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The commands as a script uses them, with a whole daemon behind them: what they print, and their exit codes. */
 class CommandsTest extends CommandRunning {
     @Test
-    void sendPrintsTheIdOfWhatTheOthersGet() throws Exception {
+    void sendPrintsTheIdOfTheDeliveredMessage() throws Exception {
         assertThat(done("send", "hello", "all").output()).isEqualTo(alpha.chatId() + "/1\n");
         assertThat(runWith("from a pipe\n", "send", "-").output()).isEqualTo(alpha.chatId() + "/2\n");
         assertThat(done("send", "--json", "as json").json().path("sequence").asInt())
@@ -32,11 +32,11 @@ class CommandsTest extends CommandRunning {
     }
 
     @Test
-    void logHasAuthorSequenceAndVerifiedSignatureALine() throws Exception {
+    void logLinesHaveAuthorSequenceAndSignatureStatus() throws Exception {
         beta.send("hello");
         alpha.awaitTexts("hello");
         alpha.send("hello yourself");
-        // Beside messages it has who joined.
+        // The log lists joins as well as messages.
         List<String> lines = done("log", "--json")
                 .output()
                 .lines()
@@ -76,7 +76,7 @@ class CommandsTest extends CommandRunning {
     }
 
     @Test
-    void explainTellsOverWhichConnectionAMessageToAllWentAndCame() throws Exception {
+    void explainNamesTheConnectionOfAGroupMessage() throws Exception {
         String id = done("send", "hello everyone").output().strip();
         Await.until(
                 () -> "beta has it: " + run("explain", "--verbose", id),
@@ -114,7 +114,7 @@ class CommandsTest extends CommandRunning {
     }
 
     @Test
-    void explainTellsWhoWentMeanwhile() {
+    void explainListsMembersThatFailedMeanwhile() {
         beta.close();
         String id = done("dm", "beta", "where are you?").output().strip();
         String toAll = done("send", "where is beta?").output().strip();
@@ -134,7 +134,7 @@ class CommandsTest extends CommandRunning {
     }
 
     @Test
-    void statusSaysWhoIsThereWhatWaitsAndWhatWasRefused() throws Exception {
+    void statusReportsOnlineMembersQueuedMessagesAndRefusals() throws Exception {
         assertThat(done("status").output()).doesNotContain(alpha.chatId().toString());
         assertThat(done("status", "--verbose").output())
                 .contains("chat       alpha (" + alpha.chatId() + "), start 1")
@@ -146,7 +146,7 @@ class CommandsTest extends CommandRunning {
         assertThat(done("status").output()).contains("1 queued").contains("beta is offline");
         assertThat(done("status", "--json").json().path("queued").asInt()).isEqualTo(1);
         assertThat(done("status", "--json").json().path("warning").asText()).isEmpty();
-        // Who dialled before this one's agent had told of it was counted, too.
+        // A peer that dialled before the local agent reported it was counted too.
         long before = alpha.counted("closed.not-a-member");
         try (var stranger = new java.net.Socket()) {
             stranger.bind(new java.net.InetSocketAddress("127.0.0.98", 0));
@@ -179,7 +179,7 @@ class CommandsTest extends CommandRunning {
     }
 
     @Test
-    void membersSayWhoHasSignedTwoHistories() {
+    void membersCommandFlagsAForkedMember() {
         try (FakeDaemon daemon = new FakeDaemon(0)) {
             daemon.members(Scene.members(true));
             new DaemonFile(state()).write(daemon.uri(), FakeDaemon.TOKEN);
@@ -191,7 +191,7 @@ class CommandsTest extends CommandRunning {
     }
 
     @Test
-    void followPrintsWhatHappensUntilTheDaemonEnds() throws Exception {
+    void followPrintsEventsUntilTheDaemonStops() throws Exception {
         Following following = new Following("follow", "--wait", "0");
         web.close();
         following.thread.join(20_000);
@@ -200,7 +200,7 @@ class CommandsTest extends CommandRunning {
     }
 
     @Test
-    void followPrintsWhatCameWhileTheDaemonWasRestarted() throws Exception {
+    void followPrintsMessagesMissedDuringADaemonRestart() throws Exception {
         Following following = new Following("follow");
         web.close();
         beta.send("missed");
@@ -220,7 +220,7 @@ class CommandsTest extends CommandRunning {
                 () -> many.stream().allMatch(text -> following.output.toString().contains(text + " ")));
     }
 
-    /** The command on a thread of its own; it follows once this is made. */
+    /** Runs the command on its own thread; it is following by the time the constructor returns. */
     private final class Following {
         final StringWriter output = new StringWriter();
         final StringWriter errors = new StringWriter();
@@ -239,7 +239,7 @@ class CommandsTest extends CommandRunning {
             awaitMore();
         }
 
-        /** What was said before it listened is not followed. */
+        /** Messages sent before it started listening are not printed. */
         void awaitMore() {
             int before = output.toString().length();
             Await.until("it follows", () -> {
@@ -250,7 +250,7 @@ class CommandsTest extends CommandRunning {
     }
 
     @Test
-    void whatCannotBeDoneSaysWhyAndEndsWithOne() {
+    void failedCommandGivesTheReasonAndExitsWithOne() {
         assertThat(run("dm", "zeta", "hello"))
                 .isEqualTo(new Outcome(1, "", "weft-chat: nobody is called 'zeta'; there are: beta\n"));
         assertThat(run("dm", "alpha", "hello").errors()).contains("'alpha' is this machine");
@@ -265,7 +265,7 @@ class CommandsTest extends CommandRunning {
     @ParameterizedTest
     @ValueSource(
             strings = {"send hello", "dm beta hello", "log", "status", "members", "follow", "search a", "explain a"})
-    void withoutADaemonTheWayOutIsSaid(String line) {
+    void commandWithoutADaemonExplainsHowToStartOne(String line) {
         String[] arguments = line.split(" ");
         web.close();
         Outcome stale = run(arguments);

@@ -39,7 +39,7 @@ class LargeFileTest {
     private static final int MEGABYTES = Integer.getInteger("chat.fileMegabytes", 60);
     private static final int MAX_RESIDENT_KIB = 150 * 1024;
     private static final int FREE_MEGABYTES = 2;
-    /** What a busy machine still moves within the time that {@link Await} gives. */
+    /** The amount that a busy machine can transfer within the timeout of {@link Await}. */
     private static final int STEPS = 10;
 
     @TempDir
@@ -144,7 +144,7 @@ class LargeFileTest {
     }
 
     @Test
-    void itArrivesWholeAlthoughItsSenderIsKilledAndTheDiskFills() throws Exception {
+    void largeFileArrivesIntactDespiteAKilledSenderAndAFullDisk() throws Exception {
         try (FakeMesh mesh = new FakeMesh(folder)) {
             Path alpha = folder.resolve("alpha");
             Path beta = folder.resolve("beta");

@@ -10,7 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What others write reaches the user's program as data. */
+/** Text from other members reaches the user's program only as data. */
 class NotifyProgramTest {
     private static final String EVIL = "{\"text\":\"$(touch taken) `touch taken`; touch taken\"}";
 
@@ -35,18 +35,18 @@ class NotifyProgramTest {
     void theTextIsReadAndNeverRun() throws Exception {
         NotifyProgram notify = new NotifyProgram(
                 program("echo \"$# arguments\" >> told; cat >> told\n"), NotifyProgram.TIME_LIMIT_MILLIS);
-        notify.tell(EVIL);
-        notify.tell("{}");
+        notify.enqueue(EVIL);
+        notify.enqueue("{}");
         Await.until("both were told", () -> read(folder.resolve("told")).contains("{}"));
         assertThat(folder.resolve("told")).hasContent("0 arguments\n" + EVIL + "\n0 arguments\n{}\n");
         assertThat(folder.resolve("taken")).doesNotExist();
     }
 
     @Test
-    void oneThatHangsIsEndedAndTheNextOneRuns() throws Exception {
+    void hangingProgramIsKilledAndTheNextOneRuns() throws Exception {
         NotifyProgram notify = new NotifyProgram(program("read line; echo \"$line\" >> told; sleep 600\n"), 500);
-        notify.tell("first");
-        notify.tell("second");
+        notify.enqueue("first");
+        notify.enqueue("second");
         Await.until(
                 "the second one was told", () -> read(folder.resolve("told")).equals("first\nsecond\n"));
     }

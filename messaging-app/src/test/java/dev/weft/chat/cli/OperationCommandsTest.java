@@ -93,7 +93,7 @@ class OperationCommandsTest extends CommandRunning {
     }
 
     @Test
-    void anEditChangesItsMessageAndIsNoLine() throws Exception {
+    void editChangesItsMessageWithoutAddingALine() throws Exception {
         String id = send("luch?");
         send("--edit", id, "dinner?");
         send("--edit", id, "lunch?");
@@ -110,7 +110,7 @@ class OperationCommandsTest extends CommandRunning {
     }
 
     @Test
-    void whatIsTypedIsNeverAnOperation() throws Exception {
+    void typedTextIsNeverTakenForAnOperation() throws Exception {
         String id = send("lunch?");
         for (String typed : List.of("👍", "✎ dinner?", "✕ taken back")) {
             assertThat(item(send("--reply-to", id, typed)).at("/replyTo/answer").asText())

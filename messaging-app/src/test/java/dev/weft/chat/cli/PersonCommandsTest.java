@@ -11,7 +11,7 @@ import dev.weft.chat.terminal.DaemonClient;
 import dev.weft.chat.web.Await;
 import org.junit.jupiter.api.Test;
 
-/** Persons as commands link their machines, see them and write to them. */
+/** Commands that link a person's machines, list people and write to them. */
 class PersonCommandsTest extends CommandRunning {
     private static void link(TestDaemon here, TestDaemon there, String name) {
         here.ask(chat -> link(chat, there, name));
@@ -23,7 +23,7 @@ class PersonCommandsTest extends CommandRunning {
     }
 
     @Test
-    void aMachineIsLinkedAndTakenBack() throws Exception {
+    void machineIsLinkedAndUnlinked() throws Exception {
         assertThat(done("person").output()).startsWith("no machine is linked to a person; ");
         assertThat(run("person", "link", "beta").errors())
                 .isEqualTo("weft-chat: give the name of the person who uses both machines\n");
@@ -52,7 +52,7 @@ class PersonCommandsTest extends CommandRunning {
         try (TestDaemon gamma = join("gamma")) {
             done("dm", "beta", "first");
             beta.awaitTexts("first");
-            gamma.tell(alpha.chatId(), "second");
+            gamma.sendTo(alpha.chatId(), "second");
             alpha.awaitTexts("first", "second");
             link(beta, gamma, "ann");
             link(gamma, beta, "");
@@ -76,7 +76,7 @@ class PersonCommandsTest extends CommandRunning {
     }
 
     @Test
-    void aPersonIsWrittenToAtAllMachines() throws Exception {
+    void messageToAPersonReachesAllTheirMachines() throws Exception {
         try (TestDaemon gamma = join("gamma")) {
             link(beta, gamma, "ann");
             link(gamma, beta, "");
@@ -103,7 +103,7 @@ class PersonCommandsTest extends CommandRunning {
     }
 
     @Test
-    void theStateFolderMayStandBeforeTheSubcommand() {
+    void stateOptionMayPrecedeTheSubcommand() {
         Outcome outcome = Outcome.of(
                 folder.resolve("elsewhere"),
                 "",

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Rooms as commands make them, write to them and read from them. */
+/** Commands that create, write to and read rooms. */
 class RoomCommandsTest extends CommandRunning {
     private Room roomOfBeta() {
         Await.until(
@@ -59,7 +59,7 @@ class RoomCommandsTest extends CommandRunning {
     }
 
     @Test
-    void whatIsWrongIsSaidWithTheWayOut() throws Exception {
+    void roomErrorsNameTheCauseAndTheRemedy() throws Exception {
         assertThat(done("room", "ops", "beta").exitCode()).isZero();
         assertThat(run("room", "ops", "beta").errors())
                 .isEqualTo("weft-chat: nobody was added: they are all in this room already\n");
@@ -80,7 +80,7 @@ class RoomCommandsTest extends CommandRunning {
     }
 
     @Test
-    void aRoomGetsAnotherNameAndLosesAMember() throws Exception {
+    void roomIsRenamedAndLosesAMember() throws Exception {
         assertThat(done("room", "ops", "beta").exitCode()).isZero();
         assertThat(done("room", "ops", "--rename", "operations").output()).isEqualTo("#operations: alpha, beta\n");
         assertThat(run("room", "operations", "--rename", "Operations").errors())
@@ -112,7 +112,7 @@ class RoomCommandsTest extends CommandRunning {
     }
 
     @Test
-    void whatWasSaidCanBeSaidAnewAndWhatItWasStaysToBeSeen() throws Exception {
+    void editedMessageKeepsItsEarlierVersion() throws Exception {
         String id = done("send", "luch?").output().strip();
         assertThat(done("send", "--edit", id, "lunch?").exitCode()).isZero();
         assertThat(done("log", "--limit", "2").output()).contains("alpha: lunch?  [edited]");

@@ -97,7 +97,7 @@ class RunTest {
     }
 
     @Test
-    void itPrintsItsPageAndEndsCleanlyWhenTold() throws Exception {
+    void daemonPrintsItsPageUrlAndExitsCleanlyOnSigterm() throws Exception {
         Process process = run();
         try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
             assertThat(out.readLine()).matches("Chat [a-z2-7]{26} on http://127\\.0\\.0\\.1:\\d+/#[0-9a-f]{48}");
@@ -106,7 +106,7 @@ class RunTest {
                         .as(file)
                         .isEqualTo("rw-------");
             }
-            // As an open page has one: a connection that stays, and the stream of events.
+            // Like an open page, holds a persistent connection and the event stream.
             awaitStatus(1);
             InputStream events = new DaemonClient(new DaemonFile(state()).read()).events("");
             process.destroy();
@@ -114,14 +114,14 @@ class RunTest {
             assertThat(process.exitValue()).isZero();
             assertThat(state().resolve("daemon.json")).doesNotExist();
             assertThat(state().resolve("chat.db-wal"))
-                    .as("what an unclean end leaves")
+                    .as("the log that an unclean shutdown leaves behind")
                     .doesNotExist();
             events.close();
         }
     }
 
     @Test
-    void aSecondOneIsRefusedAndAKilledOneIsFollowedByTheNext() throws Exception {
+    void secondDaemonIsRefusedAndAKilledOneCanBeRestarted() throws Exception {
         Process first = run();
         awaitStatus(1);
         Process second = run();
@@ -139,7 +139,7 @@ class RunTest {
     }
 
     @Test
-    void aDamagedStoreIsSaidAndLeft() throws Exception {
+    void damagedStoreIsReportedAndLeftUntouched() throws Exception {
         Process first = run();
         awaitStatus(1);
         first.destroy();

@@ -14,10 +14,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What commands do beside talking: answers, files, notifications, and all of it for other programs. */
+/** Commands for replies, files, notifications and exports. */
 class SharingCommandsTest extends CommandRunning {
     @Test
-    void whatIsToldCanBeChosen() throws Exception {
+    void muteAndQuietSetTheNotificationPreferences() throws Exception {
         assertThat(done("mute").output()).isEqualTo("nothing is muted\n");
         assertThat(done("mute", "everyone").output()).isEqualTo("muted: Everyone\n");
         assertThat(done("mute", "beta", "--json").json().path("muted"))
@@ -35,7 +35,7 @@ class SharingCommandsTest extends CommandRunning {
     }
 
     @Test
-    void anAnswerSaysWhatItAnswers() throws Exception {
+    void replyQuotesItsOriginal() throws Exception {
         var question = beta.send("@alpha lunch?\nor not?");
         alpha.awaitTexts("@alpha lunch?\nor not?");
         JsonNode answer =
@@ -47,7 +47,7 @@ class SharingCommandsTest extends CommandRunning {
                         .put("author", "beta")
                         .put("text", "@alpha lunch?")
                         .put("answer", "yes"));
-        var secret = beta.tell(alpha.chatId(), "between us");
+        var secret = beta.sendTo(alpha.chatId(), "between us");
         Await.until("it came", () -> run("log").output().contains("between us"));
         assertThat(run("send", "--reply-to", secret.toString(), "yes").errors()).contains("others must not read it");
         assertThat(done("dm", "beta", "--reply-to", secret.toString(), "yes").output())
@@ -122,7 +122,7 @@ class SharingCommandsTest extends CommandRunning {
     }
 
     @Test
-    void everythingIsExportedForOtherPrograms() throws Exception {
+    void exportWritesTheWholeConversationAsJsonOrHtml() throws Exception {
         for (int number = 1; number <= 510; number++) {
             alpha.send("message " + number + (number == 510 ? " <script>" : ""));
         }

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What somebody types or pipes is said as it is: nothing is taken for an option or a file, nothing is cut or guessed.
- */
+/** Typed or piped text is sent literally: it is never taken for an option or a file, truncated or guessed at. */
 @Timeout(120)
 class TextTest {
     @TempDir
@@ -37,7 +35,7 @@ class TextTest {
     }
 
     @Test
-    void textIsText() {
+    void textThatResemblesAnOptionIsSentLiterally() {
         for (String[] words : new String[][] {
             {"hi", "@bob"},
             {"-5 °C"},
@@ -73,7 +71,7 @@ class TextTest {
     }
 
     @Test
-    void aPipeSaysItsEncodingOrIsAsked() {
+    void pipedTextInAnUndetectableEncodingNeedsTheOption() {
         String text = "Grüße, Zoë";
         assertThat(alpha.runWith((text + "\n").getBytes(StandardCharsets.UTF_8), "send", "-")
                         .exitCode())
@@ -97,7 +95,7 @@ class TextTest {
     }
 
     @Test
-    void blanksAreNoMessage() {
+    void blankMessageIsRefused() {
         for (String blank : List.of("", " ", "\n\t ", "\u00a0", "\u200b\u3000")) {
             assertThat(alpha.run("send", blank).errors()).contains("cannot send an empty message");
         }
@@ -105,7 +103,7 @@ class TextTest {
     }
 
     @Test
-    void aLongTextGoesAsSeveralThatReadAsOne() {
+    void longTextIsSplitIntoPartsThatRejoinExactly() {
         String text = "A line of the log, über alles\n".repeat(333) + "the end";
         String ids = alpha.runWith(text.getBytes(StandardCharsets.UTF_8), "send", "-")
                 .output();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What people type, and what they read when it was nearly right. */
+/** Typed arguments, and the suggestions for near misses. */
 class TypedTest {
     @TempDir
     Path folder;
@@ -64,7 +64,7 @@ class TypedTest {
     }
 
     @Test
-    void onlyWhatIsNearIsOffered() {
+    void onlyCloseMatchesAreSuggested() {
         assertThat(run("serach", "x")).contains("did you mean 'search'?");
         assertThat(run("frobnicate")).contains("unknown command 'frobnicate'").doesNotContain("did you mean");
         assertThat(run("log", "--jsn")).contains("did you mean '--json'?");
@@ -88,7 +88,7 @@ class TypedTest {
     }
 
     @Test
-    void theLogGoesOnBeforeAMessageAndFoldsEvents() {
+    void logPagesBackFromAMessageAndFoldsEvents() {
         try (FakeDaemon daemon = new FakeDaemon(0)) {
             new DaemonFile(folder).write(daemon.uri(), FakeDaemon.TOKEN);
             for (int number = 1; number <= 9; number++) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What commands say of themselves; no daemon is asked. */
+/** Help and usage errors, which need no daemon. */
 class UsageTest {
     @TempDir
     Path folder;
@@ -36,7 +36,7 @@ class UsageTest {
                 "run --keep-messages 0",
                 "run --log-level loud",
             })
-    void wrongUsageEndsWithTwoAndNamesTheHelp(String line) {
+    void wrongUsageExitsWithTwoAndPointsToTheHelp(String line) {
         Outcome outcome = Outcome.of(folder, "", line.split(" "));
         assertThat(outcome.exitCode()).isEqualTo(2);
         assertThat(outcome.output()).isEmpty();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two machines with one name, and machines that are gone: no private text goes astray, and none is taken in vain. */
+/** Ambiguous names and departed machines: no private text goes astray, and no undeliverable one is accepted. */
 @Timeout(120)
 @Tag("slow")
 class WhoIsMeantTest {
@@ -44,7 +44,7 @@ class WhoIsMeantTest {
     }
 
     @Test
-    void aNameThatTwoHaveIsAQuestion() {
+    void ambiguousNameIsRefused() {
         // As the agent calls them in the hosts file: the name, and the beginning of the machine's id.
         String one = "vm-" + first.member().shortText();
         String other = "vm-" + second.member().shortText();
@@ -62,7 +62,7 @@ class WhoIsMeantTest {
     }
 
     @Test
-    void whoIsGoneTakesNoNameAwayAndGetsNothing() {
+    void revokedMemberFreesItsNameAndReceivesNothing() {
         first.becomes("revoked", "admin threw it out");
         Await.until("it is known", () -> alpha.done("members").contains("removed"));
         alpha.done("dm", "vm", "to who is left");
@@ -73,7 +73,7 @@ class WhoIsMeantTest {
     }
 
     @Test
-    void whatWasGivenUpIsSaidUntilItWasRead() {
+    void statusReportsAnUndeliverableMessage() {
         second.close();
         Await.until("it is away", () -> alpha.done("status").contains("online     1 of 2 others"));
         String name = "vm-" + second.member().shortText();
@@ -86,7 +86,7 @@ class WhoIsMeantTest {
     }
 
     @Test
-    void whoIsOutHimselfWritesToNobody() {
+    void machineThatLeftCannotSend() {
         alpha.daemon.becomes("left", "it left for good");
         Await.until(
                 () -> "it is said: " + alpha.done("status"),

@@ -15,7 +15,7 @@ class RangesTest {
     private static final int NUMBERS = 40;
 
     @Test
-    void areASetOfNumbers() {
+    void rangesBehaveLikeASetOfNumbers() {
         SplittableRandom random = new SplittableRandom(20_260_101);
         for (int round = 0; round < ROUNDS; round++) {
             Ranges ranges = new Ranges();

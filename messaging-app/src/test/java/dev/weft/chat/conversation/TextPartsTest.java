@@ -23,7 +23,7 @@ class TextPartsTest {
     }
 
     @Test
-    void partsFitAndAreTheTextAgain() {
+    void partsFitTheLimitAndRejoinToTheOriginal() {
         Random random = new Random(5);
         List<String> pieces = List.of("word ", "\n", "é", "漢字", "👩‍🚀", "👍🏽", "x".repeat(700), "e\u0301");
         for (int run = 0; run < 200; run++) {
@@ -39,7 +39,7 @@ class TextPartsTest {
                 assertThat(TextParts.mayContinue(part)).isTrue();
                 assertThat(part.length()).isLessThanOrEqualTo(TextParts.MAX_CHARACTERS);
             }
-            // No sign is torn in two.
+            // No character is split.
             for (String part : parts.subList(1, parts.size())) {
                 assertThat(part)
                         .doesNotStartWith("\u0301")

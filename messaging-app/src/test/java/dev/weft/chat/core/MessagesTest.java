@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What is signed and sealed fits only its place. */
+/** Signed and sealed data is valid only in its own context. */
 class MessagesTest {
     private static final Crypto CRYPTO = new BouncyCastleCrypto();
     private static final NetworkId NETWORK = new NetworkId(1, 2);
@@ -59,7 +59,7 @@ class MessagesTest {
     }
 
     @Test
-    void aSealedTextFitsNoOtherIdAndNoOtherEnds() {
+    void sealedTextDoesNotOpenUnderAnotherSender() {
         DirectMessage message = message("hello");
         DirectMessage moved = DirectMessage.sign(
                 CRYPTO,
@@ -76,7 +76,7 @@ class MessagesTest {
     }
 
     @Test
-    void anAlteredMessageHasNoSignature() {
+    void alteredMessageFailsVerification() {
         byte[] wire = message("hello").encode();
         for (int i = 0; i < wire.length; i++) {
             byte[] altered = wire.clone();
@@ -126,7 +126,7 @@ class MessagesTest {
     }
 
     @Test
-    void nobodyAnnouncesAKeyOfSomebodyElse() {
+    void memberCannotAnnounceAnotherMembersKey() {
         NodeId member = new NodeId(7, 7);
         Map<String, String> attributes = Announcement.attributes(CRYPTO, alpha, NETWORK, member);
         assertThat(attributes.values()).allMatch(value -> value.length() <= 128);
@@ -143,7 +143,7 @@ class MessagesTest {
     }
 
     @Test
-    void aGroupBodyComesBackAndItsTextHasALimit() throws MalformedException {
+    void groupBodyRoundTripsAndLimitsItsText() throws MalformedException {
         GroupBody body =
                 new GroupBody(8, List.of(new GroupBody.Parent(alpha.chatId(), 3, Long.MIN_VALUE)), "ü".repeat(2_000));
         assertThat(GroupBody.decode(body.encode())).isEqualTo(body);
@@ -154,7 +154,7 @@ class MessagesTest {
     }
 
     @Test
-    void idsAndPlacesComeBackFromTheirTexts() {
+    void idsAndPositionsRoundTripThroughText() {
         MessageId group = new MessageId.Group(alpha.chatId(), 17);
         assertThat(MessageId.parse(group.toString())).isEqualTo(group);
         assertThat(MessageId.parse(ID.toString())).isEqualTo(ID);

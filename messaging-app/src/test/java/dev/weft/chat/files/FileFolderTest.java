@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files come in pieces, and count only when they are whole and right. */
+/** Files arrive in pieces, and count only once they are complete and verified. */
 class FileFolderTest {
     private static final byte[] CONTENT = {1, 2, 3, 4, 5};
 
@@ -19,7 +19,7 @@ class FileFolderTest {
     Path folder;
 
     @Test
-    void whatIsTakenCanBeReadInPieces() throws IOException {
+    void storedFileCanBeReadInPieces() throws IOException {
         FileFolder files = new FileFolder(folder.resolve("files"), 0);
         assertThat(files.list()).isEmpty();
         FileFolder.Found taken = files.take(new ByteArrayInputStream(CONTENT));
@@ -32,7 +32,7 @@ class FileFolderTest {
     }
 
     @Test
-    void piecesAreTheFileOrGone() throws IOException {
+    void downloadIsKeptOnlyIfItsHashMatches() throws IOException {
         FileId id = new FileFolder(folder.resolve("other"), 0)
                 .take(new ByteArrayInputStream(CONTENT))
                 .file();
@@ -48,7 +48,7 @@ class FileFolderTest {
     }
 
     @Test
-    void aDiskThatIsNearlyFullTakesNothingAndWhatWasBegunGoes() throws IOException {
+    void nearlyFullDiskRefusesWritesAndLeftoversAreDeleted() throws IOException {
         FileFolder files = new FileFolder(folder, Long.MAX_VALUE / 2);
         FileId id = new FileId("0".repeat(64));
         assertThatThrownBy(() -> files.write(id, 0, CONTENT)).hasMessageContaining("the disk is nearly full");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whatever comes in before the other side has proven itself, and some of what comes after it, ends the connection. */
+/** Bad input closes the connection: always before authentication, and in some cases after it. */
 @Timeout(120)
 class BadPeersTest {
     private static final long START = 1_000_000;
@@ -55,7 +55,7 @@ class BadPeersTest {
     }
 
     @Test
-    void anAddressOfNoMember() throws IOException {
+    void connectionFromANonMemberAddressIsClosed() throws IOException {
         try (RawPeer raw = new RawPeer(TestChat.address(22), chat)) {
             awaitClosure(CloseReason.NOT_A_MEMBER);
             assertThat(raw.isEnded()).isTrue();
@@ -63,7 +63,7 @@ class BadPeersTest {
     }
 
     @Test
-    void anOversizeFrame() throws IOException {
+    void oversizeHelloClosesTheConnection() throws IOException {
         for (int length : new int[] {Hello.MAX_BYTES + 2, Integer.MAX_VALUE, -1}) {
             long before = chat.network.closures().getOrDefault("oversize", 0L);
             try (RawPeer raw = new RawPeer(member, chat)) {
@@ -74,7 +74,7 @@ class BadPeersTest {
     }
 
     @Test
-    void noHelloAtAll() throws IOException {
+    void malformedHelloClosesTheConnection() throws IOException {
         try (RawPeer raw = new RawPeer(member, chat)) {
             raw.frame("GET / HTTP/1.1".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
             awaitClosure(CloseReason.MALFORMED);
@@ -82,7 +82,7 @@ class BadPeersTest {
     }
 
     @Test
-    void anotherNetwork() throws IOException {
+    void helloFromAnotherNetworkIsRefused() throws IOException {
         try (RawPeer raw = new RawPeer(member, chat)) {
             raw.frame(FrameTypes.frame(
                     FrameTypes.HELLO,
@@ -93,7 +93,7 @@ class BadPeersTest {
     }
 
     @Test
-    void onlyLaterVersions() throws IOException {
+    void helloWithOnlyLaterVersionsIsRefused() throws IOException {
         try (RawPeer raw = new RawPeer(member, chat)) {
             raw.frame(FrameTypes.frame(
                     FrameTypes.HELLO,
@@ -103,7 +103,7 @@ class BadPeersTest {
     }
 
     @Test
-    void aKeyThatTheMemberDoesNotAnnounce() throws IOException {
+    void helloWithAnUnannouncedKeyIsRefused() throws IOException {
         PublicKey32 other = TestChat.CRYPTO.signingPublicKey(PrivateKey32.random(new Random(1)));
         try (RawPeer raw = new RawPeer(member, chat)) {
             raw.frame(FrameTypes.frame(
@@ -114,7 +114,7 @@ class BadPeersTest {
     }
 
     @Test
-    void aKeyWithoutItsPrivateHalf() throws IOException {
+    void proofWithoutThePrivateKeyIsRefused() throws IOException {
         try (RawPeer raw = new RawPeer(member, chat)) {
             raw.frame(FrameTypes.frame(FrameTypes.HELLO, goodHello().encode()));
             raw.frame(FrameTypes.frame(FrameTypes.PROOF, new byte[Crypto.SIGNATURE_BYTES]));
@@ -123,7 +123,7 @@ class BadPeersTest {
     }
 
     @Test
-    void theProofOfAnotherConnection() throws IOException {
+    void proofFromAnotherConnectionIsRefused() throws IOException {
         PrivateKey32 chatKey = chat.privateKey;
         byte[] recorded;
         // What the member once signed for this chat, with another challenge.
@@ -145,7 +145,7 @@ class BadPeersTest {
     }
 
     @Test
-    void ourOwnProofSentBack() throws IOException {
+    void reflectedProofIsRefused() throws IOException {
         try (RawPeer raw = new RawPeer(member, chat)) {
             raw.frame(FrameTypes.frame(FrameTypes.HELLO, goodHello().encode()));
             TestChat.turnUntil(() -> chat.network.nextWakeMillis() > START, START, chat);
@@ -158,7 +158,7 @@ class BadPeersTest {
     }
 
     @Test
-    void nothingAtAll() throws IOException {
+    void silentPeerHitsTheHandshakeTimeout() throws IOException {
         try (RawPeer raw = new RawPeer(member, chat)) {
             chat.turn(START);
             awaitClosure(CloseReason.HANDSHAKE_TIMEOUT, START + PeerConnection.HANDSHAKE_MILLIS);
@@ -168,7 +168,7 @@ class BadPeersTest {
     }
 
     @Test
-    void manyThatSayNothing() throws IOException {
+    void unauthenticatedConnectionsPerPeerAreLimited() throws IOException {
         RawPeer[] raws = new RawPeer[ConnectionTable.MAX_UNPROVEN_PER_CHAT + 1];
         for (int i = 0; i < raws.length; i++) {
             raws[i] = new RawPeer(member, chat);
@@ -180,7 +180,7 @@ class BadPeersTest {
     }
 
     @Test
-    void anOversizeFrameOfSomebodyWhoHasProvenItself() throws IOException, ClosedException {
+    void oversizeFrameFromAnAuthenticatedPeerClosesTheConnection() throws IOException, ClosedException {
         try (RawPeer raw = new RawPeer(member, chat)) {
             TestChat.turnUntil(() -> chat.network.nextWakeMillis() > START, START, chat);
             Handshake handshake = new Handshake(TestChat.CRYPTO, memberKey, true, chat.peer(), goodHello());

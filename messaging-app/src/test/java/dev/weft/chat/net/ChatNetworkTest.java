@@ -63,7 +63,7 @@ class ChatNetworkTest {
     }
 
     @Test
-    void ofTwoConnectionsOfOnePairBothSidesKeepTheSame() throws IOException {
+    void bothSidesKeepTheSameOfTwoSimultaneousConnections() throws IOException {
         for (int round = 0; round < 10; round++) {
             // Both begin to dial before either hears of the other.
             alpha.knows(START, beta);
@@ -91,7 +91,7 @@ class ChatNetworkTest {
     }
 
     @Test
-    void aChatThatHasStartedAgainTakesThePlaceOfItsFormerLife() throws IOException {
+    void restartedChatReplacesItsOldConnection() throws IOException {
         connect(START);
         long old = Objects.requireNonNull(alpha.open.get(beta.chatId()));
         // Killed: nothing tells alpha.
@@ -107,7 +107,7 @@ class ChatNetworkTest {
     }
 
     @Test
-    void aFormerLifeIsTurnedAway() throws IOException {
+    void earlierIncarnationIsRefused() throws IOException {
         TestChat newer = new TestChat(12, port, 5);
         try (TestChat former = beta) {
             beta = newer;
@@ -154,12 +154,12 @@ class ChatNetworkTest {
         }
         assertThat(alpha.heard.get(1)).endsWith("slow-reader");
         assertThat((long) sent * frame.length)
-                .as("what the kernel holds, and the queue")
+                .as("kernel buffers plus the send queue")
                 .isLessThan(64L * 1024 * 1024);
     }
 
     @Test
-    void whoSendsTooMuchIsReadLaterAndNothingIsLost() throws IOException {
+    void fastSenderIsThrottledWithoutLoss() throws IOException {
         connect(START);
         int count = PeerConnection.MAX_FRAMES_PER_SECOND + 500;
         long now = START + Dialling.HIGHER_WAITS_MILLIS;
@@ -170,7 +170,7 @@ class ChatNetworkTest {
             alpha.turn(now);
             beta.turn(now);
         }
-        // What comes back by itself in the few milliseconds that have passed is all that goes beyond.
+        // Only the tokens refilled in the last few milliseconds may exceed the limit.
         assertThat(beta.frames.size())
                 .isBetween(PeerConnection.MAX_FRAMES_PER_SECOND - 10, PeerConnection.MAX_FRAMES_PER_SECOND + 20);
         long[] later = {now};
@@ -186,19 +186,19 @@ class ChatNetworkTest {
     }
 
     @Test
-    void whoIsNoMemberAnyMoreIsLetGo() throws IOException {
+    void formerMemberIsDisconnectedAndRefused() throws IOException {
         connect(START);
         alpha.knows(START);
         assertThat(alpha.heard.get(1)).endsWith("member-gone");
         turnUntil(() -> beta.open.isEmpty(), START, beta, alpha);
-        // And does not come in again.
+        // It cannot reconnect either.
         long later = START + 3L * Dialling.FIRST_BACKOFF_MILLIS;
         turnUntil(() -> alpha.network.closures().containsKey("not-a-member"), later, beta, alpha);
         assertThat(alpha.open).isEmpty();
     }
 
     @Test
-    void listensOnTheMeshAddressesOnlyAndFollowsThem() throws IOException {
+    void chatListensOnlyOnItsCurrentMeshAddresses() throws IOException {
         InetAddress other = TestChat.address(13);
         alpha.knows(START);
         assertThat(alpha.network.listening()).containsExactly(alpha.address);
@@ -217,7 +217,7 @@ class ChatNetworkTest {
     }
 
     @Test
-    void aPortThatIsTakenIsSaidAndTakenOnceItIsFree() throws IOException {
+    void busyPortIsReportedAndBoundOnceFree() throws IOException {
         try (ServerSocket taken = new ServerSocket()) {
             taken.bind(new InetSocketAddress(alpha.address, port));
             alpha.knows(START);

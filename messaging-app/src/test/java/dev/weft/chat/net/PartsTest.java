@@ -22,7 +22,7 @@ class PartsTest {
     private static final PublicKey32 LOW = PublicKey32.fromBytes(new byte[32]);
 
     @Test
-    void framesAreTakenFromWhateverPiecesComeIn() throws Exception {
+    void framesAreReassembledFromArbitraryChunks() throws Exception {
         Random random = new Random(4);
         ByteBuffer wire = ByteBuffer.allocate(3_000_000);
         List<byte[]> sent = new ArrayList<>();
@@ -52,7 +52,7 @@ class PartsTest {
     }
 
     @Test
-    void aHelloHasOneForm() throws MalformedException {
+    void helloHasOneCanonicalEncoding() throws MalformedException {
         Hello hello = new Hello(List.of(1, 2), TestChat.NETWORK, LOW, 9, 8, 0, new byte[Hello.CHALLENGE_BYTES]);
         byte[] frame = hello.encode();
         assertThat(frame.length).isLessThanOrEqualTo(Hello.MAX_BYTES);
@@ -72,7 +72,7 @@ class PartsTest {
     }
 
     @Test
-    void anAllowanceComesBackWithTime() {
+    void tokenBucketRefillsOverTime() {
         TokenBucket allowance = new TokenBucket(10, 10);
         int taken = 0;
         while (allowance.overdraw(1, 0)) {
@@ -98,7 +98,7 @@ class PartsTest {
     }
 
     @Test
-    void triesGetRarerAndAddressesTakeTurns() throws IOException {
+    void diallingBacksOffAndRotatesAddresses() throws IOException {
         Peer peer = peer(1);
         Dialling dialling = new Dialling(peer.chatId(), new Random(1));
         dialling.peers(Map.of(peer.chatId(), peer), 0);
@@ -127,7 +127,7 @@ class PartsTest {
     }
 
     @Test
-    void whoChangesIsDialledAtOnce() throws IOException {
+    void restartedPeerIsDialledWithoutBackoff() throws IOException {
         Peer peer = peer(1);
         Dialling dialling = new Dialling(peer.chatId(), new Random(1));
         dialling.peers(Map.of(peer.chatId(), peer), 0);
@@ -142,7 +142,7 @@ class PartsTest {
     }
 
     @Test
-    void aGoodConnectionThatBreaksIsMadeAgainSoon() throws IOException {
+    void stableConnectionThatBreaksIsRedialledSoon() throws IOException {
         Peer peer = peer(1);
         Dialling dialling = new Dialling(peer.chatId(), new Random(1));
         dialling.peers(Map.of(peer.chatId(), peer), 0);

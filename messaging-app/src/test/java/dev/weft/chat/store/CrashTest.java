@@ -24,9 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What is on the disk after a process was killed, or a machine has lost power: whole steps, and all that were answered.
- */
+/** After a kill or a power loss, the disk holds only complete steps, including every acknowledged one. */
 @Tag("slow")
 @Timeout(120)
 class CrashTest {
@@ -65,7 +63,7 @@ class CrashTest {
     }
 
     @Test
-    void whatWasAnsweredIsThereWheneverTheProcessIsKilled() throws IOException, InterruptedException {
+    void acknowledgedWritesSurviveAKillAtAnyMoment() throws IOException, InterruptedException {
         Random random = new Random(5);
         for (int round = 0; round < 4; round++) {
             Path file = folder.resolve("killed-" + round + ".db");
@@ -100,7 +98,7 @@ class CrashTest {
             for (String line = out.readLine(); line != null; line = out.readLine()) {
                 answered = Long.parseLong(line);
                 if (answered == afterSteps) {
-                    // Its output stays open this way, and what it still said is heard.
+                    // This keeps its output open, so that its last lines can still be read.
                     writer.toHandle().destroyForcibly();
                 }
             }

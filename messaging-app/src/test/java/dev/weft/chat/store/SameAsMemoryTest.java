@@ -41,7 +41,7 @@ class SameAsMemoryTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void everythingThatCanBeAsked(long seed) {
+    void sqliteStoreAnswersEveryQueryLikeTheMemoryStore(long seed) {
         Samples samples = new Samples(seed, 4);
         NodeId self = samples.authors.get(0).id;
         Path file = folder.resolve("chat.db");
@@ -139,7 +139,7 @@ class SameAsMemoryTest {
                 return new StoreWrite.HeadNamed(author.id, 1 + samples.random.nextInt(50), anyPosition(samples));
             }
             case 15 -> {
-                // What peers say of the own feed is compared as long as none of it is dropped.
+                // Peers' reports on this chat's feed are compared only while none of it has been pruned.
                 Samples.Author other = samples.authors.get(1 + samples.random.nextInt(3));
                 long first = samples.arrival - samples.arrival % 3; // ranges of one peer never overlap
                 return samples.random.nextInt(3) > 0 || other.sequence < 3
@@ -267,7 +267,7 @@ class SameAsMemoryTest {
         }
     }
 
-    /** Of what is old the one in memory keeps more. */
+    /** The in-memory store keeps more of the old data. */
     private List<Object> essence(StoredDirect message) {
         return List.of(
                 message.id(),
@@ -283,7 +283,7 @@ class SameAsMemoryTest {
         assertThat(text(found)).as(when).isEqualTo(text(expected));
     }
 
-    /** With what arrays hold, which records do not compare. */
+    /** Includes the contents of arrays, which records do not compare. */
     private static String text(@Nullable Object value) {
         if (value instanceof byte[] bytes) {
             return HexFormat.of().formatHex(bytes);

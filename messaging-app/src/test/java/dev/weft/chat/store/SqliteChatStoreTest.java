@@ -47,7 +47,7 @@ class SqliteChatStoreTest {
     }
 
     @Test
-    void nobodyElseMayReadIt() throws IOException {
+    void storeIsReadableOnlyByItsOwner() throws IOException {
         try (SqliteChatStore store = open()) {
             store.write(List.of(message()));
             for (String name : List.of("chat.db", "chat.db-wal", "chat.db-shm")) {
@@ -61,7 +61,7 @@ class SqliteChatStoreTest {
     }
 
     @Test
-    void whatWaitedIsSyncedWithTheNextWriteEvenOfNothing() throws IOException {
+    void deferredWriteIsSyncedEvenByAnEmptyWrite() throws IOException {
         try (SqliteChatStore store = open()) {
             Path log = folder.resolve("chat.db-wal");
             store.write(List.of(message()));
@@ -80,7 +80,7 @@ class SqliteChatStoreTest {
     }
 
     @Test
-    void findsWordsAndTheirBeginningsWhateverIsTyped() {
+    void searchFindsWordsAndPrefixesAndToleratesAnyQuery() {
         try (SqliteChatStore store = open()) {
             for (int i = 0; i < 60; i++) {
                 store.write(List.of(message()));
@@ -106,7 +106,7 @@ class SqliteChatStoreTest {
     }
 
     @Test
-    void findsWordsWithinScriptsWithoutBlanksAndEmoji() {
+    void searchFindsEmojiAndWordsInScriptsWithoutSpaces() {
         try (SqliteChatStore store = open()) {
             List<String> texts = List.of(
                     "明日は東京で会議があります",
@@ -142,9 +142,9 @@ class SqliteChatStoreTest {
         }
     }
 
-    /** The index takes texts together: some of these wait when the store is closed without any farewell. */
+    /** Texts are indexed in batches, so some are still buffered when the store closes. */
     @Test
-    void whatIsNotInTheIndexYetIsFoundAllTheSame() {
+    void searchFindsTextsThatAreNotIndexedYet() {
         int count = 300;
         try (SqliteChatStore store = open()) {
             for (int number = 1; number <= count; number++) {
@@ -162,7 +162,7 @@ class SqliteChatStoreTest {
     }
 
     @Test
-    void whatSomebodyTypesIsNeverDamage() {
+    void controlCharactersInAQueryAreNotReportedAsDamage() {
         try (SqliteChatStore store = open()) {
             says(store, "hello\0there");
             assertThat(store.search("hel\0", 9)).hasSize(1);
@@ -173,7 +173,7 @@ class SqliteChatStoreTest {
     }
 
     @Test
-    void anIndexOfAnEarlierProgramIsRenewed() throws Exception {
+    void indexFromAnEarlierVersionIsRebuilt() throws Exception {
         try (SqliteChatStore store = open()) {
             says(store, "明日は東京で会議");
             says(store, "plain words");
@@ -209,7 +209,7 @@ class SqliteChatStoreTest {
     }
 
     @Test
-    void aStoreOfVersion1IsBroughtUp() throws Exception {
+    void version1StoreIsMigrated() throws Exception {
         long arrival;
         try (SqliteChatStore store = open()) {
             store.write(List.of(message()));
@@ -285,7 +285,7 @@ class SqliteChatStoreTest {
     }
 
     @Test
-    void aDamagedFileIsRefusedOrReadRight() throws IOException {
+    void damagedFileIsRefusedOrReadCorrectly() throws IOException {
         try (SqliteChatStore store = open()) {
             for (int i = 0; i < 200; i++) {
                 store.write(List.of(message()));

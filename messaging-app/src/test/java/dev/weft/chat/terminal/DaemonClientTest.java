@@ -53,7 +53,7 @@ class DaemonClientTest {
                     }
                     requests.add(head.toString());
                     socket.getOutputStream().write(answer.getBytes(StandardCharsets.UTF_8));
-                    // What was not read would make the end a reset, and the answer be lost.
+                    // Unread input would turn the close into a reset and lose the response.
                     socket.shutdownOutput();
                     while (in.read() >= 0) {
                         assertThat(head).isNotEmpty();
@@ -85,7 +85,7 @@ class DaemonClientTest {
     }
 
     @Test
-    void aRefusalComesWithItsWords() {
+    void refusalCarriesTheDaemonsMessage() {
         answer = answer("409 Conflict", "{\"detail\": \"several are called 'beta'\"}");
         assertThatThrownBy(() -> client.get("/v1/members", Map.of()))
                 .isInstanceOf(DaemonException.class)
@@ -95,7 +95,7 @@ class DaemonClientTest {
     }
 
     @Test
-    void aTokenThatIsNotTakenIsSaid() {
+    void rejectedTokenIsReported() {
         answer = answer("401 Unauthorized", "{\"detail\": \"send the token\"}");
         assertThatThrownBy(() -> client.get("/v1/members", Map.of())).hasMessage("send the token");
         assertThatThrownBy(() -> client.post("/v1/messages", DaemonClient.object()))
@@ -105,13 +105,13 @@ class DaemonClientTest {
     }
 
     @Test
-    void anAnswerWithoutABodyIsOne() throws DaemonException {
+    void responseWithoutABodyIsAccepted() throws DaemonException {
         answer = "HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n";
         assertThat(client.post("/v1/read", DaemonClient.object()).isEmpty()).isTrue();
     }
 
     @Test
-    void nobodyThereIsStatusZero() throws IOException {
+    void unreachableDaemonGivesStatusZero() throws IOException {
         server.close();
         assertThatThrownBy(() -> client.get("/v1/members", Map.of()))
                 .asInstanceOf(InstanceOfAssertFactories.type(DaemonException.class))

@@ -14,7 +14,7 @@ class DrawingTest {
     private final TestTalk test = new TestTalk().apart(false);
 
     @Test
-    void showsWhoSaidWhat() {
+    void screenShowsEachMessageWithItsAuthor() {
         test.put(TestTalk.message(1, "beta", "The switch is back."));
         assertThat(test.lines(80, 24).get(0)).startsWith(" workshop | alpha | 3 of 3 online");
         assertThat(test.screen(80, 24)).contains("18:01 beta The switch is back.");
@@ -43,7 +43,7 @@ class DrawingTest {
     }
 
     @Test
-    void gapsAndMembershipStandBetweenTheMessages() {
+    void gapsAndMembershipChangesAppearBetweenMessages() {
         test.put(TestTalk.message(1, "beta", "before"))
                 .put(Scene.gap("000002", "g", "recovering"))
                 .put(Scene.note("000003", "m", "failed", "gamma", "no answer for 14 s"));
@@ -53,14 +53,14 @@ class DrawingTest {
     }
 
     @Test
-    void whatIsNewStandsBelowALine() {
+    void newMessagesAppearBelowASeparator() {
         test.put(TestTalk.message(1, "beta", "old"))
                 .put(TestTalk.message(2, "beta", "fresh").put("unread", true));
         assertThat(test.screen(80, 24)).containsSubsequence("old", " new ", "fresh");
     }
 
     @Test
-    void theBannerSaysWhatAPartitionMeans() {
+    void bannerExplainsAPartitionAndALostDaemon() {
         test.apart(true);
         assertThat(test.lines(80, 24).get(1)).startsWith(" Not everybody can be reached now: delta, gamma are away.");
         test.screenState.connected = false;
@@ -69,7 +69,7 @@ class DrawingTest {
     }
 
     @Test
-    void membersStandBesideWhereThereIsRoom() {
+    void memberPanelAppearsWhenThereIsRoom() {
         test.apart(true);
         assertThat(test.screen(80, 24)).contains("╎ ● beta 1 new", "╎ ✕ gamma 1◷", "╎ ◐ delta", "╎ ○ epsilon");
         assertThat(test.screen(60, 24)).doesNotContain("╎");
@@ -104,7 +104,7 @@ class DrawingTest {
     }
 
     @Test
-    void nothingThatSomebodyWroteReachesTheTerminalAsAControl() {
+    void controlCharactersFromPeersNeverReachTheTerminal() {
         String evil = "\u001b]0;taken\u0007\u001b[2J\u009b31m\u202e\rX";
         test.put(TestTalk.message(1, "beta", evil))
                 .put(TestTalk.message(2, evil, "named"))
@@ -122,7 +122,7 @@ class DrawingTest {
     }
 
     @Test
-    void whatComesInDoesNotMoveWhatIsBeingRead() {
+    void incomingMessagesDoNotMoveAScrolledView() {
         for (int number = 1; number < 60; number++) {
             test.put(TestTalk.message(number, "beta", "line " + number));
         }
@@ -136,7 +136,7 @@ class DrawingTest {
     }
 
     @Test
-    void aLongReasonIsReadWhole() {
+    void longNoticeIsShownInFull() {
         TestTalk test = new TestTalk().apart(false);
         test.screenState.notice = "not sent: " + "this disk has no room for another message, ".repeat(4) + "make some";
         assertThat(test.screen(60, 24)).contains("not sent: this disk", "make some");

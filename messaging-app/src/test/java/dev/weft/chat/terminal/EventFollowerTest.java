@@ -21,7 +21,7 @@ class EventFollowerTest {
         }
 
         @Override
-        public void told(String name, JsonNode data) {
+        public void onEvent(String name, JsonNode data) {
             seen.add(name + " " + data.path("id").asText());
         }
 
@@ -32,7 +32,7 @@ class EventFollowerTest {
     }
 
     @Test
-    void nothingIsMissedOrToldTwiceWhenTheStreamBreaks() throws Exception {
+    void brokenStreamResumesWithoutLossOrDuplicates() throws Exception {
         try (FakeDaemon daemon = new FakeDaemon(0)) {
             DaemonClient client = new DaemonClient(new DaemonAddress(daemon.uri(), FakeDaemon.TOKEN));
             Thread follower = new Thread(new EventFollower(client, new Listener(), millis -> {
@@ -55,7 +55,7 @@ class EventFollowerTest {
     }
 
     @Test
-    void aWrongTokenIsSaid() {
+    void wrongTokenIsReported() {
         try (FakeDaemon daemon = new FakeDaemon(0)) {
             DaemonClient client = new DaemonClient(new DaemonAddress(daemon.uri(), "wrong"));
             assertThat(org.assertj.core.api.Assertions.catchThrowableOfType(

@@ -10,35 +10,35 @@ class InputTest {
     private static final List<String> NAMES = List.of("beta", "bella", "gamma");
 
     @Test
-    void whatIsNoCommandIsSaid() {
+    void lineWithoutACommandIsAMessage() {
         assertThat(Input.read("hello /dm")).isEqualTo(new Input.Say("hello /dm"));
         assertThat(Input.read("//etc/hosts")).isEqualTo(new Input.Say("/etc/hosts"));
     }
 
     @Test
-    void readsCommands() {
+    void commandsAreParsed() {
         assertThat(Input.read("/dm beta  the key")).isEqualTo(new Input.Direct("beta", "the key"));
         assertThat(Input.read("/search spare switch")).isEqualTo(new Input.Search("spare switch"));
         assertThat(Input.read("/explain")).isEqualTo(new Input.Explain(""));
-        assertThat(Input.read("/to")).isEqualTo(new Input.Aim("everyone"));
+        assertThat(Input.read("/to")).isEqualTo(new Input.SetRecipient("everyone"));
         assertThat(Input.read("/quit")).isEqualTo(new Input.Quit());
     }
 
     @Test
-    void saysWhatIsWrong() {
-        assertThat(Input.read("/dm beta")).isInstanceOf(Input.Wrong.class);
-        assertThat(Input.read("/search")).isInstanceOf(Input.Wrong.class);
-        assertThat(((Input.Wrong) Input.read("/frobnicate")).why()).contains("/frobnicate", "/help");
+    void invalidCommandIsRejectedWithAReason() {
+        assertThat(Input.read("/dm beta")).isInstanceOf(Input.Invalid.class);
+        assertThat(Input.read("/search")).isInstanceOf(Input.Invalid.class);
+        assertThat(((Input.Invalid) Input.read("/frobnicate")).why()).contains("/frobnicate", "/help");
     }
 
     @Test
-    void completesCommandsAndNames() {
+    void commandsAndNamesAreCompleted() {
         assertThat(Completion.complete("/dm", NAMES)).contains("/dm ");
         assertThat(Completion.candidates("/d", NAMES)).containsExactly("/delete", "/dm");
         assertThat(Completion.complete("/dm g", NAMES)).contains("/dm gamma ");
         assertThat(Completion.complete("/dm b", NAMES)).contains("/dm be");
         assertThat(Completion.complete("/dm be", NAMES))
-                .as("nothing they agree in")
+                .as("the candidates share no longer prefix")
                 .isEmpty();
         assertThat(Completion.candidates("/dm be", NAMES)).containsExactly("bella", "beta");
         assertThat(Completion.complete("/to e", NAMES)).contains("/to everyone ");
@@ -53,6 +53,6 @@ class InputTest {
     void everyCommandOfTheHelpIsKnown() {
         assertThat(Input.COMMANDS)
                 .allSatisfy(help -> assertThat(Input.read(help.usage().replaceAll("\\bN\\b", "1")))
-                        .isNotInstanceOf(Input.Wrong.class));
+                        .isNotInstanceOf(Input.Invalid.class));
     }
 }

@@ -37,11 +37,11 @@ class PersonTest implements Requests {
     }
 
     @Test
-    void aPersonIsWrittenToAtAllMachines() {
+    void messageToAPersonAddressesAllTheirMachines() {
         ObjectNode members = Scene.members(false);
         ((ObjectNode) members.at("/members/1")).put("person", "ann");
         ((ObjectNode) members.at("/members/2")).put("person", "ann");
-        session.told("members", members);
+        session.onEvent("members", members);
         enter("/to ann");
         assertThat(test.screen(100, 24)).contains("to ann only (at beta, gamma)");
         enter("lunch?");
@@ -49,11 +49,11 @@ class PersonTest implements Requests {
         ObjectNode rooms = DaemonClient.object();
         ObjectNode talk = Scene.room("@alpha @ann", "beta", "gamma").put("with", "ann");
         rooms.putArray("rooms").add(talk);
-        session.told("rooms", rooms);
+        session.onEvent("rooms", rooms);
         ObjectNode answer = TestTalk.message(1, "beta", "gladly").put("kind", "room");
         ((ObjectNode) answer.path("author")).put("person", "ann");
         answer.set("room", talk);
-        session.told("item", answer);
+        session.onEvent("item", answer);
         assertThat(test.screen(100, 24)).contains("ann→you gladly");
         enter("/dm ann where?");
         assertThat(posted).contains("\"to\":\"room-@alpha @ann\"");

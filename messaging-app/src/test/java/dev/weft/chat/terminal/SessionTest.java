@@ -59,27 +59,27 @@ class SessionTest {
         last().then().accept(new TextNode("[text.txt](weft-file:…)"));
         assertThat(test.screenState.editor.text()).isEqualTo("[text.txt](weft-file:…)");
         session.interrupted();
-        session.told("item", TestTalk.message(1, "beta", "lunch?"));
+        session.onEvent("item", TestTalk.message(1, "beta", "lunch?"));
         enter("/get");
         assertThat(last().what()).isEqualTo("save id-beta/1");
     }
 
     @Test
-    void aRoomIsMadeWrittenToAndLeft() {
+    void roomIsCreatedWrittenToAndLeft() {
         enter("/room Küche 1: beta, @gamma");
         assertThat(last().what()).isEqualTo("POST /v1/rooms {\"members\":[\"beta\",\"gamma\"],\"name\":\"Küche 1\"}");
         ObjectNode room = Scene.room("Küche 1", "beta", "gamma");
         last().then().accept(room);
         ObjectNode rooms = DaemonClient.object();
         rooms.putArray("rooms").add(room);
-        session.told("rooms", rooms);
+        session.onEvent("rooms", rooms);
         session.pressed(Key.HOME, "");
         assertThat(test.screen(100, 24)).contains("to #Küche 1 (you, beta, gamma)");
         enter("soup!");
         assertThat(last().what()).isEqualTo("POST /v1/direct {\"text\":\"soup!\",\"to\":\"room-Küche 1\"}");
         ObjectNode answer = TestTalk.message(1, "beta", "coming").put("kind", "room");
         answer.set("room", room);
-        session.told("item", answer);
+        session.onEvent("item", answer);
         assertThat(test.screen(100, 24)).contains("beta #Küche 1 coming");
         enter("/reply 1 good");
         assertThat(last().what()).contains("\"to\":\"room-Küche 1\"");
@@ -98,8 +98,8 @@ class SessionTest {
     }
 
     @Test
-    void anOwnMessageIsSaidAnewAndReactionsStandAtIt() {
-        session.told("item", TestTalk.message(1, Scene.SELF, "luch?"));
+    void ownMessageIsEditedAndShowsItsReactions() {
+        session.onEvent("item", TestTalk.message(1, Scene.SELF, "luch?"));
         enter("/edit 1 lunch?");
         assertThat(last().what()).isEqualTo("POST /v1/messages/id-alpha%2F1/edit {\"text\":\"lunch?\"}");
         ObjectNode edited = TestTalk.message(1, Scene.SELF, "lunch?").put("edited", true);
@@ -108,8 +108,8 @@ class SessionTest {
                 .put("emoji", "👍")
                 .putArray("by")
                 .add("beta");
-        session.told("item", edited);
-        session.told("item", TestTalk.message(2, "beta", "👍").put("addition", true));
+        session.onEvent("item", edited);
+        session.onEvent("item", TestTalk.message(2, "beta", "👍").put("addition", true));
         session.pressed(Key.HOME, "");
         assertThat(test.lines(100, 24))
                 .filteredOn(line -> line.contains("alpha lunch?"))
@@ -132,15 +132,15 @@ class SessionTest {
     }
 
     @Test
-    void whatWasToldOfAMessageIsNewerThanTheAnswerToSendingIt() {
+    void sendResponseDoesNotOverwriteANewerEvent() {
         enter("hello");
-        session.told("item", Scene.marks(TestTalk.message(1, Scene.SELF, "hello"), 3, 3));
+        session.onEvent("item", Scene.marks(TestTalk.message(1, Scene.SELF, "hello"), 3, 3));
         last().then().accept(Scene.marks(TestTalk.message(1, Scene.SELF, "hello"), 0, 3));
         assertThat(test.screen(80, 24)).contains("✓ delivered").doesNotContain("0 of 3");
     }
 
     @Test
-    void whatWasRefusedComesBack() {
+    void refusedMessageReturnsToTheEditor() {
         enter("/dm beta hello");
         assertThat(last().what()).isEqualTo("POST /v1/direct {\"text\":\"hello\",\"to\":\"id-beta\"}");
         last().otherwise().accept("the disk is full");
@@ -149,34 +149,34 @@ class SessionTest {
     }
 
     @Test
-    void whatWasReadInAnotherFaceIsNotNewHere() {
-        session.told("item", TestTalk.message(1, "beta", "to all").put("unread", true));
-        session.told("item", TestTalk.message(2, "beta", "to all, later").put("unread", true));
+    void messageReadInAnotherClientIsNotNewHere() {
+        session.onEvent("item", TestTalk.message(1, "beta", "to all").put("unread", true));
+        session.onEvent("item", TestTalk.message(2, "beta", "to all, later").put("unread", true));
         String first = test.screenState.items().get(0).order();
-        session.told("read", DaemonClient.object().put("upTo", first).put("with", "id-beta"));
+        session.onEvent("read", DaemonClient.object().put("upTo", first).put("with", "id-beta"));
         assertThat(test.screenState.firstUnread().orElseThrow().order()).isEqualTo(first);
-        session.told("read", DaemonClient.object().put("upTo", first).put("with", "group"));
+        session.onEvent("read", DaemonClient.object().put("upTo", first).put("with", "group"));
         assertThat(test.screenState.firstUnread().orElseThrow().order()).isGreaterThan(first);
         assertThat(test.screenState.newFrom).isGreaterThan(first);
     }
 
     @Test
-    void theTerminalRingsUnlessItIsInFront() {
-        session.told("notification", DaemonClient.object());
+    void terminalRingsUnlessItHasFocus() {
+        session.onEvent("notification", DaemonClient.object());
         assertThat(session.takeRing()).isTrue();
         assertThat(session.takeRing()).isFalse();
         session.pressed(Key.FOCUS_CAME, "");
-        session.told("notification", DaemonClient.object());
+        session.onEvent("notification", DaemonClient.object());
         assertThat(session.takeRing()).isFalse();
         session.pressed(Key.FOCUS_WENT, "");
-        session.told("notification", DaemonClient.object());
+        session.onEvent("notification", DaemonClient.object());
         assertThat(session.takeRing()).isTrue();
     }
 
     @Test
-    void aMessageIsAnsweredWhereItWasWritten() {
-        session.told("item", TestTalk.message(1, "beta", "lunch?"));
-        session.told("item", Scene.to(TestTalk.message(2, "gamma", "psst").put("kind", "direct"), "alpha"));
+    void replyGoesToTheOriginalsConversation() {
+        session.onEvent("item", TestTalk.message(1, "beta", "lunch?"));
+        session.onEvent("item", Scene.to(TestTalk.message(2, "gamma", "psst").put("kind", "direct"), "alpha"));
         enter("/reply 1 yes");
         assertThat(last().what())
                 .isEqualTo("POST /v1/messages {\"text\":\"yes\",\"replyTo\":\"id-beta/1\",\"literal\":true}");
@@ -190,13 +190,13 @@ class SessionTest {
     void aPrivateReplyStaysPrivateWhateverArrivesBeforeEnter() {
         ObjectNode direct =
                 Scene.to(TestTalk.message(5, "gamma", "are you leaving?").put("kind", "direct"), "alpha");
-        session.told("item", direct);
+        session.onEvent("item", direct);
         assertThat(test.screen(80, 24)).contains("1 18:05 gamma→you are you leaving?");
         type("/reply 1 yes, I quit");
         ObjectNode later = TestTalk.message(6, "beta", "lunch?");
-        session.told("item", later);
+        session.onEvent("item", later);
         // A reload renumbers nothing, even if it brings an earlier message.
-        session.told("reset", DaemonClient.object());
+        session.onEvent("reset", DaemonClient.object());
         ObjectNode page = DaemonClient.object();
         page.putArray("items")
                 .add(TestTalk.message(4, "beta", "recovered"))
@@ -216,7 +216,7 @@ class SessionTest {
 
     @Test
     void thePromptAlwaysShowsWhoWillGetTheLine() {
-        session.told("item", TestTalk.message(1, "gamma", "lunch?"));
+        session.onEvent("item", TestTalk.message(1, "gamma", "lunch?"));
         enter("/to beta");
         Map.of(
                         "hello",
@@ -245,7 +245,7 @@ class SessionTest {
     }
 
     @Test
-    void aConversationIsMutedAndEverythingIsQuietForAWhile() {
+    void muteAndQuietCommandsReachTheDaemon() {
         enter("/mute beta");
         assertThat(last().what()).isEqualTo("POST /v1/mute {\"with\":\"id-beta\",\"muted\":true}");
         enter("/unmute");
@@ -257,14 +257,14 @@ class SessionTest {
     }
 
     @Test
-    void nobodyUnknownIsWrittenTo() {
+    void messageToAnUnknownNameIsRefused() {
         enter("/dm zeta hello");
         assertThat(asked).isEmpty();
         assertThat(test.screenState.notice).contains("zeta");
     }
 
     @Test
-    void aNameThatTwoHaveIsAQuestion() {
+    void ambiguousNameIsRefused() {
         ObjectNode members = Scene.members(false);
         for (String label : List.of("beta-aaaaaaaa", "beta-bbbbbbbb")) {
             ((ArrayNode) members.path("members"))
@@ -280,7 +280,7 @@ class SessionTest {
         for (String line : List.of("/dm beta hello", "/to beta")) {
             enter(line);
             assertThat(asked).isEmpty();
-            assertThat(test.screenState.aim).isNull();
+            assertThat(test.screenState.recipient).isNull();
             assertThat(test.screenState.editor.text()).isEqualTo(line);
             assertThat(test.screen(80, 24)).contains("which beta? beta-aaaaaaaa or beta-bbbbbbbb");
             session.interrupted();
@@ -290,14 +290,14 @@ class SessionTest {
     }
 
     @Test
-    void nothingIsWrittenToWhoIsGone() {
+    void messageToADepartedMemberIsRefused() {
         enter("/dm epsilon hello");
         assertThat(asked).isEmpty();
         assertThat(test.screen(80, 24)).contains("nothing can be delivered to epsilon any more (left)");
     }
 
     @Test
-    void theInputCanBeAimedAtOne() {
+    void toCommandSetsTheRecipient() {
         enter("/to beta");
         assertThat(test.screen(80, 24)).contains("to beta only (online)");
         enter("hello");
@@ -308,7 +308,7 @@ class SessionTest {
     }
 
     @Test
-    void withoutADaemonNothingIsLost() {
+    void lineStaysInTheEditorWhileTheDaemonIsDown() {
         session.lost("it refuses the connection");
         enter("hello");
         assertThat(asked).isEmpty();
@@ -316,8 +316,8 @@ class SessionTest {
     }
 
     @Test
-    void whatIsInSightWhenAKeyIsPressedIsRead() {
-        session.told("item", TestTalk.message(1, "beta", "fresh").put("unread", true));
+    void keyPressMarksVisibleMessagesAsRead() {
+        session.onEvent("item", TestTalk.message(1, "beta", "fresh").put("unread", true));
         session.pressed(Key.TYPED, "w");
         assertThat(asked).as("it was not drawn yet").isEmpty();
         assertThat(test.screen(80, 24)).contains("fresh");
@@ -346,7 +346,7 @@ class SessionTest {
 
     /** Its reader was away: sixty messages came, of which the screen shows a third. */
     @Test
-    void whatWasNeverOnTheScreenStaysUnread() {
+    void messagesNeverShownStayUnread() {
         openWithSixtyUnread();
         session.pageLines(12);
         assertThat(test.screen(80, 24)).contains(" new ", "number 1.").doesNotContain("number 60.");
@@ -364,7 +364,7 @@ class SessionTest {
     }
 
     @Test
-    void whoGoesToTheEndIsDoneWithAllBefore() {
+    void jumpToTheEndMarksAllEarlierMessagesAsRead() {
         openWithSixtyUnread();
         assertThat(test.screen(80, 24)).contains("End shows them");
         session.pressed(Key.END, "");
@@ -379,9 +379,9 @@ class SessionTest {
     }
 
     @Test
-    void whatIsToldWhileAPageIsOnItsWayIsNewerThanThePage() {
+    void loadingPageDoesNotOverwriteANewerEvent() {
         session.opened(false);
-        session.told("item", TestTalk.message(1, "beta", "changed"));
+        session.onEvent("item", TestTalk.message(1, "beta", "changed"));
         ObjectNode page = DaemonClient.object().put("more", false);
         page.putArray("items").add(TestTalk.message(1, "beta", "as it was"));
         asked.stream()
@@ -391,15 +391,15 @@ class SessionTest {
     }
 
     @Test
-    void aClosedGapGoes() {
-        session.told("item", Scene.gap("000001", "gap", "recovering"));
+    void filledGapDisappears() {
+        session.onEvent("item", Scene.gap("000001", "gap", "recovering"));
         assertThat(test.screen(80, 24)).contains("41–43");
-        session.told("item-gone", DaemonClient.object().put("id", "gap"));
+        session.onEvent("item-gone", DaemonClient.object().put("id", "gap"));
         assertThat(test.screen(80, 24)).doesNotContain("41–43");
     }
 
     @Test
-    void explainsAMessageByItsNumber() {
+    void explainCommandFindsAMessageByItsNumber() {
         test.put(TestTalk.message(1, Scene.SELF, "first")).put(TestTalk.message(2, Scene.SELF, "second"));
         enter("/explain 1");
         assertThat(last().what()).isEqualTo("GET /v1/messages/id-alpha%2F1/explain");
@@ -413,7 +413,7 @@ class SessionTest {
     }
 
     @Test
-    void completionShowsWhatThereIs() {
+    void completionListsTheCandidates() {
         type("/");
         session.pressed(Key.COMPLETE, "");
         assertThat(test.screenState.notice).contains("/dm", "/search", "/quit");
@@ -423,7 +423,7 @@ class SessionTest {
     }
 
     @Test
-    void ctrlCTakesTheLineAndThenEnds() {
+    void ctrlCClearsTheLineAndThenQuits() {
         type("half a line");
         session.interrupted();
         assertThat(session.ended()).isFalse();

@@ -24,7 +24,7 @@ class TerminalTest {
     Path folder;
 
     @Test
-    void talksInATerminalAndLeavesItAsItWas() throws Exception {
+    void chatRunsInARealTerminalAndRestoresIt() throws Exception {
         try (FakeDaemon daemon = new FakeDaemon(0)) {
             Scene.play(daemon, true);
             daemon.put(Scene.item("message", "0099", "evil", "beta")
@@ -58,7 +58,7 @@ class TerminalTest {
     }
 
     @Test
-    void saysSoWhereItCannotDraw() throws Exception {
+    void unsupportedTerminalIsReported() throws Exception {
         try (FakeDaemon daemon = new FakeDaemon(0)) {
             Process process = start(daemon, "dumb");
             assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();

@@ -23,7 +23,7 @@ class ContentCodecTest {
                 "> beta (picoxvrf/41): lunch?\n✕ taken back",
                 "> beta (picoxvrf/41): …\nyes"
             })
-    void whateverIsTypedStaysWords(String words) {
+    void typedTextRoundTripsAsLiteralText(String words) {
         for (Content content : List.of(
                 Content.text(words),
                 new Content(Content.Kind.REPLY, TARGET, words),

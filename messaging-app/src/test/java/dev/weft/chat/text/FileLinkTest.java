@@ -9,7 +9,7 @@ class FileLinkTest {
     private static final String HASH = "0123456789abcdef".repeat(4);
 
     @Test
-    void aTextOffersFilesThatAreReadAsTheyWereWritten() {
+    void fileLinksInATextRoundTrip() {
         FileLink log = new FileLink("backup (1).log", HASH, 1_234_567);
         FileLink picture = new FileLink("Übersicht.png", HASH, 12);
         String text = "two: " + log + "\n" + picture;
@@ -20,7 +20,7 @@ class FileLinkTest {
     }
 
     @Test
-    void namesLeadNowhere() {
+    void fileNamesAreSanitized() {
         assertThat(FileLink.nameOf("../../etc/passwd")).isEqualTo("passwd");
         assertThat(FileLink.nameOf("C:\\logs\\a]b.txt")).isEqualTo("a_b.txt");
         assertThat(FileLink.nameOf("..")).isEqualTo("file");

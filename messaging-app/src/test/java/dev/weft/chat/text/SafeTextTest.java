@@ -13,14 +13,14 @@ class SafeTextTest {
     }
 
     @Test
-    void lineBreaksStayAndBecomeOne() {
+    void lineBreaksAreKeptAndNormalized() {
         assertThat(SafeText.lines("a\r\nb\nc\u2028d")).isEqualTo("a\nb\nc\nd");
         assertThat(SafeText.line("a\r\nb\tc")).isEqualTo("a b c");
         assertThat(SafeText.lines("over\rwritten")).isEqualTo("over\ufffdwritten");
     }
 
     @Test
-    void nothingTurnsTheTextAround() {
+    void textDirectionControlsAreNeutralized() {
         assertThat(SafeText.lines("abc\u202edef\u2066")).isEqualTo("abc\ufffddef\ufffd");
         assertThat(SafeText.lines("a\u200fb\ufeffc")).isEqualTo("abc");
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who gets into the real server, asked in plain HTTP so that every header is as a stranger would send it. */
+/** Access control of the real server, tested in raw HTTP so that the test controls every header. */
 class AccessCheckTest {
     private static final String TOKEN = "0123456789abcdef0123456789abcdef";
     private static final String GOOD_TOKEN = "Authorization: Bearer " + TOKEN;
@@ -27,7 +27,7 @@ class AccessCheckTest {
     private static final List<String> READ =
             List.of("/v1/status", "/v1/members", "/v1/conversation", "/v1/search?q=a", "/v1/events");
 
-    /** Here is no agent, so the daemon answers whom it lets in that it has nothing to show yet. */
+    /** There is no agent, so the daemon tells admitted clients that it has nothing to show yet. */
     private static final Pattern LET_IN = Pattern.compile("HTTP/1.1 (200|503) .*", Pattern.DOTALL);
 
     @TempDir
@@ -49,7 +49,7 @@ class AccessCheckTest {
     }
 
     @Test
-    void thePageComesWithoutATokenAndNothingElseDoes() throws IOException {
+    void onlyThePageIsServedWithoutAToken() throws IOException {
         assertThat(get("/", "")).startsWith("HTTP/1.1 200").contains(PageFiles.CONTENT_SECURITY_POLICY);
         for (String path : READ) {
             assertThat(get(path, "")).as(path).startsWith("HTTP/1.1 401");
@@ -65,7 +65,7 @@ class AccessCheckTest {
     }
 
     @Test
-    void aNameThatLeadsHereIsNotEnough() throws IOException {
+    void foreignHostHeaderIsRefused() throws IOException {
         for (String host : List.of("rebound.example", "rebound.example:" + port(), "127.0.0.1.example", "192.0.2.1")) {
             assertThat(ask("GET", "/", host, "", GOOD_TOKEN)).as(host).startsWith("HTTP/1.1 403");
             assertThat(ask("GET", "/v1/status", host, "", GOOD_TOKEN)).as(host).startsWith("HTTP/1.1 403");
@@ -90,14 +90,14 @@ class AccessCheckTest {
     }
 
     @Test
-    void whatAFormCanSendChangesNothing() throws IOException {
+    void formSubmissionIsRefused() throws IOException {
         assertThat(post("{\"text\":\"forged\"}", GOOD_TOKEN, JSON)).startsWith("HTTP/1.1 403");
         assertThat(post("text=forged", GOOD_TOKEN, OWN_HEADER, "Content-Type: application/x-www-form-urlencoded"))
                 .startsWith("HTTP/1.1 415");
     }
 
     @Test
-    void noAnswerInvitesOtherOrigins() throws IOException {
+    void noResponseAllowsCrossOriginAccess() throws IOException {
         String preflight = ask(
                 "OPTIONS",
                 "/v1/messages",
@@ -124,7 +124,7 @@ class AccessCheckTest {
     }
 
     @Test
-    void everyErrorIsAProblemThatNamesTheWayOut() throws IOException {
+    void everyErrorIsAProblemThatNamesTheRemedy() throws IOException {
         assertThat(ask("DELETE", "/v1/status", "127.0.0.1:" + port(), "", GOOD_TOKEN, OWN_HEADER))
                 .startsWith("HTTP/1.1 405")
                 .contains("\r\nAllow: ", "GET", "application/problem+json");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Several faces of one daemon: what one does, the others hear. */
+/** Several front ends of one daemon: each is notified of the others' actions. */
 @Timeout(120)
 @Tag("slow")
 class FacesTest extends TwoDaemons {
@@ -33,19 +33,19 @@ class FacesTest extends TwoDaemons {
     private final List<String> heard = new CopyOnWriteArrayList<>();
 
     private WebServer web;
-    private DaemonClient face;
+    private DaemonClient frontEnd;
 
     @BeforeEach
     void start() throws Exception {
 
         web = WebServer.start(alpha.daemon(), TOKEN, "run", "test", 0);
-        face = new DaemonClient(new DaemonAddress(web.url(), TOKEN));
+        frontEnd = new DaemonClient(new DaemonAddress(web.url(), TOKEN));
         listen();
     }
 
-    /** Another face: each event on one line, its name and its data. */
+    /** A second front end, which records each event as one line with its name and data. */
     private void listen() throws Exception {
-        BufferedReader events = new BufferedReader(new InputStreamReader(face.events(""), StandardCharsets.UTF_8));
+        BufferedReader events = new BufferedReader(new InputStreamReader(frontEnd.events(""), StandardCharsets.UTF_8));
         Thread thread = new Thread(
                 () -> {
                     try (events) {
@@ -79,12 +79,12 @@ class FacesTest extends TwoDaemons {
     }
 
     @Test
-    void whatIsReadInOneFaceIsReadInTheOther() throws Exception {
+    void readMarkFromOneClientReachesTheOther() throws Exception {
         beta.send("to all");
-        beta.tell(alpha.chatId(), "to you");
+        beta.sendTo(alpha.chatId(), "to you");
         alpha.awaitTexts("to all", "to you");
         awaitHeard("status", "\"unread\":2");
-        String order = face.get("/v1/conversation", Map.of("limit", "1"))
+        String order = frontEnd.get("/v1/conversation", Map.of("limit", "1"))
                 .at("/items/0/order")
                 .asText();
         read(DaemonClient.object().put("upTo", order).put("with", "group"));
@@ -98,10 +98,10 @@ class FacesTest extends TwoDaemons {
     }
 
     @Test
-    void severalTextsBecomeAsManyMessagesInTheirOrderOrNone() throws Exception {
+    void batchOfTextsIsSentInOrderOrNotAtAll() throws Exception {
         ObjectNode three = DaemonClient.object();
         three.putArray("texts").add("one").add("two").add("three");
-        JsonNode answer = face.post("/v1/messages", three);
+        JsonNode answer = frontEnd.post("/v1/messages", three);
         assertThat(answer.path("text").asText()).isEqualTo("one");
         assertThat(answer.path("parts")).hasSize(3);
         beta.awaitTexts("one", "two", "three");
@@ -111,32 +111,32 @@ class FacesTest extends TwoDaemons {
         ArrayNode texts = tooMany.putArray("texts");
         IntStream.rangeClosed(0, WritingRoutes.MAX_TEXTS).forEach(number -> texts.add("text " + number));
         ObjectNode both = three.deepCopy().put("text", "four");
-        assertThatThrownBy(() -> face.post("/v1/messages", withEmpty)).hasMessageContaining("empty message");
+        assertThatThrownBy(() -> frontEnd.post("/v1/messages", withEmpty)).hasMessageContaining("empty message");
         for (ObjectNode refused : List.of(tooMany, both)) {
-            assertThatThrownBy(() -> face.post("/v1/messages", refused)).hasMessageContaining("text");
+            assertThatThrownBy(() -> frontEnd.post("/v1/messages", refused)).hasMessageContaining("text");
         }
         assertThat(alpha.texts()).containsExactly("one", "two", "three");
     }
 
     @Test
-    void whatNobodyReadsIsToldToEveryFace() {
+    void unreadMessageNotifiesListeningClients() {
         beta.send("@alpha lunch?");
         awaitHeard("notification", "\"title\":\"beta mentions you\",\"text\":\"@alpha lunch?\"");
         awaitHeard("status", "\"mentions\":1");
     }
 
     private void read(ObjectNode body) throws Exception {
-        assertThat(face.post("/v1/read", body).isEmpty()).isTrue();
+        assertThat(frontEnd.post("/v1/read", body).isEmpty()).isTrue();
     }
 
     @Test
-    void whatIsWrittenInOneFaceIsShownInTheOtherWithItsMarks() throws Exception {
-        String id = face.post("/v1/messages", DaemonClient.object().put("text", "hello"))
+    void messageFromOneClientReachesTheOtherWithItsMarks() throws Exception {
+        String id = frontEnd.post("/v1/messages", DaemonClient.object().put("text", "hello"))
                 .path("id")
                 .asText();
         awaitHeard("item", "\"id\":\"" + id + "\"");
         awaitHeard("item", "\"marks\":{\"stored\":1,\"of\":1");
-        String direct = face.post(
+        String direct = frontEnd.post(
                         "/v1/direct", DaemonClient.object().put("to", "beta").put("text", "psst"))
                 .path("id")
                 .asText();

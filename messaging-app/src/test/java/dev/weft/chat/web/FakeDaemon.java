@@ -173,14 +173,14 @@ public final class FakeDaemon implements AutoCloseable {
             boolean isMessage = Set.of("message", "direct", "room")
                     .contains(item.path("kind").asText());
             if (isMessage && item.path("id").asText().equals(context.pathParam("id"))) {
-                ObjectNode told = JSON.createObjectNode();
-                told.set("item", item);
-                told.putArray("events")
+                ObjectNode payload = JSON.createObjectNode();
+                payload.set("item", item);
+                payload.putArray("events")
                         .addObject()
                         .put("at", item.path("at").asText())
                         .put("what", "written")
                         .put("detail", "synced to this machine's disk");
-                answer(context, told);
+                answer(context, payload);
                 return;
             }
         }
@@ -229,7 +229,7 @@ public final class FakeDaemon implements AutoCloseable {
 
     private synchronized void read(Context context) throws JsonProcessingException {
         JsonNode read = body(context);
-        tell("read", read);
+        emit("read", read);
         context.status(204);
     }
 
@@ -283,17 +283,17 @@ public final class FakeDaemon implements AutoCloseable {
 
     /** Simulates another client of the same daemon marking messages as read. */
     public synchronized void readElsewhere(String upTo, String with) {
-        tell("read", JSON.createObjectNode().put("upTo", upTo).put("with", with));
+        emit("read", JSON.createObjectNode().put("upTo", upTo).put("with", with));
     }
 
     /** Sends a notification about new, unread messages. */
     public synchronized void notified(String title, String text, String with) {
-        tell(
+        emit(
                 "notification",
                 JSON.createObjectNode().put("title", title).put("text", text).put("with", with));
     }
 
-    private void tell(String name, JsonNode data) {
+    private void emit(String name, JsonNode data) {
         Event event = new Event(events.size() + 1L, name, data.toString());
         events.add(event);
         List.copyOf(listeners).forEach(client -> send(client, event));
@@ -303,28 +303,28 @@ public final class FakeDaemon implements AutoCloseable {
     public synchronized void put(ObjectNode item) {
         items.values().removeIf(other -> other.path("id").equals(item.path("id")));
         items.put(item.path("order").asText(), item);
-        tell("item", item);
+        emit("item", item);
     }
 
     public synchronized void remove(String id) {
         items.values().removeIf(other -> other.path("id").asText().equals(id));
-        tell("item-gone", JSON.createObjectNode().put("id", id));
+        emit("item-gone", JSON.createObjectNode().put("id", id));
     }
 
     public synchronized void members(ObjectNode now) {
         members = now;
-        tell("members", now);
+        emit("members", now);
     }
 
     public synchronized void rooms(ObjectNode... now) {
         rooms = JSON.createObjectNode();
         rooms.putArray("rooms").addAll(List.of(now));
-        tell("rooms", rooms);
+        emit("rooms", rooms);
     }
 
     public synchronized void status(ObjectNode now) {
         status = now;
-        tell("status", now);
+        emit("status", now);
     }
 
     /** Refuses further messages with this reason; an empty reason accepts them again. */

@@ -7,10 +7,10 @@ import dev.weft.chat.browser.Browser;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How the page calls somebody, and how somebody calls others in it. */
+/** Notifications, mentions and replies in the page. */
 @Tag("lab")
 class PageAttentionTest extends PageInBrowser {
-    /** In the place of the browser's own, which nobody would see. */
+    /** Replaces the browser's notifications, which the test cannot see. */
     private static final String TAKE_NOTIFICATIONS = "window.shown = []; window.Notification = class {"
             + " static permission = 'granted';"
             + " constructor(title, more) { this.title = title; this.body = more.body; window.shown.push(this); }"
@@ -41,7 +41,7 @@ class PageAttentionTest extends PageInBrowser {
     }
 
     @Test
-    void aNameIsCompletedAndNothingSentMeanwhile() throws Exception {
+    void completingANameDoesNotSendTheMessage() throws Exception {
         open();
         browser.type("hello @");
         browser.awaitText("#mentions", "@all everyone");
@@ -57,7 +57,7 @@ class PageAttentionTest extends PageInBrowser {
     }
 
     @Test
-    void aMessageIsAnsweredAndTheAnswerLeadsBack() {
+    void replyLinksBackToItsOriginal() {
         daemon.put(Scene.item("message", "1", "m1", "beta").put("text", "lunch?"));
         open();
         browser.awaitText(".written .text", "lunch?");
@@ -102,7 +102,7 @@ class PageAttentionTest extends PageInBrowser {
     }
 
     @Test
-    void aMutedConversationDoesNotCallFromAfar() throws Exception {
+    void mutedConversationIsLeftOutOfTheTitleCount() throws Exception {
         daemon.status(Scene.status(false).put("unread", 5).put("unreadGroup", 4));
         open();
         browser.click("#mute");

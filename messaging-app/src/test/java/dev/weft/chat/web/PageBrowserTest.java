@@ -15,7 +15,7 @@ class PageBrowserTest extends PageInBrowser {
     private static final int BURST = 300;
 
     @Test
-    void theTokenLetsInAndLeavesTheAddressBar() {
+    void tokenGrantsAccessAndIsRemovedFromTheAddressBar() {
         browser.open(daemon.uri() + "/");
         browser.awaitText("#locked", "weft-chat run");
         open();
@@ -28,7 +28,7 @@ class PageBrowserTest extends PageInBrowser {
     }
 
     @Test
-    void whatSomebodyWroteNeverBecomesMarkup() {
+    void textFromPeersNeverBecomesMarkup() {
         daemon.put(Scene.item("message", "1", "m1", "<b>beta</b>").put("text", Scene.SCRIPT));
         daemon.put(Scene.gap("2", "g1", "expired").put("text", Scene.SCRIPT).put("reason", Scene.SCRIPT));
         daemon.put(Scene.note("3", "n1", "failed", Scene.SCRIPT, Scene.SCRIPT));
@@ -65,7 +65,7 @@ class PageBrowserTest extends PageInBrowser {
     }
 
     @Test
-    void theAnswerToSendingDoesNotTakeBackWhatWasToldSince() {
+    void sendResponseDoesNotOverwriteANewerEvent() {
         open();
         CountDownLatch answers = new CountDownLatch(1);
         daemon.holdAnswers(answers);
@@ -100,7 +100,7 @@ class PageBrowserTest extends PageInBrowser {
     }
 
     @Test
-    void aGapFills() {
+    void recoveredMessageReplacesItsGap() {
         daemon.put(Scene.item("message", "1", "m1", "beta").put("text", "before"));
         daemon.put(Scene.gap("4", "g1", "recovering"));
         daemon.put(Scene.item("message", "5", "m5", "beta").put("text", "after"));
@@ -131,7 +131,7 @@ class PageBrowserTest extends PageInBrowser {
     }
 
     @Test
-    void aDirectMessageGoesToWhomTheKeyboardChose() {
+    void directMessageGoesToTheRecipientChosenByKeyboard() {
         open();
         browser.press(Browser.ALT, Browser.DOWN);
         browser.awaitText("#title", "beta");
@@ -159,7 +159,7 @@ class PageBrowserTest extends PageInBrowser {
     }
 
     @Test
-    void whatWasMissedComesWhenTheStreamIsBackAndNothingTwice() {
+    void resumedStreamDeliversMissedMessagesOnce() {
         open();
         daemon.put(Scene.item("message", "1", "m1", "beta").put("text", "one"));
         browser.awaitText(".written .text", "one");
@@ -169,7 +169,7 @@ class PageBrowserTest extends PageInBrowser {
     }
 
     @Test
-    void aDaemonThatIsGoneIsSaidAndComesBack() {
+    void daemonOutageIsShownUntilTheDaemonReturns() {
         open();
         int port = daemon.uri().getPort();
         daemon.close();
@@ -198,12 +198,12 @@ class PageBrowserTest extends PageInBrowser {
     }
 
     @Test
-    void searchFindsAndLeadsThere() throws IOException {
+    void searchResultLeadsToItsMessage() throws IOException {
         Scene.play(daemon, false);
         open();
         browser.press(Browser.CONTROL, "k");
         browser.type("old message 7");
-        // What was found for the first letters only is there before, and has this message in it, too.
+        // The results for the first few letters appear earlier, and include this message too.
         browser.awaitText("#found", "1 message found");
         browser.picture("search");
         browser.press(Browser.DOWN);
@@ -220,7 +220,7 @@ class PageBrowserTest extends PageInBrowser {
     }
 
     @Test
-    void newerResultsLeaveTheKeyboardInTheResults() {
+    void newerResultsKeepTheKeyboardFocus() {
         Scene.play(daemon, false);
         open();
         browser.press(Browser.CONTROL, "k");
@@ -235,7 +235,7 @@ class PageBrowserTest extends PageInBrowser {
     }
 
     @Test
-    void fitsAnyWindowAndIsKeptInPictures() throws Exception {
+    void pageFitsEveryWindowSize() throws Exception {
         Scene.play(daemon, true);
         for (boolean dark : List.of(false, true)) {
             String light = dark ? "dark" : "light";

@@ -63,7 +63,7 @@ class PageFilesTest extends PageInBrowser {
     }
 
     @Test
-    void filesSayHowFarTheyAreAndPicturesAreShown() throws Exception {
+    void filesShowTheirProgressAndPicturesAreDisplayed() throws Exception {
         daemon.put(FakeFiles.offer(message(1, "beta", "The **new** rack:"), "rack.png", 1_480_000, "here", 1_480_000));
         daemon.put(FakeFiles.offer(message(2, "gamma", ""), "backup.tar", 1_000_000_000, "coming", 430_000_000));
         daemon.put(FakeFiles.offer(message(3, "delta", "Logs"), "journal.log", 52_000_000, "offered", 0));

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the page makes of the marks in a text. */
+/** How the page renders the markup in a text. */
 @Tag("lab")
 class PageMarkupTest extends PageInBrowser {
     @BeforeEach
@@ -25,7 +25,7 @@ class PageMarkupTest extends PageInBrowser {
     }
 
     @Test
-    void marksWithinALine() {
+    void inlineMarkupIsRendered() {
         assertThat(shown("**bold** and *it* and _it_ and ~~no~~ and `a **b**`"))
                 .isEqualTo(
                         "<strong>bold</strong> and <em>it</em> and <em>it</em> and <s>no</s> and <code>a **b**</code>");
@@ -33,7 +33,7 @@ class PageMarkupTest extends PageInBrowser {
     }
 
     @Test
-    void whatMeansSomethingElseStays() {
+    void textThatOnlyResemblesMarkupStaysLiteral() {
         for (String text : new String[] {
             "snake_case_name and __init__",
             "2*3*4 = 24",
@@ -51,7 +51,7 @@ class PageMarkupTest extends PageInBrowser {
     }
 
     @Test
-    void linksSayWhereTheyLead() {
+    void linksShowTheirDestination() {
         String host = "example.org";
         String address = "https://" + host + "/a_b_(c)";
         assertThat(shown("see " + address + ".")).isEqualTo("see <a href=\"" + address + "\">" + address + "</a>.");
@@ -62,7 +62,7 @@ class PageMarkupTest extends PageInBrowser {
     }
 
     @Test
-    void blocksOfCodeAndQuotes() {
+    void codeBlocksAndQuotesAreRendered() {
         assertThat(shown("look:\n```java\nif (a < b) {\n  *p* = 1;\n```\nwell?"))
                 .isEqualTo("look:<pre><code>if (a &lt; b) {\n  *p* = 1;</code></pre>well?");
         assertThat(shown("> **two**\n> lines\nyes"))

@@ -7,7 +7,7 @@ import dev.weft.chat.browser.Browser;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Persons in the page: one name for several machines, one conversation, and the own machines. */
+/** People in the page: one name and one conversation for several machines, and the user's own machines. */
 @Tag("lab")
 class PagePersonsTest extends PageInBrowser {
     private static ObjectNode by(ObjectNode item, String person, boolean isYours) {
@@ -48,7 +48,7 @@ class PagePersonsTest extends PageInBrowser {
     }
 
     @Test
-    void aPersonIsOneAtAllMachines() throws Exception {
+    void personAppearsOnceForAllTheirMachines() throws Exception {
         member(0).put("person", "ben").put("yours", true);
         member(1).put("person", "ann").put("unread", 0);
         member(2).put("person", "ann");

@@ -38,7 +38,7 @@ class PageReadingTest extends PageInBrowser {
     }
 
     @Test
-    void aDraftOutlivesAReloadAndACommandOfTheTerminalIsDoubted() {
+    void draftSurvivesAReloadAndATerminalCommandIsHeldBack() {
         open();
         browser.type("/dm beta the key is under the mat");
         browser.press(Browser.ENTER);
@@ -60,7 +60,7 @@ class PageReadingTest extends PageInBrowser {
                 many.awaitText("#network", "workshop");
                 String unused = tab < 8 ? many.newTab() : "";
             }
-            tellUntilOneListens();
+            emitUntilOneListenerRemains();
             many.awaitText("#items", "to all pages");
             String last = many.tab();
             many.toTab(first);
@@ -71,12 +71,12 @@ class PageReadingTest extends PageInBrowser {
             Await.until("somebody follows again", () -> daemon.listeners() > 0);
             daemon.put(Scene.item("message", "9999", "m9999", "beta").put("text", "after the first was closed"));
             many.awaitText("#items", "after the first was closed");
-            tellUntilOneListens();
+            emitUntilOneListenerRemains();
         }
     }
 
-    /** That a page follows no more is noticed when it is told something. */
-    private void tellUntilOneListens() {
+    /** The daemon notices a closed stream only when it sends an event. */
+    private void emitUntilOneListenerRemains() {
         int[] number = {1_000};
         Await.until("one follows for all", () -> {
             String order = Integer.toString(++number[0]);
@@ -86,7 +86,7 @@ class PageReadingTest extends PageInBrowser {
     }
 
     @Test
-    void whatIsNewIsReadAsItIsSeen() {
+    void newMessagesAreMarkedReadAsTheyComeIntoView() {
         for (int number = 1; number <= 400; number++) {
             daemon.put(Scene.item("message", String.format("%04d", number), "m" + number, "beta")
                     .put("text", "number " + number)
@@ -109,7 +109,7 @@ class PageReadingTest extends PageInBrowser {
     }
 
     @Test
-    void whoAnswersAmidNewMessagesHasNotReadTheRest() {
+    void sendingAMessageLeavesUnseenMessagesUnread() {
         for (int number = 1; number <= 50; number++) {
             daemon.put(Scene.item("message", String.format("%04d", number), "m" + number, "beta")
                     .put("text", "number " + number)
@@ -144,7 +144,7 @@ class PageReadingTest extends PageInBrowser {
     }
 
     @Test
-    void whoScrollsUpALittleStaysThere() {
+    void newMessageDoesNotMoveASlightlyScrolledView() {
         for (int number = 1; number <= 60; number++) {
             daemon.put(Scene.item("message", String.format("%04d", number), "m" + number, "beta")
                     .put("text", "number " + number));
@@ -178,7 +178,7 @@ class PageReadingTest extends PageInBrowser {
     }
 
     @Test
-    void toWhoIsGoneNothingCanBeWritten() {
+    void draftIsDisabledForADepartedMember() {
         open();
         browser.click("[data-whose=id-epsilon]");
         browser.awaitText("#title", "epsilon");
@@ -188,7 +188,7 @@ class PageReadingTest extends PageInBrowser {
     }
 
     @Test
-    void olderMessagesComeByScrolling() {
+    void scrollingUpLoadsOlderMessages() {
         for (int number = 1; number <= 200; number++) {
             daemon.put(Scene.item("message", String.format("%04d", number), "m" + number, "beta")
                     .put("text", "number " + number));
@@ -201,11 +201,11 @@ class PageReadingTest extends PageInBrowser {
     }
 
     @Test
-    void whatWasReadInAnotherFaceIsNotNewHere() {
+    void messageReadInAnotherClientIsNotNewHere() {
         open();
         browser.press(Browser.ALT, Browser.DOWN);
         browser.awaitText("#title", "beta");
-        // Not at its end, so this face reads nothing by itself.
+        // Not scrolled to the end, so this page marks nothing as read by itself.
         for (int number = 1; number <= 40; number++) {
             daemon.put(Scene.to(Scene.item("direct", String.format("%04d", number), "d" + number, "beta"), Scene.SELF)
                     .put("text", "number " + number));
@@ -228,7 +228,7 @@ class PageReadingTest extends PageInBrowser {
     }
 
     @Test
-    void whatIsInFrontOfSomebodyIsRead() {
+    void visibleMessageIsMarkedAsRead() {
         daemon.put(
                 Scene.item("message", "1", "m1", "beta").put("text", "unread").put("unread", true));
         open();

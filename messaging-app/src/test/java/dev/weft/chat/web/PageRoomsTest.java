@@ -15,7 +15,7 @@ class PageRoomsTest extends PageInBrowser {
     }
 
     @Test
-    void aRoomIsMadeAndWrittenTo() {
+    void roomIsCreatedAndWrittenTo() {
         ((ObjectNode) daemon.members.at("/members/3")).put("rooms", false);
         open();
         browser.click(".add");
@@ -39,7 +39,7 @@ class PageRoomsTest extends PageInBrowser {
     }
 
     @Test
-    void aReactionStandsAtItsMessage() throws Exception {
+    void reactionAppearsOnItsMessage() throws Exception {
         ObjectNode lunch = Scene.item("message", "1", "m1", "beta").put("text", "lunch?");
         lunch.putArray("reactions")
                 .addObject()
@@ -65,7 +65,7 @@ class PageRoomsTest extends PageInBrowser {
     }
 
     @Test
-    void anOwnMessageIsSaidAnew() throws Exception {
+    void ownMessageCanBeEdited() throws Exception {
         ObjectNode own =
                 Scene.marks(Scene.item("message", "1", "m1", Scene.SELF).put("text", "luch?"), 3, 3);
         daemon.put(own);

@@ -81,7 +81,7 @@ class PageTypingTest extends PageInBrowser {
     }
 
     @Test
-    void aReloadKeepsWhatWasOnItsWayAndResendsNothing() {
+    void reloadKeepsPendingMessagesAndResendsNothing() {
         open();
         CountDownLatch answers = holdAnswers();
         browser.type("first" + Browser.ENTER + "second" + Browser.ENTER);
@@ -177,7 +177,7 @@ class PageTypingTest extends PageInBrowser {
     }
 
     @Test
-    void anAddressThatLeadsNowhereDoesNotFallBackToEveryone() {
+    void urlOfAnUnknownConversationDoesNotFallBackToEveryone() {
         browser.open(daemon.uri() + "/?with=room-gone#" + FakeDaemon.TOKEN);
         browser.awaitText("#title", "Unknown conversation");
         assertThat(browser.count("#draft:disabled")).isOne();

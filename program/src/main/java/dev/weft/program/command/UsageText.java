@@ -23,16 +23,16 @@ public final class UsageText {
             CommandSpec command = e.getCommandLine().getCommandSpec();
             String hint = command.preprocessor() instanceof OptionHint hinting ? hinting.ofUnknownOption() : "";
             return "unknown option '" + name + "'"
-                    + meant(name, command.optionsMap().keySet()) + hint;
+                    + didYouMean(name, command.optionsMap().keySet()) + hint;
         }
         return e.getCommandLine().getSubcommands().isEmpty()
                 ? "unexpected argument '" + first + "'"
                 : "unknown command '" + first + "'"
-                        + meant(first, e.getCommandLine().getSubcommands().keySet());
+                        + didYouMean(first, e.getCommandLine().getSubcommands().keySet());
     }
 
     /** A "did you mean" suffix for a message; empty if no word is close. */
-    public static String meant(String typed, Collection<String> words) {
+    public static String didYouMean(String typed, Collection<String> words) {
         return TypoSuggestion.of(typed, words)
                 .map(word -> "; did you mean '" + word + "'?")
                 .orElse("");

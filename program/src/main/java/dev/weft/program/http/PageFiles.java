@@ -87,7 +87,7 @@ public record PageFiles(
         }
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         if (type == null) {
-            throw new IllegalStateException("nobody has said what kind of file " + name + " is");
+            throw new IllegalStateException("no content type is known for " + name);
         }
         context.contentType(type).result(bytes);
     }
@@ -106,7 +106,7 @@ public record PageFiles(
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
             return '"' + HexFormat.of().formatHex(hash, 0, ETAG_BYTES) + '"';
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }

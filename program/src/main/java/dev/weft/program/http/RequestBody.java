@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads a request body, and reports errors as problems that name the invalid field. */
 public final class RequestBody {
     /** Matches the parts of Jackson's messages that are meant for programmers. */
-    private static final Pattern FOR_PROGRAMMERS = Pattern.compile(" *\\(start marker at .*|, from `[^`]*`");
+    private static final Pattern JACKSON_DETAILS = Pattern.compile(" *\\(start marker at .*|, from `[^`]*`");
 
-    private static final Pattern TWICE = Pattern.compile("Duplicate field '([^']*)'");
+    private static final Pattern DUPLICATE_FIELD = Pattern.compile("Duplicate field '([^']*)'");
 
     private RequestBody() {}
 
@@ -55,11 +55,11 @@ public final class RequestBody {
         } catch (JsonMappingException e) {
             throw of(e, e.getOriginalMessage());
         } catch (JsonProcessingException e) {
-            Matcher twice = TWICE.matcher(e.getOriginalMessage());
+            Matcher twice = DUPLICATE_FIELD.matcher(e.getOriginalMessage());
             if (twice.lookingAt()) {
                 throw Problem.ofField(twice.group(1), "'" + twice.group(1) + "' is given twice: send it once");
             }
-            String text = FOR_PROGRAMMERS.matcher(e.getOriginalMessage()).replaceAll("");
+            String text = JACKSON_DETAILS.matcher(e.getOriginalMessage()).replaceAll("");
             throw new Problem(400, "the body is not valid JSON: " + text);
         }
     }

@@ -20,21 +20,21 @@ public final class TokenAccess {
 
     private final byte[] token;
     private final String header;
-    private final String whose;
-    private final String wayToToken;
+    private final String ownerName;
+    private final String tokenHint;
 
     /**
      * Guards everything below {@code /v1/}.
      *
      * @param header the header required on every request that changes state
-     * @param whose names the interface's owner in messages, such as {@code this chat}
-     * @param wayToToken a clause that tells users where to find the token
+     * @param ownerName names the interface's owner in messages, such as {@code this chat}
+     * @param tokenHint a clause that tells users where to find the token
      */
-    public TokenAccess(String token, String header, String whose, String wayToToken) {
+    public TokenAccess(String token, String header, String ownerName, String tokenHint) {
         this.token = token.getBytes(StandardCharsets.UTF_8);
         this.header = header;
-        this.whose = whose;
-        this.wayToToken = wayToToken;
+        this.ownerName = ownerName;
+        this.tokenHint = tokenHint;
     }
 
     public void check(Context context) {
@@ -48,11 +48,11 @@ public final class TokenAccess {
         }
         String origin = context.header("Origin");
         if (origin != null && !origin.equals("http://" + host)) {
-            throw new Problem(403, "a page of another origin may not use " + whose);
+            throw new Problem(403, "a page of another origin may not use " + ownerName);
         }
         if (!holdsToken(context.header("Authorization"))) {
             context.header("WWW-Authenticate", "Bearer");
-            throw new Problem(401, "send the token of " + whose + "; " + wayToToken);
+            throw new Problem(401, "send the token of " + ownerName + "; " + tokenHint);
         }
         if (!READING.contains(context.method().name()) && context.header(header) == null) {
             throw new Problem(403, "a request that changes something needs the header " + header + ": 1");

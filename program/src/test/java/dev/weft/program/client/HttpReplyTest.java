@@ -48,7 +48,7 @@ class HttpReplyTest {
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n-1\r\nab\r\n",
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n7fffffff\r\nab\r\n"
             })
-    void whatIsBrokenIsAnIoException(String text) {
+    void malformedReplyThrowsAnIoException(String text) {
         assertThatExceptionOfType(IOException.class).isThrownBy(() -> parse(text));
     }
 

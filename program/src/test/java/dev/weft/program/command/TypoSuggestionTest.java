@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class TypoSuggestionTest {
     @Test
-    void onlyWhatIsNearIsOffered() {
+    void onlySimilarWordsAreSuggested() {
         List<String> words = List.of("status", "members", "revoke", "init", "leave");
 
         assertThat(TypoSuggestion.of("statsu", words)).contains("status");

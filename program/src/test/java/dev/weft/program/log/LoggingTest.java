@@ -31,7 +31,7 @@ class LoggingTest {
     }
 
     @Test
-    void aLineForPeople() {
+    void logfmtLineQuotesAndEscapesValues() {
         Logging.start(LogFormat.LOGFMT, LogLevel.INFO, stream);
 
         LOG.atInfo()
@@ -45,7 +45,7 @@ class LoggingTest {
     }
 
     @Test
-    void aLineForPrograms() throws IOException {
+    void jsonLineKeepsValueTypes() throws IOException {
         Logging.start(LogFormat.JSON, LogLevel.INFO, stream);
 
         LOG.atWarn()
@@ -101,7 +101,7 @@ class LoggingTest {
     }
 
     @Test
-    void theLevelCountsForOurClassesAndLibrariesAreQuiet() {
+    void levelAppliesToOurClassesAndLibrariesStayQuiet() {
         Logging.start(LogFormat.LOGFMT, LogLevel.DEBUG, stream);
 
         LOG.debug("shown");
@@ -111,7 +111,7 @@ class LoggingTest {
     }
 
     @Test
-    void nothingIsLoggedUnlessTheDaemonAsks() {
+    void loggingIsOffByDefault() {
         assertThat(LOG.isErrorEnabled()).isFalse();
     }
 }

@@ -20,7 +20,7 @@ final class ChatConvergence {
     /** Allows for a dial backoff of up to 30 s and several rounds of the full comparison that runs every 10 s. */
     private static final long BOUND_MILLIS = 90_000;
 
-    private static final long LAST_WORDS_MILLIS = 4_000;
+    private static final long FINAL_MESSAGES_MILLIS = 4_000;
     private static final long REST_MILLIS = 40_000;
     private static final long POLL_MILLIS = 1_000;
     /** Bytes per second from one node to all others combined. */
@@ -56,7 +56,7 @@ final class ChatConvergence {
         world.machines.forEach(machine -> before.put(machine, machine.bytesSent));
         world.schedule.runUntil(world.now() + REST_MILLIS);
         unfinished().ifPresent(left -> {
-            throw new AssertionError("it was all well, and then: " + left);
+            throw new AssertionError("convergence did not last: " + left);
         });
         for (ChatMachine machine : good) {
             long bytes = (machine.bytesSent - before.getOrDefault(machine, 0L)) * 1_000 / REST_MILLIS;
@@ -145,11 +145,11 @@ final class ChatConvergence {
     }
 
     /** Checks that every honest machine can still deliver group and direct messages, whatever faults it suffered. */
-    void lastWords(ChatMachines machines) {
+    void checkFinalMessages(ChatMachines machines) {
         for (ChatMachine machine : good) {
             machines.event(machine, () -> write(machine));
         }
-        world.schedule.runUntil(world.now() + LAST_WORDS_MILLIS);
+        world.schedule.runUntil(world.now() + FINAL_MESSAGES_MILLIS);
         for (ChatMachine machine : good) {
             for (ChatMachine author : good) {
                 boolean isHere =

@@ -1,7 +1,7 @@
 package dev.weft.simulator.chat;
 
 import dev.weft.simulator.engine.Cut;
-import dev.weft.simulator.engine.Link;
+import dev.weft.simulator.engine.SimulatedLink;
 import java.util.BitSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -28,13 +28,13 @@ final class ChatFaults {
         world.schedule.in(1 + random.nextLong(2 * world.plan.faultPeriodMillis()), () -> {
             if (world.isHarmful()) {
                 List<ChatFault> faults = world.plan.faults();
-                happen(faults.get(random.nextInt(faults.size())));
+                inject(faults.get(random.nextInt(faults.size())));
                 begin();
             }
         });
     }
 
-    private void happen(ChatFault fault) {
+    private void inject(ChatFault fault) {
         ChatMachine machine = world.anyMachine();
         world.note(machine, fault.word());
         world.report.count(fault);
@@ -58,7 +58,7 @@ final class ChatFaults {
             case ISOLATION -> cut(sideOf(machine, 1_000_000), false, until);
             case ONE_WAY -> cut(sideOf(machine, 2), true, until);
             case CLOG -> {
-                Link.Clog[] kinds = Link.Clog.values();
+                SimulatedLink.Clog[] kinds = SimulatedLink.Clog.values();
                 world.network.clog(
                         machine.index,
                         world.anyMachine().index,

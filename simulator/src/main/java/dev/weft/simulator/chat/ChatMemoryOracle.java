@@ -8,7 +8,7 @@ final class ChatMemoryOracle {
     private static final long PERIOD_MILLIS = 7_000;
 
     /** Far more than a run has pending at once, and far less than it writes in total. */
-    private static final int MOST = 400;
+    private static final int MAX_ELEMENTS = 400;
 
     private final ChatWorld world;
 
@@ -20,14 +20,14 @@ final class ChatMemoryOracle {
         world.schedule.in(PERIOD_MILLIS, () -> {
             world.machines.stream()
                     .filter(ChatMachine::isRunning)
-                    .forEach(machine -> CollectionSizes.look(machine.core(), MemoryChatStore.class, this::checkSize));
+                    .forEach(machine -> CollectionSizes.visit(machine.core(), MemoryChatStore.class, this::checkSize));
             begin();
         });
     }
 
     private void checkSize(String name, int size) {
         world.report.largestCollection = Math.max(world.report.largestCollection, size);
-        if (size > MOST) {
+        if (size > MAX_ELEMENTS) {
             throw new AssertionError("a core's '" + name + "' holds " + size + " elements");
         }
     }

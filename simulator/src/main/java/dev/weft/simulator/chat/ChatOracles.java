@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /** Invariants that must hold whenever an honest machine stores or shows something, whatever the others do. */
 final class ChatOracles {
     /** A peer connected this long over a working link has reported which messages it holds. */
-    private static final long TOLD_MILLIS = 4_000;
+    private static final long REPORTED_MILLIS = 4_000;
 
     private static final int GAP_CHECK_PERIOD = 20;
 
@@ -67,7 +67,7 @@ final class ChatOracles {
             machine.mayFork = true;
             for (ChatMachine peer : world.machines) {
                 require(
-                        !hasToldOf(machine, peer, entry),
+                        !hasReported(machine, peer, entry),
                         machine,
                         "writes",
                         entry,
@@ -102,8 +102,8 @@ final class ChatOracles {
     }
 
     /** Whether the peer held the entry when the machine began to sync, and was reachable. */
-    private boolean hasToldOf(ChatMachine machine, ChatMachine peer, Entry entry) {
-        boolean couldTell = !peer.isBad
+    private boolean hasReported(ChatMachine machine, ChatMachine peer, Entry entry) {
+        boolean couldReport = !peer.isBad
                 && !peer.equals(machine)
                 && peer.isRunning()
                 && world.plan.links().maxLoss() == 0
@@ -114,16 +114,16 @@ final class ChatOracles {
                 && machine.core().view().members().stream()
                         .anyMatch(member -> peer.chatId().equals(member.chatId())
                                 && member.status().isPresent());
-        boolean isToldLong = machine.ends.stream().anyMatch(end -> {
+        boolean isConnectedLongEnough = machine.ends.stream().anyMatch(end -> {
             long calm = Math.max(
                     Math.max(peer.pausedUntil, machine.pausedUntil),
-                    world.network.troubledUntil(machine.index, peer.index));
+                    world.network.disruptedUntil(machine.index, peer.index));
             return end.other().machine.equals(peer)
                     && end.other().isOpen
                     && since < Math.min(end.openedAt, end.other().openedAt)
-                    && world.now() - Math.max(calm, Math.max(end.openedAt, end.other().openedAt)) > TOLD_MILLIS;
+                    && world.now() - Math.max(calm, Math.max(end.openedAt, end.other().openedAt)) > REPORTED_MILLIS;
         });
-        return couldTell && (isTooSoon || isToldLong);
+        return couldReport && (isTooSoon || isConnectedLongEnough);
     }
 
     private void came(ChatMachine machine, Entry entry) {

@@ -48,7 +48,7 @@ record ChatPlan(
         int nodes = large ? random.nextInt(USUAL_NODES, MAX_NODES + 1) : random.nextInt(MIN_NODES, USUAL_NODES + 1);
         boolean isShort = random.nextInt(3) == 0;
         boolean expires = random.nextInt(3) == 0;
-        ChatConfig config = ChatConfig.usual(NETWORK);
+        ChatConfig config = ChatConfig.defaults(NETWORK);
         if (isShort) {
             config = random.nextBoolean()
                     ? config.withRetention(random.nextInt(3, 40), config.keptMillis())

@@ -23,7 +23,7 @@ final class SimulatedChatDisk {
             waiting.clear();
         }
         if (!step.sends().isEmpty() && !waiting.isEmpty()) {
-            throw new AssertionError("something is sent while the power may take away what it rests on");
+            throw new AssertionError("a frame is sent before the writes it depends on are synced");
         }
     }
 

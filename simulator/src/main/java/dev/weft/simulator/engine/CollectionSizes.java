@@ -36,25 +36,25 @@ public final class CollectionSizes {
      * @param unbounded a class that is exempt and not inspected
      * @param seen receives the name and size of each collection
      */
-    public static void look(Object object, Class<?> unbounded, ObjIntConsumer<String> seen) {
-        new CollectionSizes(unbounded, seen).look(object, object.getClass().getSimpleName());
+    public static void visit(Object object, Class<?> unbounded, ObjIntConsumer<String> seen) {
+        new CollectionSizes(unbounded, seen).visit(object, object.getClass().getSimpleName());
     }
 
-    private void look(@Nullable Object object, String name) {
+    private void visit(@Nullable Object object, String name) {
         if (object instanceof Map<?, ?> map) {
             seen.accept(name, map.size());
-            map.values().forEach(value -> look(value, name));
+            map.values().forEach(value -> visit(value, name));
         } else if (object instanceof Collection<?> collection) {
             seen.accept(name, collection.size());
-            collection.forEach(value -> look(value, name));
-        } else if (object != null && isLookedInto(object.getClass()) && visited.add(object)) {
+            collection.forEach(value -> visit(value, name));
+        } else if (object != null && isInspected(object.getClass()) && visited.add(object)) {
             for (Field field : FIELDS.computeIfAbsent(object.getClass(), CollectionSizes::fieldsOf)) {
-                look(valueOf(field, object), field.getName());
+                visit(valueOf(field, object), field.getName());
             }
         }
     }
 
-    private boolean isLookedInto(Class<?> type) {
+    private boolean isInspected(Class<?> type) {
         return type.getName().startsWith("dev.weft.") && !type.isEnum() && type != unbounded && type != Entry.class;
     }
 

@@ -23,7 +23,7 @@ public final class ManySeeds<R> {
     private static final int SEEDS_IN_CI = 100;
     private static final int SEEDS_IN_SOAK = 2_000;
     private static final long FIRST_IN_SOAK = 100_000;
-    private static final int SEEDS_BETWEEN_SIGNS_OF_LIFE = 200;
+    private static final int SEEDS_PER_PROGRESS_LINE = 200;
 
     /** A run of many seeds stops after reporting this many failures. */
     private static final int MAX_FAILURES = 5;
@@ -38,7 +38,7 @@ public final class ManySeeds<R> {
     }
 
     /** The seeds that every build runs, or the single requested seed. */
-    public static long[] ofEveryBuild() {
+    public static long[] buildSeeds() {
         Long single = Long.getLong("simulator.seed");
         return single == null
                 ? LongStream.rangeClosed(1, Long.getLong("simulator.seeds", SEEDS_IN_CI))
@@ -47,7 +47,7 @@ public final class ManySeeds<R> {
     }
 
     /** The seeds of a soak run. */
-    public static long[] ofASoak() {
+    public static long[] soakSeeds() {
         long from = Long.getLong("simulator.from", FIRST_IN_SOAK);
         return LongStream.range(from, from + Integer.getInteger("simulator.seeds", SEEDS_IN_SOAK))
                 .toArray();
@@ -98,7 +98,7 @@ public final class ManySeeds<R> {
                     failures.add(String.valueOf(e.getMessage()));
                     System.err.println(simulator + ": FAILED " + e.getMessage());
                 }
-                if ((ended + 1) % SEEDS_BETWEEN_SIGNS_OF_LIFE == 0) {
+                if ((ended + 1) % SEEDS_PER_PROGRESS_LINE == 0) {
                     System.err.printf(
                             "%s: %,d of %,d seeds, %d failed%n", simulator, ended + 1, seeds.length, failures.size());
                 }

@@ -16,8 +16,8 @@ public final class SimulatedNetwork {
 
     private final RandomGenerator random;
     private final LinkPlan plan;
-    private final Map<Integer, Link> links = new HashMap<>();
-    private final Map<Integer, Long> troubledUntil = new HashMap<>();
+    private final Map<Integer, SimulatedLink> links = new HashMap<>();
+    private final Map<Integer, Long> disruptedUntil = new HashMap<>();
     private final List<Cut> cuts = new ArrayList<>();
     private boolean faulty = true;
     public long lost;
@@ -36,7 +36,7 @@ public final class SimulatedNetwork {
         for (int from = 0; from < MAX_MACHINES; from++) {
             for (int to = 0; to < MAX_MACHINES; to++) {
                 if (cut.separates(from, to, now)) {
-                    trouble(from, to, cut.until());
+                    markDisrupted(from, to, cut.until());
                 }
             }
         }
@@ -52,23 +52,23 @@ public final class SimulatedNetwork {
         return links.values().stream().mapToDouble(link -> link.loss).max().orElse(0);
     }
 
-    public void clog(int from, int to, Link.Clog kind, long now, long until) {
+    public void clog(int from, int to, SimulatedLink.Clog kind, long now, long until) {
         link(from, to).clog(kind, now, until);
-        trouble(from, to, until);
+        markDisrupted(from, to, until);
     }
 
     public void flap(int from, int to, long halfPeriodMillis, long phaseMillis, long until) {
         link(from, to).flap(halfPeriodMillis, phaseMillis, until);
-        trouble(from, to, until);
+        markDisrupted(from, to, until);
     }
 
-    private void trouble(int from, int to, long until) {
-        troubledUntil.merge(pair(from, to), until, Math::max);
+    private void markDisrupted(int from, int to, long until) {
+        disruptedUntil.merge(pair(from, to), until, Math::max);
     }
 
     /** The time until which traffic between the two nodes may be disrupted in either direction. */
-    public long troubledUntil(int a, int b) {
-        return Math.max(troubledUntil.getOrDefault(pair(a, b), 0L), troubledUntil.getOrDefault(pair(b, a), 0L));
+    public long disruptedUntil(int a, int b) {
+        return Math.max(disruptedUntil.getOrDefault(pair(a, b), 0L), disruptedUntil.getOrDefault(pair(b, a), 0L));
     }
 
     private static int pair(int from, int to) {
@@ -79,13 +79,13 @@ public final class SimulatedNetwork {
     public void heal(long now) {
         faulty = false;
         cuts.clear();
-        troubledUntil.replaceAll((pair, until) -> Math.min(until, now));
-        links.values().forEach(Link::heal);
+        disruptedUntil.replaceAll((pair, until) -> Math.min(until, now));
+        links.values().forEach(SimulatedLink::heal);
     }
 
     /** Returns the delay in milliseconds of each copy of a datagram; empty if it is lost. */
     public long[] deliveries(int from, int to, long now) {
-        Link link = link(from, to);
+        SimulatedLink link = link(from, to);
         if (link.drops(now) || cuts.stream().anyMatch(cut -> cut.separates(from, to, now))) {
             blocked++;
             return new long[0];
@@ -107,13 +107,14 @@ public final class SimulatedNetwork {
         return new long[] {delay};
     }
 
-    private Link link(int from, int to) {
+    private SimulatedLink link(int from, int to) {
         return links.computeIfAbsent(
                 pair(from, to),
-                pair -> new Link(random.nextDouble() * plan.maxLoss(), random.nextLong(1, plan.maxDelayMillis())));
+                pair -> new SimulatedLink(
+                        random.nextDouble() * plan.maxLoss(), random.nextLong(1, plan.maxDelayMillis())));
     }
 
-    private long delay(Link link) {
+    private long delay(SimulatedLink link) {
         return link.delayMillis + (plan.jitterMillis() == 0 ? 0 : random.nextLong(plan.jitterMillis() + 1));
     }
 }

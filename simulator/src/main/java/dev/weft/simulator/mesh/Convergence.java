@@ -118,11 +118,12 @@ final class Convergence {
     }
 
     private long known(Member member) {
-        boolean isGone =
-                world.nodeOf(member.id()).filter(SimulatedNode::isAtWork).isEmpty();
-        boolean mayTellAgain =
+        boolean isGone = world.nodeOf(member.id())
+                .filter(SimulatedNode::isInRunningPhase)
+                .isEmpty();
+        boolean mayGossipAgain =
                 world.nodeOf(member.id()).filter(node -> node.mayFork).isPresent();
-        return isGone || mayTellAgain ? 1 + member.incarnation() : 1;
+        return isGone || mayGossipAgain ? 1 + member.incarnation() : 1;
     }
 
     private boolean isReached() {
@@ -173,7 +174,7 @@ final class Convergence {
     private boolean hasNoContact(InviteToken token) {
         return token.contacts().stream()
                 .noneMatch(contact -> world.nodes.stream()
-                        .anyMatch(node -> node.isAtWork()
+                        .anyMatch(node -> node.isInRunningPhase()
                                 && !node.isClone
                                 && node.id.equals(contact.node())
                                 && contact.endpoints().contains(Endpoint.of(node.address))));
@@ -182,7 +183,7 @@ final class Convergence {
     /** A revoked node that knows no peer's address never learns of its revocation, because no peer contacts it. */
     private boolean isThrownOutAndAlone(SimulatedNode node) {
         boolean isOut = world.nodes.stream()
-                .filter(other -> other.isAtWork() && other != node)
+                .filter(other -> other.isInRunningPhase() && other != node)
                 .anyMatch(other -> other.core().ledger().overruledBy(node.id).isPresent());
         return isOut && new Whereabouts(world).findsNobody(node);
     }
@@ -190,13 +191,13 @@ final class Convergence {
     /**
      * Whether a node in its chain of inviters has forked too often, which also excludes all of that node's invitees.
      */
-    private boolean isInvitedInVain(SimulatedNode node) {
+    private boolean hasOverruledInviter(SimulatedNode node) {
         if (node.token == null) {
             return false;
         }
         NodeId inviter = node.token.invite().inviterId();
         return isFullOfForks(inviter)
-                || world.nodeOf(inviter).filter(this::isInvitedInVain).isPresent();
+                || world.nodeOf(inviter).filter(this::hasOverruledInviter).isPresent();
     }
 
     /** A node that was shut out without knowing it retries all peers forever. */
@@ -211,7 +212,7 @@ final class Convergence {
      */
     private boolean isUnknown(SimulatedNode node) {
         return world.nodes.stream()
-                .filter(other -> other != node && other.isAtWork() && isKnownToFounder(other.id))
+                .filter(other -> other != node && other.isInRunningPhase() && isKnownToFounder(other.id))
                 .noneMatch(other -> other.core()
                         .ledger()
                         .record(node.id)
@@ -271,7 +272,7 @@ final class Convergence {
                     || mayBeTurnedAway(node)
                     || hasLeft(node)
                     || world.condemned.contains(node.id)
-                    || isInvitedInVain(node);
+                    || hasOverruledInviter(node);
         }
         MemberStatus status = member.get().status();
         if (status == MemberStatus.REVOKED) {
@@ -283,13 +284,13 @@ final class Convergence {
         if (hasLeft(node)) {
             return status == MemberStatus.LEFT || (mayBeTurnedAway(node) && status == MemberStatus.DEAD);
         }
-        boolean isAlive = node.isAtWork() && !isTurnedAway(node);
+        boolean isAlive = node.isInRunningPhase() && !isTurnedAway(node);
         return status == (isAlive ? MemberStatus.ALIVE : MemberStatus.DEAD)
-                && (!isAlive || node.mayFork || isAsItSays(node, member.get()));
+                && (!isAlive || node.mayFork || hasCurrentFacts(node, member.get()));
     }
 
     /** Whether the view has the machine's current facts. */
-    private static boolean isAsItSays(SimulatedNode node, Member member) {
+    private static boolean hasCurrentFacts(SimulatedNode node, Member member) {
         LocalFacts facts = node.facts();
         return member.name().equals(facts.name())
                 && member.wireguardKey().equals(facts.wireguardKey())
@@ -303,7 +304,7 @@ final class Convergence {
      */
     private Stream<Entry> entriesOfMembers(View view) {
         return world.nodes.stream()
-                .filter(node -> node.isAtWork() && !node.isClone)
+                .filter(node -> node.isInRunningPhase() && !node.isClone)
                 .filter(node -> !world.mayBeDemoted(node.id, view))
                 .filter(node -> view.member(node.id)
                         .filter(member -> member.status() == MemberStatus.ALIVE)
@@ -339,7 +340,7 @@ final class Convergence {
 
     private boolean isFullOfForks(NodeId id) {
         return world.nodes.stream()
-                .filter(SimulatedNode::isAtWork)
+                .filter(SimulatedNode::isInRunningPhase)
                 .anyMatch(other -> other.core().ledger().feeds().isFullOfForks(id));
     }
 

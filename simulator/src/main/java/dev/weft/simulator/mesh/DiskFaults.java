@@ -28,7 +28,7 @@ final class DiskFaults {
     }
 
     void empty(SimulatedNode node) {
-        boolean stays = node.isAtWork() && !node.leaving;
+        boolean stays = node.isInRunningPhase() && !node.leaving;
         if (stays && node.index > 0 && !node.isClone && world.nodes.size() < SimulationPlan.MAX_NODES) {
             happened(Fault.EMPTY_DISK, node.index);
             machines.stop(node);

@@ -3,7 +3,7 @@ package dev.weft.simulator.mesh;
 import dev.weft.controlplane.detector.DetectorConfig;
 import dev.weft.controlplane.nodeplane.core.Phase;
 import dev.weft.simulator.engine.Cut;
-import dev.weft.simulator.engine.Link;
+import dev.weft.simulator.engine.SimulatedLink;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -13,9 +13,9 @@ import java.util.random.RandomGenerator;
 final class Faults {
     private static final long MAX_DOWN_MILLIS = 15_000;
     private static final long FLAP_MILLIS = 20_000;
-    private static final long LOOK_AGAIN_MILLIS = 1_000;
+    private static final long FACTS_POLL_MILLIS = 1_000;
 
-    private static final List<Link.Clog> CLOGS = List.of(Link.Clog.values());
+    private static final List<SimulatedLink.Clog> CLOGS = List.of(SimulatedLink.Clog.values());
 
     private final World world;
     private final Machines machines;
@@ -122,7 +122,7 @@ final class Faults {
 
     private void clog(SimulatedNode node) {
         SimulatedNode other = world.anyNode();
-        Link.Clog kind = CLOGS.get(random.nextInt(CLOGS.size()));
+        SimulatedLink.Clog kind = CLOGS.get(random.nextInt(CLOGS.size()));
         happened(Fault.CLOG, node.index + " to " + other.index + " " + kind);
         world.report.count(Detail.valueOf("CLOG_" + kind));
         long until = inAWhile(8_000);
@@ -214,18 +214,18 @@ final class Faults {
     }
 
     private void announceFacts(SimulatedNode node) {
-        if (node.isAtWork()) {
+        if (node.isInRunningPhase()) {
             machines.command(node, core -> core.announce(node.facts(), world.clock(node)));
         } else if (node.isRunning() && node.core().phase() == Phase.RECOVERING) {
             // The node started with the old facts. Retry, because a real agent polls them.
-            world.schedule.in(LOOK_AGAIN_MILLIS, () -> announceFacts(node));
+            world.schedule.in(FACTS_POLL_MILLIS, () -> announceFacts(node));
         }
     }
 
     private void leave(SimulatedNode node) {
         // Most nodes stay, so that there is something left to agree on; the founder is needed for invites.
         boolean few = world.nodes.stream().filter(other -> other.leaving).count() < world.plan.nodes() / 4;
-        if (few && !node.isClone && node.index > 0 && node.isAtWork()) {
+        if (few && !node.isClone && node.index > 0 && node.isInRunningPhase()) {
             happened(Fault.LEAVE, node.index);
             node.leaving = true;
             machines.command(node, core -> core.leave(world.clock(node)));
@@ -253,7 +253,7 @@ final class Faults {
                 machines.kill(node);
             }
             if (node.isRunning()) {
-                machines.goOn(node);
+                machines.resume(node);
                 announceFacts(node);
             } else if (node.isScrapped) {
                 world.note("node" + node.index + " does not come back");
@@ -266,7 +266,7 @@ final class Faults {
                 node.isScrapped = true;
             }
         }
-        new Whereabouts(world).mend();
+        new Whereabouts(world).reconnect();
     }
 
     private static boolean isLeavingOrGone(SimulatedNode node) {

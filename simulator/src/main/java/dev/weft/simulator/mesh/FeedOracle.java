@@ -40,16 +40,16 @@ final class FeedOracle {
     }
 
     void check(SimulatedNode node) {
-        if (!node.isAtWork()) {
+        if (!node.isInRunningPhase()) {
             return;
         }
         Ledger ledger = node.core().ledger();
         FeedSet feeds = ledger.feeds();
         // Recent entries are left for the next period: a replayed datagram from a departed node may just have brought
         // news.
-        long lastLook = world.trueWallMillis() - 2 * retention.periodMillis();
+        long lastCheck = world.trueWallMillis() - 2 * retention.periodMillis();
         long unmarked = feeds.range(node.id, Checkpoints.newest(feeds, node.id) + 1, Long.MAX_VALUE).stream()
-                .filter(entry -> HybridTime.wallMillis(entry.time()) < lastLook)
+                .filter(entry -> HybridTime.wallMillis(entry.time()) < lastCheck)
                 .mapToLong(Entry::sequence)
                 .distinct() // the branches of a fork share their numbers
                 .count();

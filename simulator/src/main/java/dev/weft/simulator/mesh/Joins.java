@@ -81,7 +81,7 @@ final class Joins {
     }
 
     private void join(@Nullable InetSocketAddress address) {
-        InviteToken token = tokens.isEmpty() || world.random.nextBoolean() ? null : fromHand();
+        InviteToken token = tokens.isEmpty() || world.random.nextBoolean() ? null : issuedToken();
         if (token == null) {
             token = newToken();
         }
@@ -127,7 +127,7 @@ final class Joins {
     }
 
     /** Picks a previously issued token, possibly one that has reached its use limit. */
-    private @Nullable InviteToken fromHand() {
+    private @Nullable InviteToken issuedToken() {
         InviteToken token = tokens.get(world.random.nextInt(tokens.size()));
         long used = usesOf(token.invite());
         boolean good = used < token.invite().uses() && !world.isDoomed(token.invite());
@@ -148,7 +148,7 @@ final class Joins {
 
     private @Nullable InviteToken newToken() {
         List<SimulatedNode> admins = world.nodes.stream()
-                .filter(node -> node.isAtWork() && !node.isClone && isKnownAdmin(node))
+                .filter(node -> node.isInRunningPhase() && !node.isClone && isKnownAdmin(node))
                 .toList();
         if (admins.isEmpty()) {
             return null;

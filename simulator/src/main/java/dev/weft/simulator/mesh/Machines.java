@@ -109,7 +109,7 @@ final class Machines {
     }
 
     /** Resumes a node that was paused or slow. */
-    void goOn(SimulatedNode node) {
+    void resume(SimulatedNode node) {
         node.drainPlanned = false;
         node.wakePlannedAt = Long.MAX_VALUE;
         planWake(node);

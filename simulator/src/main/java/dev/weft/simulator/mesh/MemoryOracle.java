@@ -10,10 +10,10 @@ final class MemoryOracle {
     private static final long PERIOD_MILLIS = 10_000;
 
     /** The largest named limit of a collection in a core (of the gossip queue, and of the relays). */
-    private static final int MOST = 256;
+    private static final int MAX_ELEMENTS = 256;
 
     /** Some collections hold elements for every node ever seen. */
-    private static final int MOST_PER_NODE = 4;
+    private static final int MAX_ELEMENTS_PER_NODE = 4;
 
     private final World world;
 
@@ -29,12 +29,12 @@ final class MemoryOracle {
     }
 
     private void check(SimulatedNode node) {
-        CollectionSizes.look(node.core(), Ledger.class, this::checkSize);
+        CollectionSizes.visit(node.core(), Ledger.class, this::checkSize);
     }
 
     private void checkSize(String name, int size) {
         world.report.largestCollection = Math.max(world.report.largestCollection, size);
-        if (size > MOST + MOST_PER_NODE * world.nodes.size()) {
+        if (size > MAX_ELEMENTS + MAX_ELEMENTS_PER_NODE * world.nodes.size()) {
             throw new AssertionError("a core's '" + name + "' holds " + size + " elements");
         }
     }

@@ -95,7 +95,7 @@ final class Oracles {
             }
         }
         before.keySet().forEach(id -> checkPresence(node, view, id));
-        if (node.isAtWork()) {
+        if (node.isInRunningPhase()) {
             MemberStatus own = view.member(node.id).map(Member::status).orElse(MemberStatus.ALIVE);
             // A cloned node first collects the entries that its clone wrote.
             require(own == MemberStatus.ALIVE || node.mayFork, node, "runs and does not refute that it is", own);

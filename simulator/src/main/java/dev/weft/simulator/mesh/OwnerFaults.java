@@ -42,8 +42,8 @@ final class OwnerFaults {
 
     private void setRole() {
         List<SimulatedNode> owners = world.nodes.stream()
-                .filter(node ->
-                        node.isAtWork() && node.core().ledgerView().owners().contains(node.id))
+                .filter(node -> node.isInRunningPhase()
+                        && node.core().ledgerView().owners().contains(node.id))
                 .toList();
         SimulatedNode target = world.anyNode();
         if (owners.isEmpty() || target.id.equals(world.nodes.get(0).id)) {

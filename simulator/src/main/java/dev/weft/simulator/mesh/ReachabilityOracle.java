@@ -47,12 +47,12 @@ final class ReachabilityOracle {
                     .isPresent();
             if (!dead) {
                 shownDead.remove(pair);
-            } else if (shownDead.add(pair) && observer.isAtWork() && target.isAtWork()) {
+            } else if (shownDead.add(pair) && observer.isInRunningPhase() && target.isInRunningPhase()) {
                 long calmSince = Stream.of(
                                 observer.calmSince,
                                 target.calmSince,
                                 metAt.getOrDefault(pair(target, observer), now),
-                                network.troubledUntil(observer.index, target.index))
+                                network.disruptedUntil(observer.index, target.index))
                         .mapToLong(Long::longValue)
                         .max()
                         .orElse(now);

@@ -155,7 +155,7 @@ public final class SimulatedNode {
     }
 
     /** Whether the node is running, and neither starting nor leaving. */
-    boolean isAtWork() {
+    boolean isInRunningPhase() {
         return core != null && core.phase() == Phase.RUNNING;
     }
 

@@ -125,13 +125,13 @@ final class Traitor {
             case EQUIVOCATION -> equivocate(victim);
             case WITHHOLDING -> {
                 write(imposture(victim));
-                tellSome(write(imposture(victim)));
+                sendToSome(write(imposture(victim)));
             }
-            case IMPOSTURE -> tellSome(write(imposture(victim)));
-            case PRESUMPTION -> tellSome(write(presumption(victim)));
+            case IMPOSTURE -> sendToSome(write(imposture(victim)));
+            case PRESUMPTION -> sendToSome(write(presumption(victim)));
             case FORGERY -> forge(victim);
             case FLOOD -> flood(victim.id());
-            case AMNESIA -> tellSome(write(amnesia()));
+            case AMNESIA -> sendToSome(write(amnesia()));
             case ANTEDATING -> antedate(victim);
             case USURPATION -> usurp(victim);
         }
@@ -147,7 +147,7 @@ final class Traitor {
                 ? victim.incarnation()
                 : new Incarnation(victim.id(), victim.incarnation().sequence() + random.nextInt(9), random.nextLong());
         Entry suspicion = write(new Event.Suspected(life, Event.Evidence.SILENT));
-        tellSome(suspicion, write(new Event.Dead(life, List.of(suspicion.ref()))));
+        sendToSome(suspicion, write(new Event.Dead(life, List.of(suspicion.ref()))));
     }
 
     private Event imposture(NodeRecord like) {
@@ -176,12 +176,12 @@ final class Traitor {
 
     private void usurp(NodeRecord victim) {
         switch (random.nextInt(4)) {
-            case 0 -> tellSome(friend());
+            case 0 -> sendToSome(friend());
             case 1 -> {
                 world.rights.onceOwner(node.id, () -> world.condemned.add(victim.id()));
-                tellSome(write(new Event.Forgotten(List.of(new Event.Gone(victim.id(), 0)))));
+                sendToSome(write(new Event.Forgotten(List.of(new Event.Gone(victim.id(), 0)))));
             }
-            default -> tellSome(write(role(random.nextBoolean() ? victim.id() : node.id, head)));
+            default -> sendToSome(write(role(random.nextBoolean() ? victim.id() : node.id, head)));
         }
     }
 
@@ -233,9 +233,9 @@ final class Traitor {
         if (branches++ < MAX_BRANCHES) {
             Entry before = head;
             Entry one = write(new Event.Suspected(victim.incarnation(), Event.Evidence.REFUSED));
-            tellSome(one);
+            sendToSome(one);
             head = before;
-            tellSome(write(imposture(victim)));
+            sendToSome(write(imposture(victim)));
             head = random.nextBoolean() ? head : one;
         }
     }
@@ -247,7 +247,7 @@ final class Traitor {
             Event event = world.isGoverned && random.nextBoolean()
                     ? role(victim.id(), after)
                     : random.nextBoolean() ? imposture(victim) : presumption(victim);
-            tellSome(sign(after, after.time() + 1, EventCodec.kind(event), EventCodec.encode(event)));
+            sendToSome(sign(after, after.time() + 1, EventCodec.kind(event), EventCodec.encode(event)));
         }
     }
 
@@ -259,7 +259,7 @@ final class Traitor {
         random.nextBytes(body);
         Entry unknown = writeRaw(random.nextInt(30), body);
         for (NodeId to : some()) {
-            tell(to, new Packet(new Gossip(random.nextLong()), List.of(wire, unknown.wire())));
+            sendTo(to, new Packet(new Gossip(random.nextLong()), List.of(wire, unknown.wire())));
         }
     }
 
@@ -274,7 +274,7 @@ final class Traitor {
                 case 4 -> new RelayedAck(random.nextLong() >>> 1, of);
                 default -> new Gossip(random.nextLong());
             };
-            tell(victim, Packet.of(message, List.of()));
+            sendTo(victim, Packet.of(message, List.of()));
         }
     }
 
@@ -301,11 +301,11 @@ final class Traitor {
                 .toList();
     }
 
-    private void tellSome(Entry... entries) {
-        some().forEach(to -> tell(to, Packet.of(new Gossip(ledger.digest()), List.of(entries))));
+    private void sendToSome(Entry... entries) {
+        some().forEach(to -> sendTo(to, Packet.of(new Gossip(ledger.digest()), List.of(entries))));
     }
 
-    private void tell(NodeId to, Packet packet) {
+    private void sendTo(NodeId to, Packet packet) {
         SimulatedNode receiver = world.nodeOf(to).orElse(null);
         if (receiver == null || to.equals(node.id)) {
             return;
@@ -339,12 +339,12 @@ final class Traitor {
     private void answer(NodeId sender, Message message) {
         if (message instanceof Ping ping) {
             long digest = random.nextBoolean() ? ping.digest() : random.nextLong();
-            tell(sender, Packet.of(new Ack(ping.probeId(), digest), List.of()));
+            sendTo(sender, Packet.of(new Ack(ping.probeId(), digest), List.of()));
         } else if (message instanceof PingRequest request) {
             Message lie = random.nextBoolean()
                     ? new RelayedAck(request.probeId(), request.target())
                     : new Nack(request.probeId(), request.target());
-            tell(sender, Packet.of(lie, List.of()));
+            sendTo(sender, Packet.of(lie, List.of()));
         }
     }
 }

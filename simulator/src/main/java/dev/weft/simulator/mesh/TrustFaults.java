@@ -72,7 +72,7 @@ final class TrustFaults {
 
     private Optional<SimulatedNode> anyAdmin() {
         List<SimulatedNode> admins = world.nodes.stream()
-                .filter(node -> node.isAtWork()
+                .filter(node -> node.isInRunningPhase()
                         && node.core()
                                 .ledger()
                                 .record(node.id)
@@ -98,7 +98,7 @@ final class TrustFaults {
 
     void betray() {
         List<SimulatedNode> able = world.nodes.stream()
-                .filter(node -> node.index > 0 && node.isAtWork() && !node.mayFork && !node.leaving)
+                .filter(node -> node.index > 0 && node.isInRunningPhase() && !node.mayFork && !node.leaving)
                 .toList();
         boolean few = world.nodes.stream().filter(other -> other.isTraitor).count() < world.plan.nodes() / 4;
         if (few && !able.isEmpty()) {

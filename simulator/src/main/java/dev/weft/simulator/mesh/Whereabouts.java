@@ -29,7 +29,7 @@ final class Whereabouts {
     }
 
     /** Restores old addresses until all running nodes can find each other, directly or indirectly. */
-    void mend() {
+    void reconnect() {
         List<SimulatedNode> running =
                 world.nodes.stream().filter(SimulatedNode::isRunning).toList();
         for (SimulatedNode node : running) {
@@ -65,7 +65,8 @@ final class Whereabouts {
 
     /** Whether no running peer is at an address that the node knows for it. */
     boolean findsNobody(SimulatedNode seeker) {
-        return world.nodes.stream().noneMatch(other -> other != seeker && other.isAtWork() && finds(seeker, other));
+        return world.nodes.stream()
+                .noneMatch(other -> other != seeker && other.isInRunningPhase() && finds(seeker, other));
     }
 
     private boolean finds(SimulatedNode seeker, SimulatedNode sought) {

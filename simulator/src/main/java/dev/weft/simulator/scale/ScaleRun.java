@@ -14,7 +14,7 @@ public final class ScaleRun {
     private static final long PATIENCE_MILLIS = 200_000;
 
     private static final long STEP_MILLIS = 1_000;
-    private static final long SAY_EVERY_NODE_MILLIS = 40_000_000;
+    private static final long PROGRESS_PERIOD_NODE_MILLIS = 40_000_000;
     private static final int VICTIM_TRIES = 1_000;
 
     private final ScalePlan plan;
@@ -22,7 +22,7 @@ public final class ScaleRun {
     private final SplittableRandom random;
     private final Consumer<String> progress;
     private final List<Integer> victims = new ArrayList<>();
-    private long saidAt;
+    private long reportedAt;
 
     private ScaleRun(ScalePlan plan, Consumer<String> progress) {
         this.plan = plan;
@@ -76,8 +76,8 @@ public final class ScaleRun {
     private void runUntil(long end) {
         while (mesh.now() < end) {
             mesh.runUntil(Math.min(end, mesh.now() + STEP_MILLIS));
-            if (mesh.now() >= saidAt + SAY_EVERY_NODE_MILLIS / plan.nodes()) {
-                saidAt = mesh.now();
+            if (mesh.now() >= reportedAt + PROGRESS_PERIOD_NODE_MILLIS / plan.nodes()) {
+                reportedAt = mesh.now();
                 progress.accept(plan.heading() + ": " + mesh.now() / 1_000 + " s of virtual time, " + victims.size()
                         + " of " + plan.kills() + " killed");
             }

@@ -28,7 +28,7 @@ class AdditionsTest {
     }
 
     @Test
-    void itStandsAtTheMessageAndCallsNobody() {
+    void reactionAttachesToItsMessageAndIsNotCountedAsUnread() {
         circle.join(alpha, beta);
         circle.say(alpha, "lunch?");
         circle.say(beta, answer(lunch(beta), "👍"));
@@ -39,14 +39,14 @@ class AdditionsTest {
         assertThat(alpha.store.unread().group())
                 .as("only the answer with words")
                 .isEqualTo(1);
-        assertThat(alpha.store.all(Scope.GROUP).stream().filter(alpha.core.additions()::isOne))
+        assertThat(alpha.store.all(Scope.GROUP).stream().filter(alpha.core.additions()::isAddition))
                 .hasSize(2);
         alpha.restart();
         assertThat(alpha.core.additions().reactionsTo(lunch(alpha))).hasSize(2);
     }
 
     @Test
-    void theSameAgainTakesItBack() {
+    void repeatingAReactionWithdrawsIt() {
         circle.join(alpha, beta);
         circle.say(alpha, "lunch?");
         circle.say(beta, answer(lunch(beta), "👍"));
@@ -70,7 +70,7 @@ class AdditionsTest {
     }
 
     @Test
-    void aFewEmojiAloneAreReactions() {
+    void onlySupportedEmojiCountAsReactions() {
         assertThat(ContentCodec.decode("👍").isAddition()).isFalse();
         assertThat(ContentCodec.decode("> alpha (aaaaaaaa/1): lunch?\n🍲").isAddition())
                 .isFalse();
@@ -79,7 +79,7 @@ class AdditionsTest {
     }
 
     @Test
-    void onlyItsAuthorSaysAMessageAnew() {
+    void onlyTheAuthorCanEditAMessage() {
         circle.join(alpha, beta);
         circle.say(alpha, "luch?");
         circle.say(beta, answer(lunch(beta), QuotingChat.EDIT + "never"));
@@ -89,7 +89,7 @@ class AdditionsTest {
         assertThat(beta.core.additions().changesOf(lunch(beta)))
                 .extracting(Additions.Change::text)
                 .containsExactly("lunch?", "");
-        assertThat(beta.store.all(Scope.GROUP).stream().filter(beta.core.additions()::isOne))
+        assertThat(beta.store.all(Scope.GROUP).stream().filter(beta.core.additions()::isAddition))
                 .hasSize(2);
     }
 }

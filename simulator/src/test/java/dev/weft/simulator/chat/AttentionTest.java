@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Of which messages a person is told, and when. */
+/** Which messages trigger a notification, and when. */
 class AttentionTest {
     private final Circle circle = Circle.of("alpha", "beta", "gamma");
     private final Circle.Chat alpha = circle.get("alpha");
@@ -23,7 +23,7 @@ class AttentionTest {
         circle.pass(1_000);
     }
 
-    private List<Notice.Notified> told() {
+    private List<Notice.Notified> notifications() {
         return alpha.notices.stream()
                 .filter(Notice.Notified.class::isInstance)
                 .map(Notice.Notified.class::cast)
@@ -43,82 +43,82 @@ class AttentionTest {
     }
 
     @Test
-    void whatNobodyReadsIsToldOnceForAllOfAConversation() {
+    void unreadMessagesOfAConversationShareOneNotification() {
         circle.say(beta, "one");
         circle.say(beta, "two");
-        assertThat(told()).isEmpty();
+        assertThat(notifications()).isEmpty();
         circle.pass(Notifier.UNREAD_MILLIS);
-        assertThat(told()).singleElement().satisfies(told -> {
-            assertThat(told.with()).isEqualTo(Scope.GROUP);
-            assertThat(told.count()).isEqualTo(2);
-            assertThat(told.item().key()).isEqualTo(beta.id() + "/2");
-            assertThat(told.isMention()).isFalse();
+        assertThat(notifications()).singleElement().satisfies(notifications -> {
+            assertThat(notifications.with()).isEqualTo(Scope.GROUP);
+            assertThat(notifications.count()).isEqualTo(2);
+            assertThat(notifications.item().key()).isEqualTo(beta.id() + "/2");
+            assertThat(notifications.isMention()).isFalse();
         });
         circle.say(beta, "three");
         circle.say(beta, "four");
-        circle.pass(Notifier.APART_MILLIS - 500);
-        assertThat(told()).hasSize(1);
+        circle.pass(Notifier.MIN_INTERVAL_MILLIS - 500);
+        assertThat(notifications()).hasSize(1);
         circle.pass(1_000);
-        assertThat(told()).extracting(Notice.Notified::count).containsExactly(2, 2);
+        assertThat(notifications()).extracting(Notice.Notified::count).containsExactly(2, 2);
     }
 
     @Test
-    void whoReadsIsNotCalledAndNeitherIsTheAuthor() {
+    void readMessagesAndOwnMessagesDoNotNotify() {
         circle.say(alpha, "my own");
         circle.say(beta, "hello");
-        circle.tell(beta, alpha, "psst");
+        circle.sendDirect(beta, alpha, "psst");
         read(Scope.ALL);
         circle.pass(10_000);
-        assertThat(told()).isEmpty();
-        circle.tell(beta, alpha, "psst again");
+        assertThat(notifications()).isEmpty();
+        circle.sendDirect(beta, alpha, "psst again");
         circle.say(beta, "read by somebody");
         read(Scope.GROUP);
         circle.pass(10_000);
-        assertThat(told()).extracting(Notice.Notified::with).containsExactly(Scope.with(beta.id()));
+        assertThat(notifications()).extracting(Notice.Notified::with).containsExactly(Scope.with(beta.id()));
     }
 
     @Test
-    void ofAMutedConversationMentionsAreTold() {
+    void mutedConversationNotifiesOnlyOnMentions() {
         prefer(Preferences.NONE.muting(Scope.GROUP, true));
         circle.say(beta, "lunch?");
         circle.pass(10_000);
-        assertThat(told()).isEmpty();
+        assertThat(notifications()).isEmpty();
         circle.say(beta, "@Alpha: lunch?");
         circle.say(beta, "or later");
         circle.pass(10_000);
-        assertThat(told()).singleElement().satisfies(told -> {
-            assertThat(told.isMention()).isTrue();
-            assertThat(told.item().key()).isEqualTo(beta.id() + "/2");
+        assertThat(notifications()).singleElement().satisfies(notifications -> {
+            assertThat(notifications.isMention()).isTrue();
+            assertThat(notifications.item().key()).isEqualTo(beta.id() + "/2");
         });
         prefer(alpha.core.preferences().muting(Scope.GROUP, false));
         circle.say(beta, "well?");
         circle.pass(10_000);
-        assertThat(told()).hasSize(2);
+        assertThat(notifications()).hasSize(2);
     }
 
     @Test
-    void whoIsAnsweredIsCalled() {
+    void replyCountsAsAMention() {
         prefer(Preferences.NONE.muting(Scope.GROUP, true));
         circle.say(alpha, "lunch?");
         circle.say(beta, QuotingChat.reply("alpha", alpha.id().shortText() + "/1", "lunch?", "yes"));
         circle.say(beta, QuotingChat.reply("beta", beta.id().shortText() + "/1", "yes", "or no"));
         circle.pass(10_000);
-        assertThat(told())
+        assertThat(notifications())
                 .singleElement()
-                .satisfies(told -> assertThat(told.count()).isEqualTo(1));
+                .satisfies(notifications -> assertThat(notifications.count()).isEqualTo(1));
         assertThat(alpha.core.unreadMentions()).isEqualTo(1);
     }
 
     @Test
-    void nothingIsToldWhileItIsToBeQuiet() {
+    void quietModeSuppressesNotifications() {
         prefer(Preferences.NONE.quietUntil(circle.time().wallMillis() + 20_000));
         circle.say(beta, "@alpha @all");
         circle.pass(25_000);
-        assertThat(told()).isEmpty();
+        assertThat(notifications()).isEmpty();
         assertThat(alpha.core.unreadMentions()).isEqualTo(1);
         circle.say(beta, "now");
         circle.pass(5_000);
-        assertThat(told()).hasSize(1);
+        assertThat(notifications()).hasSize(1);
     }
 
     @Test

@@ -38,7 +38,7 @@ class BurstTest {
     }
 
     @Test
-    void whatWasMissedCostsOneCheckForEachAnswer() {
+    void catchUpCostsOneSignatureCheckPerResponse() {
         for (int i = 0; i < 100; i++) {
             circle.say(alpha, "one of many");
         }
@@ -48,7 +48,7 @@ class BurstTest {
     }
 
     @Test
-    void manyMessagesWaitForTheDiskTogether() {
+    void manyMessagesShareOneDiskSync() {
         circle.join(alpha, beta);
         circle.pass(1_000);
         int before = beta.syncs;
@@ -57,7 +57,7 @@ class BurstTest {
             circle.say(alpha, "one of many");
         }
         assertThat(beta.texts()).hasSize(100);
-        assertThat(beta.syncs - before).isLessThanOrEqualTo(100 / (int) Haves.TELL_AUTHOR_MILLIS + 1);
+        assertThat(beta.syncs - before).isLessThanOrEqualTo(100 / (int) Haves.AUTHOR_REPORT_MILLIS + 1);
     }
 
     @Test
@@ -71,9 +71,9 @@ class BurstTest {
         assertThat(alpha.closings).extracting(ChatStep.Closing::reason).containsExactly("bad-entry");
     }
 
-    /** A bad member cannot make some show what others refuse. */
+    /** A malicious member cannot make some chats show a message that others reject. */
     @Test
-    void whatOnlyTheNextMessageProvesCountsEverywhere() {
+    void messageProvenOnlyByItsSuccessorIsAcceptedEverywhere() {
         long toAlpha = circle.join(beta, alpha);
         long toGamma = circle.join(beta, gamma);
         Entry first = entry(beta, PrivateKey32.random(circle.random), 1, Entry.noPrevious());

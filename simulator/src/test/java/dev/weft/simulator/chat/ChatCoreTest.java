@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of messages between a few chats, and of what should not have been sent. */
+/** Message delivery among a few chats, and the handling of invalid frames. */
 class ChatCoreTest {
     private final Circle circle = Circle.of("alpha", "beta", "gamma");
     private final Circle.Chat alpha = circle.get("alpha");
@@ -37,11 +37,11 @@ class ChatCoreTest {
     private final Circle.Chat gamma = circle.get("gamma");
 
     @Test
-    void whoWasAwayGetsFromOthersWhatItMissed() {
+    void returningChatRecoversMissedMessagesFromAnyPeer() {
         circle.join(alpha, beta);
         circle.say(alpha, "one");
         circle.say(beta, "two");
-        circle.part(alpha, beta);
+        circle.disconnect(alpha, beta);
         circle.join(beta, gamma);
         assertThat(gamma.texts()).containsExactly("one", "two");
         assertThat(gamma.core.view().gaps()).isEmpty();
@@ -51,7 +51,7 @@ class ChatCoreTest {
     }
 
     @Test
-    void whatComesTogetherIsOneStep() throws Exception {
+    void inputThatArrivesTogetherIsHandledInOneStep() throws Exception {
         long connection = circle.join(alpha, beta);
         alpha.core.sendGroup("one", circle.time());
         alpha.core.sendGroup("two", circle.time());
@@ -67,7 +67,7 @@ class ChatCoreTest {
         assertThat(taken.writes())
                 .filteredOn(StoreWrite.ItemAdded.class::isInstance)
                 .hasSize(3);
-        // The same receipt for both times that the direct message came; then one word on what is here now.
+        // The same receipt for both copies of the direct message, then one report of the stored entries.
         assertThat(taken.sends()).extracting(send -> (int) send.frame()[0]).containsExactly(21, 21);
         assertThat(taken.sends().get(0).frame()).isEqualTo(taken.sends().get(1).frame());
 
@@ -83,7 +83,7 @@ class ChatCoreTest {
     }
 
     @Test
-    void anAuthorHearsAtOnceOfOneMessageAndOfManyTogether() {
+    void firstMessageIsAcknowledgedAtOnceAndLaterOnesInABatch() {
         circle.join(alpha, beta);
         circle.pass(1_000);
         long before = haves(beta);
@@ -93,7 +93,7 @@ class ChatCoreTest {
         assertThat(haves(beta) - before).isEqualTo(1);
         assertThat(alpha.store.heldElsewhere(1)).hasSize(1);
         assertThat(alpha.store.heldElsewhere(10)).isEmpty();
-        circle.pass(Haves.TELL_AUTHOR_MILLIS + DeliveryMarks.MARK_MILLIS);
+        circle.pass(Haves.AUTHOR_REPORT_MILLIS + DeliveryMarks.MARK_MILLIS);
         assertThat(haves(beta) - before).isEqualTo(2);
         for (int i = 1; i <= 10; i++) {
             assertThat(alpha.store.heldElsewhere(i)).hasSize(1);
@@ -105,7 +105,7 @@ class ChatCoreTest {
     }
 
     @Test
-    void aGapSaysWhatMayBecomeOfIt() {
+    void gapShowsWhetherItCanStillBeFilled() {
         circle.say(alpha, "one");
         circle.say(alpha, "two");
         beta.isMuted = true;
@@ -118,7 +118,7 @@ class ChatCoreTest {
                 .satisfies(gap -> assertThat(gap.state()).isEqualTo(Gap.State.RECOVERING))
                 .satisfies(gap -> assertThat(gap.position())
                         .isLessThan(beta.store.all(Scope.GROUP).get(0).position()));
-        circle.part(alpha, beta);
+        circle.disconnect(alpha, beta);
         circle.pass(70_000);
         assertThat(beta.core.view().gaps())
                 .singleElement()
@@ -131,7 +131,7 @@ class ChatCoreTest {
     }
 
     @Test
-    void whatNobodyKeepsHasExpired() {
+    void gapExpiresWhenNoPeerKeepsItsMessages() {
         alpha.config = alpha.config.withRetention(2, Long.MAX_VALUE / 2);
         alpha.restart();
         circle.rosters();
@@ -148,10 +148,10 @@ class ChatCoreTest {
     }
 
     @Test
-    void whatSomebodyAwayMayKeepHasNotExpired() {
+    void gapDoesNotExpireWhileAnOfflinePeerMayFillIt() {
         circle.join(alpha, gamma);
         List.of("one", "two", "three", "four", "five").forEach(text -> circle.say(alpha, text));
-        circle.part(alpha, gamma);
+        circle.disconnect(alpha, gamma);
         alpha.config = alpha.config.withRetention(2, Long.MAX_VALUE / 2);
         alpha.restart();
         circle.rosters();
@@ -173,12 +173,12 @@ class ChatCoreTest {
 
     @Test
     void aDirectMessageGoesThroughItsStates() {
-        ConversationItem.Direct item = circle.tell(alpha, beta, "psst");
+        ConversationItem.Direct item = circle.sendDirect(alpha, beta, "psst");
         assertThat(alpha.state(item)).isEqualTo(DirectState.QUEUED);
         beta.isMuted = true;
         circle.join(alpha, beta);
         assertThat(alpha.state(item)).isEqualTo(DirectState.SENT);
-        circle.part(alpha, beta);
+        circle.disconnect(alpha, beta);
         assertThat(alpha.state(item)).isEqualTo(DirectState.UNKNOWN);
         beta.isMuted = false;
         beta.restart();
@@ -201,8 +201,8 @@ class ChatCoreTest {
     void aLateReceiptTurnsExpiredIntoDelivered() {
         beta.isMuted = true;
         circle.join(alpha, beta);
-        ConversationItem.Direct item = circle.tell(alpha, beta, "psst");
-        circle.part(alpha, beta);
+        ConversationItem.Direct item = circle.sendDirect(alpha, beta, "psst");
+        circle.disconnect(alpha, beta);
         circle.pass(5_000);
         circle.now += 8L * 86_400_000;
         circle.pass(10_000);
@@ -213,11 +213,11 @@ class ChatCoreTest {
     }
 
     @Test
-    void aReceiptOfSomebodyElseIsForged() throws Exception {
+    void receiptFromAnotherPeerCountsAsForged() throws Exception {
         beta.isMuted = true;
         circle.join(alpha, beta);
         long other = circle.join(alpha, gamma);
-        ConversationItem.Direct item = circle.tell(alpha, beta, "psst");
+        ConversationItem.Direct item = circle.sendDirect(alpha, beta, "psst");
         DirectMessage message = DirectMessage.decode(item.message().wire());
         Receipt forged = Receipt.sign(Circle.CRYPTO, gamma.identity.signing(), Circle.NETWORK, message, 5);
         alpha.hear(other, FrameCodec.encode(1, new Frame.ReceiptGiven(forged.encode())));
@@ -228,8 +228,8 @@ class ChatCoreTest {
     }
 
     @Test
-    void whatWaitsForAMachineThatWasInstalledAnewExpires() {
-        ConversationItem.Direct item = circle.tell(alpha, beta, "psst");
+    void messageQueuedForAReinstalledMachineExpires() {
+        ConversationItem.Direct item = circle.sendDirect(alpha, beta, "psst");
         beta.identity = circle.identity();
         alpha.roster(alpha, beta, gamma);
         StoredDirect message = alpha.store.direct(item.message().id()).orElseThrow();
@@ -248,7 +248,7 @@ class ChatCoreTest {
         beta.restart();
         circle.rosters();
         long connection = circle.join(alpha, beta);
-        ConversationItem.Direct item = circle.tell(beta, alpha, "new");
+        ConversationItem.Direct item = circle.sendDirect(beta, alpha, "new");
         alpha.hear(
                 connection, FrameCodec.encode(1, new Frame.Direct(item.message().wire())));
         assertThat(beta.core.startNumber()).isEqualTo(2);
@@ -257,7 +257,7 @@ class ChatCoreTest {
     }
 
     @Test
-    void anOldDiskIsToldSoAndGoesOnAboveWhatWasSeen() {
+    void restoredChatContinuesAboveItsLastSeenStartNumber() {
         MemoryChatStore backup = beta.store.copy();
         for (int i = 0; i < 3; i++) {
             beta.restart();
@@ -266,14 +266,14 @@ class ChatCoreTest {
         circle.join(alpha, beta);
         circle.pass(3_000);
         circle.say(beta, "before");
-        circle.part(alpha, beta);
+        circle.disconnect(alpha, beta);
         beta.store = backup;
         beta.restart();
         circle.rosters();
         circle.join(alpha, beta);
         assertThat(alpha.counted("connections.old-incarnation")).isEqualTo(1);
         assertThat(alpha.closings).extracting(ChatStep.Closing::reason).containsExactly("old-incarnation");
-        circle.part(alpha, beta);
+        circle.disconnect(alpha, beta);
         circle.join(alpha, beta);
         circle.pass(3_000);
         circle.say(beta, "after");
@@ -283,7 +283,7 @@ class ChatCoreTest {
     }
 
     @Test
-    void malformedFramesCloseAndUnknownOnesDoNot() {
+    void malformedFrameClosesTheConnectionButAnUnknownOneDoesNot() {
         long connection = circle.join(alpha, beta);
         alpha.hear(connection, new byte[] {99, 0, 0});
         assertThat(alpha.counted("frames.unknown-type")).isEqualTo(1);
@@ -293,7 +293,7 @@ class ChatCoreTest {
         assertThat(alpha.counted("frames.malformed")).isEqualTo(1);
         assertThat(alpha.closings)
                 .extracting(ChatStep.Closing::reason)
-                .as("what came after was no connection's any more")
+                .as("later frames belong to no connection")
                 .containsExactly("malformed");
     }
 
@@ -313,7 +313,7 @@ class ChatCoreTest {
     }
 
     @Test
-    void nobodyGetsAKeyThatIsAnothers() {
+    void memberCannotClaimAnotherMembersKey() {
         Circle.Chat mallory = circle.new Chat("mallory", 66);
         mallory.identity = beta.identity;
         alpha.roster(alpha, beta, gamma, mallory);
@@ -325,7 +325,7 @@ class ChatCoreTest {
     }
 
     @Test
-    void strangersAreClosed() {
+    void connectionFromAStrangerIsClosed() {
         ChatIdentity stranger = circle.identity();
         alpha.core.connected(77, stranger.chatId(), 1, circle.time());
         assertThat(alpha.core.takeStep().closes())

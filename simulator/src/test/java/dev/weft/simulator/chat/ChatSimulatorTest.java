@@ -11,19 +11,19 @@ import org.junit.jupiter.api.Test;
 class ChatSimulatorTest {
     @Test
     void everySeedKeepsTheOraclesAndConverges() throws Exception {
-        run(ManySeeds.ofEveryBuild());
+        run(ManySeeds.buildSeeds());
     }
 
     @Test
-    void anotherSeedIsAnotherTrace() {
+    void differentSeedsGiveDifferentTraces() {
         assertThat(ChatSimulation.run(78, new StandInCrypto()).trace)
                 .isNotEqualTo(ChatSimulation.run(77, new StandInCrypto()).trace);
     }
 
     @Test
     @Tag("soak")
-    void soak() throws Exception {
-        run(ManySeeds.ofASoak());
+    void soakSeedsKeepTheOraclesAndConverge() throws Exception {
+        run(ManySeeds.soakSeeds());
     }
 
     private static void run(long[] seeds) throws InterruptedException {

@@ -37,10 +37,10 @@ final class Circle {
 
     final SplittableRandom random = new SplittableRandom(20_260_103);
     final Map<String, Chat> chats = new LinkedHashMap<>();
-    private final Queue<Runnable> underWay = new ArrayDeque<>();
+    private final Queue<Runnable> inFlight = new ArrayDeque<>();
     long now = 1_000_000;
     /** The maximum number of deliveries per call to {@link #settle}. */
-    int patience = Integer.MAX_VALUE;
+    int maxDeliveries = Integer.MAX_VALUE;
 
     private long lastConnection;
 
@@ -49,7 +49,7 @@ final class Circle {
         final String name;
         final NodeId member;
         ChatIdentity identity = identity();
-        ChatConfig config = ChatConfig.usual(NETWORK);
+        ChatConfig config = ChatConfig.defaults(NETWORK);
         MemoryChatStore store = new MemoryChatStore();
         ChatCore core;
         /** The peer of each connection, by connection number. */
@@ -79,7 +79,7 @@ final class Circle {
         }
 
         void restart() {
-            List.copyOf(others.values()).forEach(other -> part(this, other));
+            List.copyOf(others.values()).forEach(other -> disconnect(this, other));
             core = new ChatCore(config, identity, CRYPTO, random, store, time());
             carryOut(this);
             settle();
@@ -184,7 +184,7 @@ final class Circle {
         return connection;
     }
 
-    void part(Chat one, Chat two) {
+    void disconnect(Chat one, Chat two) {
         for (Map.Entry<Long, Chat> each : List.copyOf(one.others.entrySet())) {
             if (each.getValue().equals(two)) {
                 one.others.remove(each.getKey());
@@ -208,7 +208,7 @@ final class Circle {
         settle();
     }
 
-    ConversationItem.Direct tell(Chat from, Chat to, String text) {
+    ConversationItem.Direct sendDirect(Chat from, Chat to, String text) {
         try {
             ConversationItem.Direct item = from.core.sendDirect(to.id(), text, time());
             carryOut(from);
@@ -227,7 +227,7 @@ final class Circle {
             chat.sent.add(outgoing.frame());
             Chat other = chat.others.get(outgoing.connection());
             if (other != null && !chat.isMuted) {
-                underWay.add(() -> {
+                inFlight.add(() -> {
                     if (other.others.containsKey(outgoing.connection())) {
                         other.core.received(outgoing.connection(), outgoing.frame(), time());
                         carryOut(other);
@@ -242,7 +242,7 @@ final class Circle {
         if (disk != null) {
             core.files().takeWork().stream()
                     .map(disk::carryOut)
-                    .forEach(result -> underWay.add(() -> {
+                    .forEach(result -> inFlight.add(() -> {
                         if (chat.core.equals(core)) {
                             result.accept(core.files(), time());
                             carryOut(chat);
@@ -252,8 +252,8 @@ final class Circle {
     }
 
     void settle() {
-        for (int done = 0; done < patience && !underWay.isEmpty(); done++) {
-            underWay.remove().run();
+        for (int done = 0; done < maxDeliveries && !inFlight.isEmpty(); done++) {
+            inFlight.remove().run();
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Files between chats whose connections break, whose disks fill, and of which one gives what is not the file. */
+/** File transfer with broken connections, full disks and one chat that serves corrupt data. */
 @Tag("slow")
 class FileSimulatorTest {
     private static final int SEEDS = 50;
@@ -48,7 +48,7 @@ class FileSimulatorTest {
     }
 
     private void restart(Circle.Chat chat, boolean losesPower) {
-        chats.forEach(other -> circle.part(chat, other));
+        chats.forEach(other -> circle.disconnect(chat, other));
         chat.core = new ChatCore(chat.config, chat.identity, Circle.CRYPTO, random.split(), chat.store, circle.time());
         disk(chat).restarted(chat.core.files(), losesPower, circle.time());
         chat.roster(chats.toArray(Circle.Chat[]::new));
@@ -78,7 +78,7 @@ class FileSimulatorTest {
 
     private void harm() {
         switch (random.nextInt(7)) {
-            case 0 -> circle.part(any(), any());
+            case 0 -> circle.disconnect(any(), any());
             case 1 -> restart(any(), random.nextBoolean());
             case 2 -> disk(any()).isFull = true;
             case 3 -> {
@@ -93,15 +93,15 @@ class FileSimulatorTest {
     }
 
     @Test
-    void everybodyGetsEveryFileAndNobodyClaimsWhatItHasNot() {
+    void everyChatGetsEveryFileAndClaimsOnlyThoseItHas() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            begin(seed, FileLimits.USUAL);
-            circle.patience = 40;
+            begin(seed, FileLimits.DEFAULT);
+            circle.maxDeliveries = 40;
             for (int step = 0; step < 40; step++) {
                 harm();
                 checkClaims("seed " + seed + ", step " + step);
             }
-            circle.patience = Integer.MAX_VALUE;
+            circle.maxDeliveries = Integer.MAX_VALUE;
             chats.forEach(chat -> disk(chat).isFull = false);
             chats.forEach(one -> chats.forEach(two -> join(one, two)));
             circle.pass(120_000);
@@ -113,13 +113,13 @@ class FileSimulatorTest {
                 }
             }
             assertThat(disk(circle.get("former")).whole)
-                    .as("nobody speaks of files to a chat that does not know them")
+                    .as("a chat without file support gets no files")
                     .isEmpty();
             checkClaims("seed " + seed + " at the end");
         }
     }
 
-    /** Whoever is said to have a file has it, byte for byte. */
+    /** Checks that every reported holder of a file has it, byte for byte. */
     private void checkClaims(String when) {
         for (Circle.Chat chat : chats) {
             for (ConversationItem item : chat.store.all(Scope.GROUP)) {
@@ -142,7 +142,7 @@ class FileSimulatorTest {
     }
 
     @Test
-    void aLargeFileComesWhenItIsWantedAndNoneWithoutRoom() {
+    void largeFileIsFetchedOnlyOnRequestAndWithinTheQuota() {
         begin(1, new FileLimits(1_000, 300_000));
         Circle.Chat alpha = circle.get("alpha");
         Circle.Chat beta = circle.get("beta");
@@ -176,7 +176,7 @@ class FileSimulatorTest {
     }
 
     private Circle.Chat beginAroundAlpha() {
-        begin(1, FileLimits.USUAL);
+        begin(1, FileLimits.DEFAULT);
         Circle.Chat alpha = circle.get("alpha");
         join(alpha, circle.get("beta"));
         join(alpha, circle.get("gamma"));
@@ -184,7 +184,7 @@ class FileSimulatorTest {
     }
 
     @Test
-    void whatIsRemovedDoesNotComeAgainAndWhatIsTakenBackGoesEverywhere() {
+    void removedFileStaysRemovedAndWithdrawnFileIsDeletedEverywhere() {
         Circle.Chat alpha = beginAroundAlpha();
         Circle.Chat beta = circle.get("beta");
         Circle.Chat gamma = circle.get("gamma");
@@ -204,16 +204,18 @@ class FileSimulatorTest {
         circle.carryOut(beta);
         circle.pass(1_000);
         assertThat(holders(alpha, file)).containsExactlyInAnyOrder("beta", "gamma");
-        circle.part(alpha, gamma);
+        circle.disconnect(alpha, gamma);
         String reference = alpha.id().shortText() + "/1";
         circle.say(beta, "> alpha (" + reference + "): see\n✕ taken back");
         circle.pass(1_000);
-        assertThat(disk(alpha).whole).as("nobody takes back what others said").containsKey(file);
+        assertThat(disk(alpha).whole).as("only the author can delete a message").containsKey(file);
         circle.say(alpha, "> alpha (" + reference + "): see\n✕ taken back");
         circle.pass(1_000);
         assertThat(disk(alpha).whole).isEmpty();
         assertThat(disk(beta).whole).isEmpty();
-        assertThat(holders(alpha, file)).as("who has not heard of it").containsExactly("gamma");
+        assertThat(holders(alpha, file))
+                .as("the holder that has not seen the deletion")
+                .containsExactly("gamma");
         restart(alpha, false);
         join(alpha, gamma);
         circle.pass(15_000);
@@ -223,7 +225,7 @@ class FileSimulatorTest {
     }
 
     @Test
-    void whoWasNotToldOfAFileGetsNothingOfIt() {
+    void peerCannotFetchAFileThatWasNotOfferedToIt() {
         Circle.Chat alpha = beginAroundAlpha();
         Circle.Chat beta = circle.get("beta");
         Circle.Chat gamma = circle.get("gamma");
@@ -232,7 +234,7 @@ class FileSimulatorTest {
         disk(alpha).whole.put(file, secret);
         alpha.core.files().added(file, 3, circle.time());
         String link = new FileLink("key", file.hex(), 3).toString();
-        circle.tell(alpha, beta, link);
+        circle.sendDirect(alpha, beta, link);
         circle.say(gamma, "I guessed " + link);
         circle.pass(10_000);
         assertThat(disk(beta).whole).containsKey(file);

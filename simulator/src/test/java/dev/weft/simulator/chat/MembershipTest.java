@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the conversation makes of members that come, go, and come again as somebody else. */
+/** How the conversation shows members that join, leave and rejoin with a new identity. */
 class MembershipTest {
     private static final NodeId OTHER = new NodeId(5, 99);
 
@@ -22,7 +22,7 @@ class MembershipTest {
     private final Circle.Chat alpha = circle.get("alpha");
     private final Circle.Chat beta = circle.get("beta");
 
-    private void tell(Roster.Member... members) {
+    private void reportRoster(Roster.Member... members) {
         List<Roster.Member> all = new ArrayList<>(List.of(member(alpha, MemberStatus.ALIVE)));
         all.addAll(List.of(members));
         alpha.core.roster(new Roster(true, all), circle.time());
@@ -38,25 +38,25 @@ class MembershipTest {
         return new Roster.Member(OTHER, name, status, "it joined, invited by alpha", "", null);
     }
 
-    private List<String> told() {
+    private List<String> shownChanges() {
         return alpha.store.memberships(0, Long.MAX_VALUE, 10).stream()
                 .map(item -> item.name() + " " + item.change().word())
                 .toList();
     }
 
     @Test
-    void whoeverComesIsNamedOnceItsNameIsKnown() {
-        tell(member(beta, MemberStatus.ALIVE), other(OTHER.shortText(), MemberStatus.ALIVE));
-        assertThat(told()).isEmpty();
-        tell(member(beta, MemberStatus.ALIVE), other("delta", MemberStatus.ALIVE));
-        tell(member(beta, MemberStatus.ALIVE), other("delta", MemberStatus.DEAD));
-        tell(member(beta, MemberStatus.ALIVE), other("delta", MemberStatus.ALIVE));
-        assertThat(told()).containsExactly("delta joined", "delta failed", "delta back");
+    void joinIsShownOnceTheMembersNameIsKnown() {
+        reportRoster(member(beta, MemberStatus.ALIVE), other(OTHER.shortText(), MemberStatus.ALIVE));
+        assertThat(shownChanges()).isEmpty();
+        reportRoster(member(beta, MemberStatus.ALIVE), other("delta", MemberStatus.ALIVE));
+        reportRoster(member(beta, MemberStatus.ALIVE), other("delta", MemberStatus.DEAD));
+        reportRoster(member(beta, MemberStatus.ALIVE), other("delta", MemberStatus.ALIVE));
+        assertThat(shownChanges()).containsExactly("delta joined", "delta failed", "delta back");
     }
 
     @Test
     void aMachineThatLeftAndJoinedAgainKeepsItsChat() {
-        tell(member(beta, MemberStatus.LEFT));
+        reportRoster(member(beta, MemberStatus.LEFT));
         assertThatThrownBy(() -> alpha.core.sendDirect(beta.id(), "psst", circle.time()))
                 .hasMessageContaining("its machine left the network");
         Roster.Member again = new Roster.Member(
@@ -66,28 +66,28 @@ class MembershipTest {
                 "",
                 "",
                 member(beta, MemberStatus.ALIVE).chat());
-        tell(member(beta, MemberStatus.LEFT), again);
+        reportRoster(member(beta, MemberStatus.LEFT), again);
         circle.join(alpha, beta);
-        assertThat(alpha.state(circle.tell(alpha, beta, "welcome back"))).isEqualTo(DirectState.DELIVERED);
+        assertThat(alpha.state(circle.sendDirect(alpha, beta, "welcome back"))).isEqualTo(DirectState.DELIVERED);
         assertThat(alpha.counted("peers.key-of-another")).isZero();
         // While the first one is there, a second one with its chat is a copy, and is not believed.
-        tell(again, new Roster.Member(new NodeId(5, 98), "copy", MemberStatus.ALIVE, "", "", again.chat()));
+        reportRoster(again, new Roster.Member(new NodeId(5, 98), "copy", MemberStatus.ALIVE, "", "", again.chat()));
         assertThat(alpha.counted("peers.key-of-another")).isEqualTo(1);
     }
 
     @Test
-    void whatWaitsForADeadMachineSaysThatAnotherHasItsName() {
-        MessageId.Direct id = circle.tell(alpha, beta, "psst").message().id();
-        tell(member(beta, MemberStatus.DEAD));
+    void messageQueuedForADeadMachineWarnsOfANamesake() {
+        MessageId.Direct id = circle.sendDirect(alpha, beta, "psst").message().id();
+        reportRoster(member(beta, MemberStatus.DEAD));
         assertThat(alpha.store.direct(id).orElseThrow().reason()).isEmpty();
-        tell(member(beta, MemberStatus.DEAD), other("beta", MemberStatus.ALIVE));
-        tell(member(beta, MemberStatus.DEAD), other("beta", MemberStatus.SUSPECT));
+        reportRoster(member(beta, MemberStatus.DEAD), other("beta", MemberStatus.ALIVE));
+        reportRoster(member(beta, MemberStatus.DEAD), other("beta", MemberStatus.SUSPECT));
         StoredDirect waiting = alpha.store.direct(id).orElseThrow();
         assertThat(waiting.state()).isEqualTo(DirectState.QUEUED);
         assertThat(waiting.reason()).containsOnlyOnce("another one has its name now");
 
         // It was only away after all.
-        tell(member(beta, MemberStatus.ALIVE), other("beta", MemberStatus.ALIVE));
+        reportRoster(member(beta, MemberStatus.ALIVE), other("beta", MemberStatus.ALIVE));
         circle.join(alpha, beta);
         StoredDirect delivered = alpha.store.direct(id).orElseThrow();
         assertThat(delivered.state()).isEqualTo(DirectState.DELIVERED);

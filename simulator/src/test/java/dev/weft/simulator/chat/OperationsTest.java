@@ -62,7 +62,7 @@ class OperationsTest {
         Message old = say("vault password is swordfish");
         done(alpha.core.rooms().add(room, List.of(gamma.id()), circle.time()));
         say("welcome");
-        circle.part(alpha, beta);
+        circle.disconnect(alpha, beta);
         done(composer().edit(old, "vault password is swordfish2"));
         done(composer().edit(old, "vault password is swordfish3"));
         alpha.restart();

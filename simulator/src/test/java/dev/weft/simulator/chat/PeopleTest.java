@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Persons at several machines: who counts as one, and what that changes for these machines. */
+/** People with several machines: which machines count as one person, and the effects on them. */
 class PeopleTest {
     private final Circle circle = Circle.of("laptop", "desktop", "phone", "mallory");
     private final Circle.Chat laptop = circle.get("laptop");
@@ -64,7 +64,7 @@ class PeopleTest {
     }
 
     @Test
-    void itCountsOnlyWhileBothSidesSaySo() throws ChatRefusedException {
+    void linkHoldsOnlyWhileBothMachinesClaimIt() throws ChatRefusedException {
         link(laptop, desktop, "ann");
         link(mallory, desktop, "ann");
         everybodySees();
@@ -79,15 +79,15 @@ class PeopleTest {
         everybodySees(person("ann", laptop, desktop, phone));
         unlink(laptop, desktop);
         everybodySees(person("ann", desktop, phone));
-        laptop.core.people().call("laptop-user", circle.time());
+        laptop.core.people().setName("laptop-user", circle.time());
         circle.carryOut(laptop);
         circle.settle();
         everybodySees(person("ann", desktop, phone), person("laptop-user", laptop));
     }
 
     @Test
-    void whoWasAwayHearsItFromAnybody() throws ChatRefusedException {
-        List.of(desktop, phone, mallory).forEach(other -> circle.part(laptop, other));
+    void returningChatLearnsClaimsFromAnyPeer() throws ChatRefusedException {
+        List.of(desktop, phone, mallory).forEach(other -> circle.disconnect(laptop, other));
         link(laptop, desktop, "ann");
         link(desktop, laptop, "ann");
         everybodySees();
@@ -109,7 +109,7 @@ class PeopleTest {
     }
 
     @Test
-    void theOtherMachineCallsAndIsNoStranger() throws ChatRefusedException {
+    void mentionsOfAPersonNotifyAllTheirMachines() throws ChatRefusedException {
         link(laptop, desktop, "ann");
         link(desktop, laptop, "ann");
         circle.say(laptop, "from my laptop");
@@ -132,7 +132,7 @@ class PeopleTest {
     }
 
     @Test
-    void nobodySignsForOthersNorTakesRoomFromThem() {
+    void forgedClaimsAndClaimsByStrangersAreRejected() {
         PersonClaim forged =
                 PersonClaim.sign(Circle.CRYPTO, mallory.identity, Circle.NETWORK, 5, "ann", List.of(laptop.id()));
         PersonClaim ofLaptop =
@@ -152,7 +152,7 @@ class PeopleTest {
     }
 
     @Test
-    void whatIsWrongIsSaid() throws ChatRefusedException {
+    void invalidLinkIsRefusedWithAReason() throws ChatRefusedException {
         assertThatThrownBy(() -> link(laptop, laptop, "ann")).hasMessageContaining("this is the machine itself");
         assertThatThrownBy(() -> link(laptop, desktop, "")).hasMessageContaining("give the name of the person");
         for (String name : Set.of("all", "Ann Smith", "-", "ann.smith", "x".repeat(33), "a@b")) {
@@ -165,9 +165,9 @@ class PeopleTest {
     }
 
     @Test
-    void whoClaimsInAHurryIsNotFollowed() throws ChatRefusedException {
+    void rapidClaimsAreRateLimited() throws ChatRefusedException {
         for (int number = 1; number <= 100; number++) {
-            mallory.core.people().call("name-" + number, circle.time());
+            mallory.core.people().setName("name-" + number, circle.time());
             circle.carryOut(mallory);
             circle.settle();
         }
@@ -178,7 +178,7 @@ class PeopleTest {
     }
 
     @Test
-    void whereNobodySaysAnythingNothingIsSent() {
+    void chatWithoutClaimsSendsNoClaimsFrame() {
         assertThat(laptop.sent).noneMatch(frame -> frame[0] == 28);
     }
 }

@@ -148,7 +148,7 @@ class PrivacySimulatorTest {
                 any(chats.stream().filter(each -> !each.equals(chat)).toList());
         switch (random.nextInt(20)) {
             case 0, 1, 2 -> join(chat, other);
-            case 3 -> circle.part(chat, other);
+            case 3 -> circle.disconnect(chat, other);
             case 4 -> {
                 chat.restart();
                 chat.roster(chats.toArray(Circle.Chat[]::new));
@@ -196,7 +196,7 @@ class PrivacySimulatorTest {
     private static List<Message> messages(Circle.Chat chat) {
         return chat.store.all(Scope.ALL).stream()
                 .filter(item ->
-                        item instanceof Message && !chat.core.additions().isOne(item))
+                        item instanceof Message && !chat.core.additions().isAddition(item))
                 .map(Message.class::cast)
                 .toList();
     }

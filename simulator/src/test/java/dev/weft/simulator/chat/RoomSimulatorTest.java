@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Rooms whose members come and go, and machines that say who uses them, while connections break, daemons restart and
- * disks are set back.
+ * Room memberships and claims about people change while connections break, daemons restart and disks are restored from
+ * backups.
  */
 class RoomSimulatorTest {
     private static final int STEPS = 150;
@@ -35,7 +35,7 @@ class RoomSimulatorTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void allMembersComeToTheSame(long seed) {
+    void allRoomMembersConverge(long seed) {
         random = new SplittableRandom(seed);
         circle = Circle.of("a", "b", "c", "d", "e");
         chats = List.copyOf(circle.chats.values());
@@ -70,7 +70,7 @@ class RoomSimulatorTest {
         try {
             switch (random.nextInt(13)) {
                 case 0, 1 -> join(chat, any());
-                case 2 -> circle.part(chat, any());
+                case 2 -> circle.disconnect(chat, any());
                 case 3 -> {
                     chat.core.rooms().make("room " + step, List.of(any().id()), circle.time());
                 }

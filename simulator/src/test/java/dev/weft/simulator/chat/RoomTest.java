@@ -89,7 +89,7 @@ class RoomTest {
     }
 
     @Test
-    void onlyItsMembersGetWhatIsSaidInARoom() throws ChatRefusedException {
+    void onlyMembersReceiveARoomsMessages() throws ChatRefusedException {
         ConversationItem.Direct said = say(alpha, "soup is ready");
         say(beta, "coming");
         circle.pass(70_000);
@@ -104,13 +104,13 @@ class RoomTest {
     }
 
     @Test
-    void whoMakesRoomsWithoutEndLeavesOthersRoomForTheirs() throws ChatRefusedException {
-        for (int number = 1; number < ChatLimits.MAX_ROOMS_OF_ONE_MAKER; number++) {
+    void roomLimitOfOneCreatorDoesNotBlockOthers() throws ChatRefusedException {
+        for (int number = 1; number < ChatLimits.MAX_ROOMS_PER_CREATOR; number++) {
             alpha.core.rooms().make("room " + number, List.of(delta.id()), circle.time());
         }
         circle.carryOut(alpha);
         circle.settle();
-        assertThat(delta.core.rooms().all()).hasSize(ChatLimits.MAX_ROOMS_OF_ONE_MAKER - 1);
+        assertThat(delta.core.rooms().all()).hasSize(ChatLimits.MAX_ROOMS_PER_CREATOR - 1);
         assertThatThrownBy(() -> alpha.core.rooms().make("one more", List.of(), circle.time()))
                 .isInstanceOf(ChatRefusedException.class)
                 .hasMessageContaining("made 50 rooms already");
@@ -118,7 +118,7 @@ class RoomTest {
     }
 
     @Test
-    void whoIsAddedReadsWhatIsLaterThanThat() throws ChatRefusedException {
+    void addedMemberReadsOnlyLaterMessages() throws ChatRefusedException {
         say(alpha, "a secret");
         add(beta, delta);
         say(gamma, "welcome");
@@ -133,16 +133,16 @@ class RoomTest {
     }
 
     @Test
-    void aMemberIsAddedWhileTheOthersAreApart() throws ChatRefusedException {
-        circle.part(alpha, beta);
-        circle.part(alpha, gamma);
-        circle.part(alpha, delta);
+    void memberAddedDuringAPartitionIsSeenByAllAfterwards() throws ChatRefusedException {
+        circle.disconnect(alpha, beta);
+        circle.disconnect(alpha, gamma);
+        circle.disconnect(alpha, delta);
         add(beta, delta);
         say(alpha, "from one side");
         say(delta, "from the other side");
         assertThat(seenBy(alpha).isMember(delta.id())).isFalse();
         circle.pass(1_000);
-        // The only one that alpha meets again is the new one, of whom it knows nothing.
+        // Alpha reconnects only to the new member, which it does not know to be in the room.
         circle.join(alpha, delta);
         circle.pass(10_000);
         assertThat(seenBy(alpha)).isEqualTo(seenBy(delta));
@@ -156,11 +156,11 @@ class RoomTest {
     }
 
     @Test
-    void whoWasDownGetsTheMessagesFromAnyMember() throws ChatRefusedException {
-        List.of(alpha, beta, delta).forEach(other -> circle.part(gamma, other));
+    void returningMemberRecoversMessagesFromAnyMember() throws ChatRefusedException {
+        List.of(alpha, beta, delta).forEach(other -> circle.disconnect(gamma, other));
         ConversationItem.Direct said = say(alpha, "while gamma was away");
         assertThat(storedBy(alpha, said)).containsExactly("beta");
-        List.of(beta, delta).forEach(other -> circle.part(alpha, other));
+        List.of(beta, delta).forEach(other -> circle.disconnect(alpha, other));
         circle.join(gamma, delta);
         circle.pass(5_000);
         assertThat(texts(gamma)).as("delta has nothing to give").isEmpty();
@@ -172,9 +172,9 @@ class RoomTest {
     }
 
     @Test
-    void whatIsMissingIsShownUntilItComes() throws ChatRefusedException {
+    void gapIsShownUntilTheMissingMessageArrives() throws ChatRefusedException {
         say(alpha, "one");
-        List.of(alpha, beta, delta).forEach(other -> circle.part(gamma, other));
+        List.of(alpha, beta, delta).forEach(other -> circle.disconnect(gamma, other));
         say(alpha, "two");
         deliver(gamma, say(alpha, "three").message().wire());
         assertThat(texts(gamma)).containsExactly("one", "three");
@@ -200,12 +200,12 @@ class RoomTest {
         beta.isMuted = true;
         long connection = circle.join(beta, to);
         to.hear(connection, new Letters(beta, to).messages(wire));
-        circle.part(beta, to);
+        circle.disconnect(beta, to);
         beta.isMuted = false;
     }
 
     @Test
-    void aMemberWithAnOldDiskGetsAllBackAndLosesNothing() throws ChatRefusedException {
+    void memberRestoredFromABackupRecoversAllMessages() throws ChatRefusedException {
         say(beta, "before the backup");
         MemoryChatStore backup = beta.store.copy();
         say(beta, "after the backup");
@@ -225,7 +225,7 @@ class RoomTest {
     }
 
     @Test
-    void whoLeavesGetsNothingMoreAndTheRoomSaysSo() throws ChatRefusedException {
+    void memberThatLeavesReceivesNoLaterMessages() throws ChatRefusedException {
         gamma.core.rooms().leave(room, circle.time());
         circle.carryOut(gamma);
         circle.settle();
@@ -243,7 +243,7 @@ class RoomTest {
     }
 
     @Test
-    void whoIsRemovedKeepsWhatWasAndGetsNothingMore() throws ChatRefusedException {
+    void removedMemberKeepsEarlierMessagesAndGetsNoLaterOnes() throws ChatRefusedException {
         say(alpha, "before");
         alpha.core.rooms().remove(room, gamma.id(), circle.time());
         circle.carryOut(alpha);
@@ -265,9 +265,9 @@ class RoomTest {
     }
 
     @Test
-    void whoChangeARoomAtOnceComeToTheSame() throws ChatRefusedException {
+    void concurrentRoomChangesConverge() throws ChatRefusedException {
         List.of(alpha, beta, gamma, delta)
-                .forEach(one -> List.of(alpha, beta, gamma, delta).forEach(other -> circle.part(one, other)));
+                .forEach(one -> List.of(alpha, beta, gamma, delta).forEach(other -> circle.disconnect(one, other)));
         Room byAlpha = alpha.core.rooms().rename(room, "Kitchen", circle.time());
         Room alsoByAlpha = alpha.core.rooms().remove(room, beta.id(), circle.time());
         circle.carryOut(alpha);
@@ -291,7 +291,7 @@ class RoomTest {
     }
 
     @Test
-    void nobodyIsRemovedWhereSomebodyWouldNotKnow() throws ChatRefusedException {
+    void removalIsRefusedWhileAnotherMembersChatIsTooOld() throws ChatRefusedException {
         gamma.rooms = 1;
         circle.rosters();
         assertThatThrownBy(() -> alpha.core.rooms().remove(room, beta.id(), circle.time()))

@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** The oracles find what is wrong with a store, and nothing in those that cores have filled. */
+/** The oracles detect faulty stores, and accept those that cores have written. */
 class StoreOraclesTest {
     private final Circle circle = Circle.of("alpha", "beta");
     private final Circle.Chat alpha = circle.get("alpha");
@@ -31,7 +31,7 @@ class StoreOraclesTest {
         circle.say(alpha, "two");
         circle.say(beta, "an answer");
         circle.say(alpha, "three");
-        ConversationItem.Direct unusedItem = circle.tell(alpha, beta, "for beta");
+        ConversationItem.Direct unusedItem = circle.sendDirect(alpha, beta, "for beta");
     }
 
     /** A store with the items of another: changed, or left out where there is nothing. */
@@ -68,7 +68,7 @@ class StoreOraclesTest {
     }
 
     @Test
-    void whatCoresHaveStoredIsAllRight() {
+    void storesWrittenByCoresPassTheOracles() {
         for (Circle.Chat chat : List.of(alpha, beta)) {
             StoreOracles.checkFeeds(chat.name, chat.store, author -> true);
             StoreOracles.checkSignatures(chat.name, chat.store, Circle.CRYPTO);
@@ -83,13 +83,13 @@ class StoreOraclesTest {
     }
 
     @Test
-    void deliveredToWhoHasNothing() {
+    void oracleCatchesADeliveredMessageThatItsReceiverLacks() {
         MemoryChatStore lost = without(beta.store, ConversationItem.Direct.class::isInstance);
         assertThatThrownBy(() -> delivered(lost)).hasMessageContaining("which its receiver has not");
     }
 
     @Test
-    void deliveredWithAnotherReceipt() {
+    void oracleCatchesAMismatchedReceipt() {
         MemoryChatStore other = with(beta.store, item -> {
             if (item instanceof ConversationItem.Direct direct) {
                 byte[] receipt = Arrays.copyOf(
@@ -103,7 +103,7 @@ class StoreOraclesTest {
     }
 
     @Test
-    void aMessageIsMissing() {
+    void oracleCatchesAMissingMessage() {
         MemoryChatStore gap = without(
                 beta.store,
                 item -> item instanceof ConversationItem.Group group
@@ -116,7 +116,7 @@ class StoreOraclesTest {
     }
 
     @Test
-    void aMessageDoesNotFollowTheOneBefore() {
+    void oracleCatchesABrokenHashChain() {
         MemoryChatStore broken = beta.store.copy();
         GroupBody body = new GroupBody(1, List.of(), "four");
         broken.write(List.of(new StoreWrite.ItemAdded(group(broken, Long.MAX_VALUE >> 1, new byte[32], body))));
@@ -125,7 +125,7 @@ class StoreOraclesTest {
     }
 
     @Test
-    void aMessageStandsTooEarly() {
+    void oracleCatchesAMessageThatSortsTooEarly() {
         List<ConversationItem.Group> before = StoreOracles.groups(beta.store);
         Entry third = before.get(before.size() - 1).entry();
         Entry answer = before.get(2).entry();

@@ -19,7 +19,7 @@ class TimesTest {
     private final Circle.Chat gamma = circle.get("gamma");
 
     @Test
-    void whoWritesAtTheEndOfTimeLeavesRoomForOthers() {
+    void messageAtTheMaximumTimeDoesNotBlockOtherAuthors() {
         long connection = circle.join(alpha, beta);
         alpha.hear(
                 connection,
@@ -40,7 +40,7 @@ class TimesTest {
     }
 
     @Test
-    void theOrderOfOthersOutlastsWhoWritesInTheYear3000() {
+    void messageDatedInTheYear3000DoesNotDisturbTheOrder() {
         long connection = circle.join(alpha, gamma);
         alpha.hear(
                 connection,
@@ -48,11 +48,11 @@ class TimesTest {
                         1,
                         new Frame.Live(
                                 Circle.entry(gamma, 1, ChatLimits.LATE_TIME).wire())));
-        circle.part(alpha, gamma);
+        circle.disconnect(alpha, gamma);
         for (int number = 1; number <= 5; number++) {
             circle.say(alpha, "question " + number);
         }
-        // Beta never gets what took alpha there.
+        // Beta never gets the message that advanced alpha's clock.
         alpha.store.write(List.of(new StoreWrite.FeedDropped(gamma.id(), 2)));
         alpha.restart();
         circle.rosters();
@@ -79,7 +79,7 @@ class TimesTest {
     }
 
     @Test
-    void whoSkipsStepsAtTheEndOfTimeIsFollowedOnceTheStepsAreThere() {
+    void clockFollowsAFarFutureTimeOnceTheStepsToItArrive() {
         long connection = circle.join(alpha, gamma);
         for (long step : new long[] {3, 2, 1}) {
             alpha.hear(

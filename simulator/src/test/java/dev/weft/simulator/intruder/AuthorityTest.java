@@ -9,9 +9,9 @@ import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
 import org.junit.jupiter.api.Test;
 
 class AuthorityTest extends BadInput {
-    /** Else the thief of a token could keep it good. */
+    /** Otherwise the thief of a token could keep it valid. */
     @Test
-    void nobodyPreventsAWithdrawalByWritingDownACopyOfTheInvite() throws MalformedException {
+    void forgedCopyOfAnInviteDoesNotPreventItsWithdrawal() throws MalformedException {
         Invite invite = invite(1).invite();
         Invite widened = new Invite(
                 network, invite.inviter(), invite.inviteKey(), true, invite.expiresAtMillis(), 9, invite.signature());

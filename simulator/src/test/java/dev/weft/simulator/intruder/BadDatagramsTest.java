@@ -11,17 +11,17 @@ import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** Datagrams that are none, or not for this node, or not from whom they say. */
+/** Datagrams that are malformed, meant for another node, or not from their claimed sender. */
 class BadDatagramsTest extends BadInput {
     @Test
-    void datagramsThatAreNone() {
+    void malformedDatagramsAreDropped() {
         assertDropped(DropReason.TOO_SHORT, new byte[0]);
         assertDropped(DropReason.TOO_SHORT, new byte[] {1});
         assertDropped(DropReason.TOO_LONG, new byte[SealedDatagrams.MAX_DATAGRAM_BYTES + 1]);
         assertDropped(DropReason.TOO_LONG, new byte[65_507]);
         byte[] good = seal(new Gossip(0));
         assertDropped(DropReason.WRONG_VERSION, altered(good, 0, 0));
-        assertDropped(DropReason.NOT_OPENED, altered(good, 0, 2)); // a short ping would begin so
+        assertDropped(DropReason.NOT_OPENED, altered(good, 0, 2)); // a short ping would start like this
         assertDropped(DropReason.WRONG_VERSION, altered(good, 0, 4));
         assertDropped(DropReason.UNKNOWN_TYPE, altered(good, 1, 0));
         assertDropped(DropReason.UNKNOWN_TYPE, altered(good, 1, 3));
@@ -29,7 +29,7 @@ class BadDatagramsTest extends BadInput {
     }
 
     @Test
-    void aSealedDatagramCutOffAnywhere() {
+    void sealedDatagramTruncatedAnywhereIsDropped() {
         byte[] good = seal(new Ping(1, 2));
         for (int length = 0; length < good.length; length++) {
             boolean tooShort = length < SealedDatagrams.SEALED_HEADER_BYTES + Crypto.TAG_BYTES;
@@ -40,7 +40,7 @@ class BadDatagramsTest extends BadInput {
     }
 
     @Test
-    void aSealedDatagramAlteredAnywhere() {
+    void sealedDatagramAlteredAnywhereIsDropped() {
         byte[] good = seal(new Ping(1, 2));
         for (int position = 2; position < good.length; position++) {
             byte[] altered = altered(good, position, good[position] ^ 1);
@@ -51,7 +51,7 @@ class BadDatagramsTest extends BadInput {
     }
 
     @Test
-    void aDatagramThatWasReceivedBefore() {
+    void replayedDatagramIsDropped() {
         byte[] good = seal(new Ping(1, 2));
         assertTaken(good);
         assertDropped(DropReason.REPLAYED, good);
@@ -63,7 +63,7 @@ class BadDatagramsTest extends BadInput {
     }
 
     @Test
-    void aDatagramOfAnEarlierRun() {
+    void datagramFromAnEarlierSessionIsDropped() {
         byte[] held = seal(new Ping(1, 2));
         anna.restart(5);
         assertTaken(seal(new Ping(1, 2)));
@@ -78,7 +78,7 @@ class BadDatagramsTest extends BadInput {
     }
 
     @Test
-    void aDatagramForOrFromSomebodyElse() {
+    void datagramWithAWrongSenderOrReceiverIsDropped() {
         Puppet stranger = new Puppet(crypto, network, random, 9);
         assertDropped(DropReason.UNKNOWN_SENDER, stranger.seal(self, controlKey, new Ping(1, 2)));
         assertDropped(

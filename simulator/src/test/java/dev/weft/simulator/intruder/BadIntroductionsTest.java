@@ -19,10 +19,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** Who is not invited stays outside. */
+/** Nodes without a valid invite are refused. */
 class BadIntroductionsTest extends BadInput {
     @Test
-    void introductionsThatAreNone() {
+    void malformedIntroductionsAreDropped() {
         byte[] good = anna.introduce(self, controlKey);
         for (int length = 2; length < good.length; length++) {
             boolean tooShort = length < SealedDatagrams.INTRODUCTION_HEADER_BYTES + Crypto.TAG_BYTES;
@@ -52,7 +52,7 @@ class BadIntroductionsTest extends BadInput {
     }
 
     @Test
-    void whoIsNotInvitedDoesNotGetIn() throws MalformedException {
+    void nodeWithoutAValidInviteIsRefused() throws MalformedException {
         InviteToken token = invite(1);
         long expiry = token.invite().expiresAtMillis();
         Puppet carol = new Puppet(crypto, network, random, 9);
@@ -89,7 +89,7 @@ class BadIntroductionsTest extends BadInput {
     }
 
     @Test
-    void whoVouchesForSomebodyLetsInNobodyWhoIsNotInvited() throws MalformedException {
+    void vouchingDoesNotAdmitANodeWithoutAValidInvite() throws MalformedException {
         Puppet carol = new Puppet(crypto, network, random, 9);
         Puppet david = new Puppet(crypto, network, random, 10);
         InviteToken token = invite(1);
@@ -126,9 +126,9 @@ class BadIntroductionsTest extends BadInput {
         assertDropped(DropReason.INTRODUCTION_REFUSED, joining.introduce(self, controlKey));
     }
 
-    /** Nobody knows where it is that asks: whoever has recorded the question can have the answer sent to anybody. */
+    /** The source address is unverified: anyone who recorded the request can direct the response at any address. */
     @Test
-    void aRecordedIntroductionBringsLittleWhenItIsSentAgainAndAgain() {
+    void replayedIntroductionCausesLittleAmplification() {
         for (int i = 0; i < 10; i++) {
             assertTaken(seal(new Gossip(0), anna.author.announce("anna " + i)));
         }
@@ -145,9 +145,9 @@ class BadIntroductionsTest extends BadInput {
         assertThat(answered).isPositive().isLessThan(2L * times * recorded.length);
     }
 
-    /** Nobody can be asked for an inviter that was made up; who waits for that would compare its ledger with nobody. */
+    /** No peer can supply a made-up inviter, so a node that waited for one would never sync. */
     @Test
-    void strangersWithMadeUpInvitersKeepNobodyFromComparing() {
+    void strangersWithMadeUpInvitersDoNotBlockSync() {
         for (int i = 0; i < 2 * Pull.MAX_HELPERS_IN_NEED; i++) {
             Puppet inviter = new Puppet(crypto, network, random, 20 + i);
             Puppet stranger = new Puppet(crypto, network, random, 60 + i);
@@ -169,7 +169,7 @@ class BadIntroductionsTest extends BadInput {
     }
 
     @Test
-    void whoIsTurnedAwayAgainAndAgainIsLoggedOnceAMinute() throws MalformedException {
+    void repeatedRefusalIsLoggedOnceAMinute() throws MalformedException {
         Puppet carol = new Puppet(crypto, network, random, 9);
         carol.author.join(invite(1).invite(), PrivateKey32.random(random));
         int lines = 0;

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is sealed well and says nothing that can be read or taken. */
+/** Properly sealed packets whose content is malformed or unacceptable. */
 class BadPacketsTest extends BadInput {
     @Test
-    void aPacketThatIsNone() {
+    void malformedPacketIsDropped() {
         assertDropped(DropReason.MALFORMED, anna.seal(self, controlKey, new byte[0]));
         assertDropped(DropReason.MALFORMED, anna.seal(self, controlKey, new byte[] {1, 2, 3}));
         byte[] good = PacketCodec.encode(Packet.of(new Ping(1, 2), List.of()));
@@ -34,7 +34,7 @@ class BadPacketsTest extends BadInput {
     }
 
     @Test
-    void anEntryThatIsNone() {
+    void malformedEntryIsDropped() {
         for (byte[] wire : List.of(
                 new byte[] {1},
                 new byte[LedgerLimits.MAX_ENTRY_BYTES],
@@ -57,7 +57,7 @@ class BadPacketsTest extends BadInput {
 
     /** Both sides of it are kept and shown; nothing else changes. */
     @Test
-    void aForkIsTakenShownAndCounted() {
+    void forkIsStoredShownAndCounted() {
         Entry fork = fork();
         long before = core.counters().getOrDefault("entries.fork", 0L);
         core.receive(seal(new Gossip(core.ledger().digest()), fork), anna.address, now());

@@ -30,7 +30,7 @@ class CloneTest extends BadInput {
     private static final int LATER = 8;
     private static final int PIECE = 4;
 
-    /** What it wrote before it was restored: after the genesis, one announcement after the other. */
+    /** Its entries from before the restore: the genesis, then a series of announcements. */
     private final List<Entry> before = new ArrayList<>();
 
     private void writeBefore() {
@@ -73,7 +73,7 @@ class CloneTest extends BadInput {
     }
 
     @Test
-    void whatComesInPiecesMakesOneForkAlthoughItHasToAnswerMeanwhile() {
+    void lostHistoryInPiecesCausesOneForkDespiteAccusations() {
         writeBefore();
         Entry last = before.get(LATER - 1);
         for (int i = 0; i < LATER; i += PIECE) {
@@ -92,7 +92,7 @@ class CloneTest extends BadInput {
     }
 
     @Test
-    void aDoubtAboutALifeThatIsOverIsAnsweredAtOnce() {
+    void suspicionOfAPastIncarnationIsRefutedAtOnce() {
         writeBefore();
         hear(before.get(0), anna.author.suspect(Author.lifeOf(before.get(0))));
         assertThat(own()).isEqualTo(MemberStatus.ALIVE);
@@ -102,7 +102,7 @@ class CloneTest extends BadInput {
     }
 
     @Test
-    void whatIsAnsweredLaterIsToldAgainTooWhereItGetsLost() {
+    void delayedRefutationIsAlsoRepeated() {
         writeBefore();
         hear(before.subList(0, PIECE).toArray(Entry[]::new));
         hear(anna.author.suspect(Author.lifeOf(before.get(PIECE - 1))));
@@ -116,15 +116,15 @@ class CloneTest extends BadInput {
         long refutedAt = millis;
         assertThat(refutedAt).isLessThan(limit);
         // The first round of gossip is over then, and the next one has not come.
-        waitUntil(refutedAt + RepeatSchedule.AGAIN_MILLIS.get(0) - 1);
-        long told = sentGossip();
-        waitUntil(refutedAt + RepeatSchedule.AGAIN_MILLIS.get(0));
-        assertThat(sentGossip()).isGreaterThan(told);
+        waitUntil(refutedAt + RepeatSchedule.REPEAT_DELAYS_MILLIS.get(0) - 1);
+        long sent = sentGossip();
+        waitUntil(refutedAt + RepeatSchedule.REPEAT_DELAYS_MILLIS.get(0));
+        assertThat(sentGossip()).isGreaterThan(sent);
     }
 
-    /** Its copy may be somewhere else, and have said so last: whoever joins is to find this one. */
+    /** Its clone may have announced another address more recently; an invitee must still find this machine. */
     @Test
-    void whoJoinsIsToldWhereThisMachineIs() throws MalformedException {
+    void inviteListsThisMachinesEndpointBeforeItsClones() throws MalformedException {
         Endpoint here = Endpoint.of(SimulatedNode.addressOf(0));
         Endpoint copy = Endpoint.of(SimulatedNode.addressOf(77));
         Entry last = core.ledger().feeds().head(self).orElseThrow();
@@ -144,7 +144,7 @@ class CloneTest extends BadInput {
     }
 
     @Test
-    void thatItsKeyIsUsedElsewhereIsCountedEachTimeAndLoggedOnceAMinute() {
+    void cloneWarningIsCountedEachTimeAndLoggedOnceAMinute() {
         writeBefore();
         int lines = 0;
         for (Entry entry : before) {
@@ -155,7 +155,7 @@ class CloneTest extends BadInput {
         assertThat(lines).isEqualTo(1);
         assertThat(core.counters()).containsEntry(CloneWarning.NAME, (long) LATER);
 
-        waitUntil(millis + ThrottledLog.TOLD_AGAIN_MILLIS);
+        waitUntil(millis + ThrottledLog.REPEAT_INTERVAL_MILLIS);
         Entry last = before.get(LATER - 1);
         core.receive(seal(new Gossip(0), after(last)), anna.address, now());
         assertThat(warnings()).isEqualTo(1);
@@ -163,7 +163,7 @@ class CloneTest extends BadInput {
 
     /** News goes out with the entry before it, and two entries may be more than one datagram holds. */
     @Test
-    void newsOfAForkedFeedIsToldInDatagramsThatFit() {
+    void newsOfAForkedFeedFitsTheDatagramLimit() {
         writeBefore();
         before.forEach(this::hear);
         waitUntil(millis + OwnFeed.SETTLED_MILLIS + 100);
@@ -180,10 +180,10 @@ class CloneTest extends BadInput {
                             List.of(new Service("web", port, attributes))),
                     now());
 
-            List<byte[]> told =
+            List<byte[]> sent =
                     core.takeStep().sends().stream().map(Step.Send::datagram).toList();
-            assertThat(told).allMatch(datagram -> datagram.length <= SealedDatagrams.MAX_DATAGRAM_BYTES);
-            assertThat(told.stream().flatMap(datagram -> anna.openPacket(datagram, controlKey).entries().stream()))
+            assertThat(sent).allMatch(datagram -> datagram.length <= SealedDatagrams.MAX_DATAGRAM_BYTES);
+            assertThat(sent.stream().flatMap(datagram -> anna.openPacket(datagram, controlKey).entries().stream()))
                     .contains(core.ledger().feeds().head(self).orElseThrow().wire());
             waitUntil(millis + 1_000);
         }

@@ -26,31 +26,31 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Somebody was thrown out before it had heard of anything: of those between it and the founder it does not know, so no
- * word of the founder's alone would tell it (seed 940950 of the simulator).
+ * A node was revoked before it had synced. It does not know its chain of inviters, so the founder's entry alone would
+ * not convince it (seed 940950 of the simulator).
  */
 class ExpulsionProofTest extends BadInput {
     private static final int ANSWERS = 8;
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 6})
-    void whoKnowsNobodyIsToldUntilItSeesThatItIsThrownOut(int between) throws MalformedException {
+    void revokedNodeWithAnEmptyLedgerGetsTheWholeProof(int between) throws MalformedException {
         Puppet last = newcomersAfter(between).get(between);
         core.revoke(last.author.id, OptionalLong.empty(), now());
-        assertIsToldThatItIsOut(last);
+        assertLearnsOfItsRemoval(last);
     }
 
-    /** Nobody counts on the way from it to the founder, and all of them may be gone (seed 1721393). */
+    /** None of its chain of inviters counts, and all of them may be gone (seed 1721393). */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 6})
-    void whoCameBySomebodyWhoIsOutIsToldToo(int between) throws MalformedException {
+    void inviteeOfARevokedMemberGetsTheProofToo(int between) throws MalformedException {
         List<Puppet> chain = newcomersAfter(between);
         core.revoke(chain.get(0).author.id, OptionalLong.of(1), now());
         assertThat(core.ledger().record(chain.get(between).author.id)).isEmpty();
-        assertIsToldThatItIsOut(chain.get(between));
+        assertLearnsOfItsRemoval(chain.get(between));
     }
 
-    private void assertIsToldThatItIsOut(Puppet last) throws MalformedException {
+    private void assertLearnsOfItsRemoval(Puppet last) throws MalformedException {
         core.takeStep();
         Ledger ignorant = new Ledger(network, crypto, last.author.id);
         Entry admission = last.author.feed.get(0);
@@ -77,9 +77,9 @@ class ExpulsionProofTest extends BadInput {
         assertThat(sees).isTrue();
     }
 
-    /** Whoever sees nobody tries one of the dead a second, and may find one that runs only after many. */
+    /** An isolated node tries one dead member per second, and may need many tries to find one that runs. */
     @Test
-    void whoWasInAsksTheSameOneForTheNextPart() {
+    void refusedMemberAsksTheSamePeerForTheNextPart() {
         core.receive(seal(new Refused("revoked")), anna.address, now());
         assertThat(introductions()).isZero();
         for (int i = 0; i < 3; i++) {

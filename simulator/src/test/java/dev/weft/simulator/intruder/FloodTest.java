@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** A member that asks too much is held back, and everything else goes on. */
 class FloodTest extends BadInput {
     @Test
-    void aFloodOfIntroductions() {
+    void introductionsAreRateLimited() {
         byte[] introduction = anna.introduce(self, controlKey);
         millis = 20_000;
         for (int i = 0; i < IntroductionHandler.MAX_INTRODUCTIONS_PER_SECOND; i++) {
@@ -43,7 +43,7 @@ class FloodTest extends BadInput {
     }
 
     @Test
-    void aFloodOfQuestions() {
+    void syncRequestsAreRateLimited() {
         Want want = new Want(1, List.of(new Range(self, 0, 1)));
         millis = 20_000;
         for (int i = 0; i < SyncStarts.MAX_QUESTIONS_PER_SECOND; i++) {
@@ -56,7 +56,7 @@ class FloodTest extends BadInput {
     }
 
     @Test
-    void aFloodFromOneAddressLeavesTheMembersTheirs() {
+    void floodFromOneAddressDoesNotUseUpAMembersAllowance() {
         millis = 20_000;
         byte[] noise = {SealedDatagrams.VERSION, 99};
         InetSocketAddress outside = SimulatedNode.addressOf(500);
@@ -89,7 +89,7 @@ class FloodTest extends BadInput {
     }
 
     @Test
-    void aFloodOfPingsToPassOn() {
+    void indirectPingRequestsAreLimited() {
         for (int i = 0; i < IndirectPings.MAX_PER_REQUESTER; i++) {
             assertTaken(seal(new PingRequest(i, anna.author.id)));
         }

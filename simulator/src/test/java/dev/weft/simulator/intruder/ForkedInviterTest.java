@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** One that has forked too often, and whoever it has invited, is told by what, as often as it takes. */
+/** A member that has forked too often, and its invitees, are sent the proof as often as necessary. */
 class ForkedInviterTest extends BadInput {
     private static final int ANSWERS = 8;
 
-    /** Anna says two things with each of so many numbers; only the founder hears all of it. */
+    /** Anna signs two entries for each of many numbers; only the founder receives them all. */
     private void forkTooOften() {
         for (int i = 0; i < FeedSet.MAX_BRANCHES; i++) {
             Entry one = anna.author.announce("anna");
@@ -38,14 +38,14 @@ class ForkedInviterTest extends BadInput {
     }
 
     @Test
-    void isToldAllOfTheProofInParts() {
+    void memberThatForkedTooOftenGetsTheWholeProofInParts() {
         Ledger ignorant = new Ledger(network, crypto, anna.author.id);
         core.ledger()
                 .feeds()
                 .entries()
                 .forEach(entry -> assertThat(ignorant.offer(entry)).isEqualTo(Verdict.ACCEPTED));
         forkTooOften();
-        Set<Entry> told = new HashSet<>();
+        Set<Entry> received = new HashSet<>();
         for (int i = 0; i < ANSWERS; i++) {
             millis += IntroductionHandler.ANSWER_PERIOD_MILLIS;
             core.receive(seal(new Ping(i, 0)), anna.address, now());
@@ -59,11 +59,11 @@ class ForkedInviterTest extends BadInput {
             assertThat(packet.message()).isEqualTo(new Refused("revoked"));
             for (byte[] wire : packet.entries()) {
                 Entry entry = decoded(wire);
-                told.add(entry);
+                received.add(entry);
                 ignorant.offer(entry);
             }
         }
-        assertThat(told).containsAll(core.ledger().contradictions(anna.author.id));
+        assertThat(received).containsAll(core.ledger().contradictions(anna.author.id));
         assertThat(ignorant.overruledBy(anna.author.id)).isEqualTo(core.ledger().overruledBy(anna.author.id));
         assertThat(ignorant.digest()).isEqualTo(core.ledger().digest());
     }

@@ -41,21 +41,21 @@ class HoarderTest extends BadInput {
     }
 
     @Test
-    void itsLargeEntriesDoNotFillTheMemory() {
+    void hoardersLargeEntriesDoNotFillTheMemory() {
         write(20_000, Integer.MAX_VALUE);
         assertThat(core.ledger().feeds().entryCount()).isLessThan(MAX_HELD);
     }
 
     @Test
-    void norDoWhatItHasLetGoBeforeAnybodyLooks() {
+    void quicklyReleasedEntriesDoNotFillTheMemory() {
         write(20_000, 1_000);
         assertThat(core.ledger().feeds().headSequence(anna.author.id)).isGreaterThan(20_000);
         assertThat(core.ledger().feeds().entryCount()).isLessThan(MAX_HELD);
     }
 
-    /** What an admin throws out stays so for good; who has let in nobody has nobody to throw out. */
+    /** An admin's revocations are permanent, but a member without invitees has nobody to revoke. */
     @Test
-    void norDoRevocationsByWhomeverHasInvitedNobody() {
+    void revocationsByAMemberWithoutInviteesDoNotFillTheMemory() {
         write(20_000, 1_000, () -> anna.author.write(new Revoked(self, random.nextLong(1, 1_000_000))));
         assertThat(core.ledger().feeds().headSequence(anna.author.id)).isGreaterThan(20_000);
         assertThat(core.ledger().feeds().entryCount()).isLessThan(MAX_HELD);

@@ -13,9 +13,9 @@ import dev.weft.controlplane.nodeplane.wire.Message.Gossip;
 import org.junit.jupiter.api.Test;
 
 class LeaveTest extends BadInput {
-    /** Else its loop would turn without a pause, for ever. */
+    /** Otherwise its loop would spin forever. */
     @Test
-    void whoHasLeftWantsNothingMore() {
+    void nodeThatLeftSchedulesNoMoreWakeUps() {
         core.leave(now());
         millis += RetentionConfig.DEFAULT.periodMillis() + LeaveAnnouncement.LEAVE_MILLIS;
         core.wake(now());
@@ -25,7 +25,7 @@ class LeaveTest extends BadInput {
 
     /** A copy of this machine has left; or it itself had, before it was restored from an old copy. */
     @Test
-    void whoHearsThatItHasLeftGoes() {
+    void nodeThatLearnsOfItsOwnLeaveShutsDown() {
         Entry head = core.ledger().feeds().head(self).orElseThrow();
         Entry left = Entry.sign(
                 crypto,

@@ -32,20 +32,20 @@ import org.junit.jupiter.api.Test;
 /** Noise, and a member that has gone mad. */
 class MadMemberTest extends BadInput {
     @Test
-    void noise() {
+    void randomNoiseIsDroppedAndChangesNothing() {
         View view = core.ledgerView();
         int count = 20_000;
         for (int i = 0; i < count; i++) {
             // As fast as it may come without being dropped unseen.
             millis++;
-            byte[] noise = new byte[random.nextInt(200)];
-            random.nextBytes(noise);
-            if (noise.length > 18 && random.nextBoolean()) {
-                noise[0] = SealedDatagrams.VERSION;
-                noise[1] = SealedDatagrams.SEALED;
-                System.arraycopy(anna.author.id.toBytes(), 0, noise, 2, NodeId.BYTES);
+            byte[] randomNoiseIsDroppedAndChangesNothing = new byte[random.nextInt(200)];
+            random.nextBytes(randomNoiseIsDroppedAndChangesNothing);
+            if (randomNoiseIsDroppedAndChangesNothing.length > 18 && random.nextBoolean()) {
+                randomNoiseIsDroppedAndChangesNothing[0] = SealedDatagrams.VERSION;
+                randomNoiseIsDroppedAndChangesNothing[1] = SealedDatagrams.SEALED;
+                System.arraycopy(anna.author.id.toBytes(), 0, randomNoiseIsDroppedAndChangesNothing, 2, NodeId.BYTES);
             }
-            core.receive(noise, anna.address, now());
+            core.receive(randomNoiseIsDroppedAndChangesNothing, anna.address, now());
         }
         assertThat(drops().values().stream().mapToLong(Long::longValue).sum())
                 .as("seed %s", SEED)
@@ -54,9 +54,9 @@ class MadMemberTest extends BadInput {
         assertTaken(seal(new Ping(1, 2)));
     }
 
-    /** A member that has gone mad: everything is sealed well. */
+    /** A misbehaving member, whose packets are all properly sealed. */
     @Test
-    void packetsOfAMadMember() {
+    void nodeSurvivesFuzzedPacketsFromAMember() {
         List<Message> messages = List.of(
                 new Gossip(1),
                 new Ping(1, 2),
@@ -91,8 +91,8 @@ class MadMemberTest extends BadInput {
     }
 
     @Test
-    void entriesOfAMadMember() {
-        // With its admission and announcement as many as are taken without a checkpoint.
+    void nodeSurvivesFuzzedEntriesFromAMember() {
+        // Together with its admission and announcement, the most entries accepted without a checkpoint.
         for (int i = 1; i < LedgerLimits.MAX_ENTRIES_SINCE_CHECKPOINT; i++) {
             byte[] body = anna.author.feed.get(random.nextInt(2)).body();
             for (int flips = random.nextInt(4); flips > 0; flips--) {

@@ -34,9 +34,9 @@ class ManyDeadTest extends BadInput {
         Ledger ledger = core.ledger();
         InviteToken token = invite(DEAD);
         for (int i = 1; i <= DEAD; i++) {
-            Author guest = new Author(crypto, random);
-            Incarnation life = Author.lifeOf(guest.join(token.invite(), token.key()));
-            assertThat(ledger.offer(guest.head())).matches(verdict -> verdict.isTaken());
+            Author invitee = new Author(crypto, random);
+            Incarnation life = Author.lifeOf(invitee.join(token.invite(), token.key()));
+            assertThat(ledger.offer(invitee.head())).matches(verdict -> verdict.isTaken());
             OwnFeed own = new OwnFeed(crypto, keys, ledger);
             Entry suspicion = own.write(new Suspected(life, Evidence.SILENT), now().wallMillis());
             own.write(new Dead(life, List.of(suspicion.ref())), now().wallMillis());

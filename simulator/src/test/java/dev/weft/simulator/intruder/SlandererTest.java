@@ -18,7 +18,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.Ping;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A member that accuses another one of every life it leads. */
+/** A member that accuses every incarnation of another. */
 class SlandererTest extends BadInput {
     @Override
     Crypto crypto() {
@@ -26,7 +26,7 @@ class SlandererTest extends BadInput {
     }
 
     @Test
-    void whoIsAccusedWithoutEndGoesOn() {
+    void endlesslyAccusedNodeStaysAlive() {
         // Its own time runs as fast as it likes.
         for (int i = 0; i < LedgerLimits.MAX_ENTRIES_PER_HOUR + 500; i++) {
             millis += 10;
@@ -34,7 +34,7 @@ class SlandererTest extends BadInput {
             anna.author.at(Author.START_MILLIS + millis + 1_000L * i);
             core.receive(seal(new Gossip(0), anna.author.suspect(life)), anna.address, now());
             if (i % 1_000 == 0) {
-                // Else nobody would take more of its accusations.
+                // Otherwise its further accusations would be refused.
                 Entry checkpoint = anna.author.write(new Checkpoint(List.of()));
                 core.receive(seal(new Gossip(0), checkpoint), anna.address, now());
             }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Of a copy of a machine only a datagram was heard, and none of its entries; then the machine itself goes on. */
+/** A node has received a datagram from a machine's clone, but none of its entries; then the original resumes. */
 class StaleSessionTest extends BadInput {
     private static final long LATER = 900;
 
@@ -28,7 +28,7 @@ class StaleSessionTest extends BadInput {
     }
 
     @Test
-    void whoseDatagramsAreDroppedIsToldWhy() {
+    void senderInAStaleSessionLearnsOfTheLaterOne() {
         hearCopyThenOriginal();
         core.receive(seal(new Ping(3, 2)), anna.address, now());
         assertThat(stale()).contains(new Stale(LATER));
@@ -36,7 +36,7 @@ class StaleSessionTest extends BadInput {
 
     /** Each has heard a copy of the other's machine: whose turn would it be to give way? */
     @Test
-    void twoThatKnowALaterSessionOfEachOtherHearEachOtherAgain() {
+    void mutuallyStaleNodesRecoverContact() {
         hearCopyThenOriginal();
         answersInALaterSession(new Stale(LATER));
     }
@@ -51,11 +51,9 @@ class StaleSessionTest extends BadInput {
                         assertThat(anna.open(send.datagram(), controlKey)).isEqualTo(expected));
     }
 
-    /**
-     * Else anybody could have large answers sent to anybody, and use up the reminders that are for the machine itself.
-     */
+    /** Otherwise anyone could direct large responses at any address, and use up the real machine's reminders. */
     @Test
-    void whoCanOnlyWriteDownItsIdIsToldNothing() {
+    void forgedSenderIdGetsNoReply() {
         assertTaken(seal(new Ping(1, 2)));
         byte[] forged = seal(new Ping(2, 2));
         Arrays.fill(forged, 18, forged.length, (byte) 0);
@@ -73,30 +71,28 @@ class StaleSessionTest extends BadInput {
                 .findFirst();
     }
 
-    /**
-     * Who was thrown out by a machine that runs twice, or was set back, would else never take the answer that says so.
-     */
+    /** Otherwise a node revoked by a cloned or restored machine would never accept the response that says so. */
     @Test
-    void whoIsThrownOutIsToldSoInASessionThatItTakes() {
+    void revokedNodeIsNotifiedInASessionThatItAccepts() {
         core.revoke(anna.author.id, OptionalLong.empty(), now());
-        List<Step.Send> told = core.takeStep().sends();
-        assertThat(told).allMatch(send -> sessionOf(send.datagram()) < LATER);
+        List<Step.Send> sent = core.takeStep().sends();
+        assertThat(sent).allMatch(send -> sessionOf(send.datagram()) < LATER);
 
         answersInALaterSession(new Refused("revoked"));
         assertThat(core.counters()).containsEntry(DropReason.REVOKED_SENDER.counter(), 1L);
     }
 
     @Test
-    void goesOnWithALaterSessionThanIsKnown() {
+    void senderContinuesAboveTheHighestKnownSession() {
         SealedDatagrams own = new SealedDatagrams(crypto, network, self, keys.control(), random);
         own.startSession(4);
-        own.outdo(7, 5);
+        own.supersedeSession(7, 5);
         assertThat(sessionAt(own)).isEqualTo(8);
-        own.outdo(7, 5);
+        own.supersedeSession(7, 5);
         assertThat(sessionAt(own)).isEqualTo(8);
-        own.outdo(SealedDatagrams.MAX_LEAP + 6, 5);
+        own.supersedeSession(SealedDatagrams.MAX_LEAP + 6, 5);
         assertThat(sessionAt(own)).isEqualTo(8);
-        // An entry of its own has come that it does not know: that one says less.
+        // An unknown entry of its own has arrived, which implies a lower session.
         own.startSession(6);
         assertThat(sessionAt(own)).isEqualTo(8);
     }

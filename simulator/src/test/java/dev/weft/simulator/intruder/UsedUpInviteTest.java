@@ -20,25 +20,25 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A member signs admissions of further identities with the invite that it came by itself. */
+/** A member uses the invite that it joined with to sign admissions for further identities. */
 class UsedUpInviteTest extends BadInput {
     private static final int ANSWERS = 8;
 
     private int puppets = 1;
 
-    private Puppet guest(InviteToken token, long afterMillis) {
-        Puppet guest = new Puppet(crypto, network, random, ++puppets);
-        guest.author.at(Author.START_MILLIS + afterMillis).join(token.invite(), token.key());
-        return guest;
+    private Puppet invitee(InviteToken token, long afterMillis) {
+        Puppet invitee = new Puppet(crypto, network, random, ++puppets);
+        invitee.author.at(Author.START_MILLIS + afterMillis).join(token.invite(), token.key());
+        return invitee;
     }
 
     @Test
-    void whoIsBeyondTheUsesOfItsInviteIsNotListenedTo() throws MalformedException {
+    void inviteeBeyondTheUseLimitIsIgnored() throws MalformedException {
         InviteToken token = invite(1);
-        Puppet mallory = guest(token, 0);
+        Puppet mallory = invitee(token, 0);
         core.receive(mallory.introduce(self, controlKey), mallory.address, now());
 
-        Puppet second = guest(token, 100_000);
+        Puppet second = invitee(token, 100_000);
         core.receive(mallory.seal(self, controlKey, new Gossip(0), second.author.head()), mallory.address, now());
         assertThat(core.ledger().record(second.author.id)).isEmpty();
         core.takeStep();
@@ -50,15 +50,15 @@ class UsedUpInviteTest extends BadInput {
                 .isEqualTo(MemberStatus.ALIVE);
     }
 
-    /** As when two halves of a network have let in somebody each with the last use. */
+    /** As when both halves of a split network have admitted a node with the invite's last use. */
     @Test
-    void whoIsPutOutByAnEarlierAdmissionIsToldUntilItSeesThat() throws MalformedException {
+    void inviteeDisplacedByEarlierAdmissionsGetsTheProof() throws MalformedException {
         InviteToken token = invite(3);
-        Puppet late = guest(token, 900);
+        Puppet late = invitee(token, 900);
         core.receive(late.introduce(self, controlKey), late.address, now());
         assertThat(core.ledger().record(late.author.id)).isPresent();
         for (int i = 0; i < 3; i++) {
-            core.receive(seal(new Gossip(0), guest(token, 100 + i).author.head()), anna.address, now());
+            core.receive(seal(new Gossip(0), invitee(token, 100 + i).author.head()), anna.address, now());
         }
         assertThat(core.ledger().record(late.author.id)).isEmpty();
         core.takeStep();
@@ -82,15 +82,15 @@ class UsedUpInviteTest extends BadInput {
     }
 
     @Test
-    void whoeverMakesGuestsWithoutEndDoesNotFillTheStore() throws MalformedException {
+    void endlessInviteesOfOneInviteDoNotFillTheStore() throws MalformedException {
         InviteToken token = invite(1);
         List<Pruning> dropped = new ArrayList<>();
-        int guests = 50;
-        for (int i = 0; i < guests; i++) {
-            core.receive(seal(new Gossip(0), guest(token, 1_000 - i).author.head()), anna.address, now());
+        int invitees = 50;
+        for (int i = 0; i < invitees; i++) {
+            core.receive(seal(new Gossip(0), invitee(token, 1_000 - i).author.head()), anna.address, now());
             dropped.addAll(core.takeStep().prunings());
         }
         assertThat(core.ledger().records()).hasSize(3);
-        assertThat(dropped).hasSize(guests - 1 - 16);
+        assertThat(dropped).hasSize(invitees - 1 - 16);
     }
 }

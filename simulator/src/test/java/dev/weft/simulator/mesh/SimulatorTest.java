@@ -15,22 +15,22 @@ class SimulatorTest {
 
     @Test
     void everySeedKeepsTheOraclesAndConverges() throws Exception {
-        long[] seeds = ManySeeds.ofEveryBuild();
+        long[] seeds = ManySeeds.buildSeeds();
         SimulationReport report = run(seeds);
         assertThat(seeds.length >= SEEDS_FOR_EVERY_FAULT ? report.neverHappened() : List.of())
                 .isEmpty();
     }
 
     @Test
-    void anotherSeedIsAnotherTrace() {
+    void differentSeedsGiveDifferentTraces() {
         assertThat(Simulation.run(78, new StandInCrypto()).trace)
                 .isNotEqualTo(Simulation.run(77, new StandInCrypto()).trace);
     }
 
     @Test
     @Tag("soak")
-    void soak() throws Exception {
-        run(ManySeeds.ofASoak());
+    void soakSeedsKeepTheOraclesAndConverge() throws Exception {
+        run(ManySeeds.soakSeeds());
     }
 
     private static SimulationReport run(long[] seeds) throws InterruptedException {

@@ -42,13 +42,13 @@ public abstract class PlantedBugs {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    protected void canBePlanted(Bug bug) throws Exception {
+    protected void plantedBugCompiles(Bug bug) throws Exception {
         PlantedSource.compile(folder, bug.source(), bug.line(), bug.bug());
     }
 
     @ParameterizedTest
     @MethodSource("bugs")
-    protected void isFound(Bug bug, ArgumentsAccessor invocation) throws Exception {
+    protected void simulatorFindsThePlantedBug(Bug bug, ArgumentsAccessor invocation) throws Exception {
         assumeTrue(
                 SEARCH_ALL || invocation.getInvocationIndex() <= SEARCHED_IN_EVERY_BUILD,
                 "./run check searches for this bug");
@@ -56,7 +56,7 @@ public abstract class PlantedBugs {
     }
 
     @Test
-    protected void nothingIsFoundWithoutABug() throws Exception {
+    protected void simulatorFindsNothingWithoutABug() throws Exception {
         int seeds = SEARCH_ALL ? seedsWithoutBug : SEEDS_WITHOUT_BUG_IN_EVERY_BUILD;
         for (Class<?> runner : runners) {
             assertThat(PlantedSource.runSeeds(folder, runner, seeds)).isEmpty();

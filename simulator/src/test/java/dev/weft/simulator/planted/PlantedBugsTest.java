@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/** The membership's simulator finds bugs that are planted on purpose. */
+/** The membership simulator finds planted bugs. */
 @Tag("slow")
 class PlantedBugsTest extends PlantedBugs {
     private static final int SEEDS_WITHOUT_BUG = 60;

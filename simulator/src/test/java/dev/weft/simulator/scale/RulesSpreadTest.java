@@ -30,7 +30,7 @@ class RulesSpreadTest {
     private static final int ENTRY_BYTES = 140;
 
     @Test
-    void aFewRulesAndAThousandReachEverybody() {
+    void smallAndLargeRuleSetsReachAllMembersInTime() {
         List<Integer> few = parts("allow " + id(1) + " to " + id(2) + " port 22\n");
         List<Integer> many = parts(IntStream.range(0, RULES)
                 .mapToObj(rule ->
@@ -69,7 +69,7 @@ class RulesSpreadTest {
         mesh.startAll(1_000);
         mesh.runUntil(SETTLED_MILLIS);
         int last = peers.get(AUTHOR).head(AUTHOR) + sizes.size();
-        mesh.let(AUTHOR, now -> peers.get(AUTHOR).signRules(sizes, now));
+        mesh.scheduleOn(AUTHOR, now -> peers.get(AUTHOR).signRules(sizes, now));
         while (peers.stream().anyMatch(peer -> peer.head(AUTHOR) < last) && mesh.now() < 10 * SETTLED_MILLIS) {
             mesh.runUntil(mesh.now() + STEP_MILLIS);
         }

@@ -18,7 +18,7 @@ class ScaleTest {
     }
 
     @Test
-    void withAFifthOfAllDatagramsLostNobodyIsPronouncedDead() {
+    void twentyPercentLossCausesNoFalseVerdict() {
         ScaleOutcome weft = run(RuleSet.WEFT, NODES, 20, 400, 1);
         assertThat(weft.nodeSeconds()).isEqualTo(20_000);
         assertThat(weft.falseVerdicts()).isZero();
@@ -51,7 +51,7 @@ class ScaleTest {
     }
 
     @Test
-    void whoStandsStillForTwoSecondsIsSuspectedAtMostAndSoonBack() {
+    void nodePausedForTwoSecondsIsAtMostBrieflySuspected() {
         for (int lossPercent : new int[] {0, 20}) {
             PauseRun.Outcome still = pauses(RuleSet.WEFT, PausePlan.Kind.STILL, lossPercent, 30);
             assertThat(still.falseVerdicts()).isZero();
@@ -64,7 +64,7 @@ class ScaleTest {
     }
 
     @Test
-    void whoGetsOnlyHalfOfTheTimeIsNotPronouncedDead() {
+    void nodeThatRunsHalfTheTimeIsNotDeclaredDead() {
         PauseRun.Outcome slow = pauses(RuleSet.WEFT, PausePlan.Kind.SLOW, 20, 5);
         assertThat(slow.falseVerdicts()).isZero();
         assertThat(slow.shownDead()).isZero();
@@ -76,7 +76,7 @@ class ScaleTest {
     }
 
     @Test
-    void oneSeedIsOneRun() {
+    void sameSeedGivesTheSameRun() {
         for (RuleSet rules : RuleSet.values()) {
             ScaleOutcome first = run(rules, NODES, 10, 20, 2);
             ScaleOutcome second = run(rules, NODES, 10, 20, 2);
@@ -87,7 +87,7 @@ class ScaleTest {
 
     @Test
     @Tag("soak")
-    void aMillionNodeSecondsWithoutAFalseVerdict() {
+    void aMillionNodeSecondsPassWithoutAFalseVerdict() {
         ScaleOutcome weft = run(RuleSet.WEFT, NODES, 20, 1_000_000 / NODES, 1);
         System.out.println("scale: " + weft.nodeSeconds() + " node-seconds at 20 % loss: " + weft.falseSuspicions()
                 + " false suspicions, " + weft.falseVerdicts() + " false verdicts");

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a machine that has only just come notices, and how soon it is known, when not everybody can answer it. */
+/** What a newcomer detects, and how soon it becomes known, when some members cannot answer it. */
 class ArrivalTest {
     private static final Duration LONG = Duration.ofDays(1);
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void aNewcomerLearnsAllFromWhoAnswersFirst(long seed) {
+    void newcomerLearnsTheViewFromTheFirstMemberThatAnswers(long seed) {
         VirtualMesh mesh = new VirtualMesh(seed, 2, 0.3);
         SimulatedNode founder = mesh.nodes.get(0);
         SimulatedNode neighbour = mesh.nodes.get(1);
@@ -39,7 +39,7 @@ class ArrivalTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void aDeathIsNoticedAlsoByWhoHasJustCome(long seed) {
+    void newcomersAlsoDetectADeath(long seed) {
         int size = 2 + (int) (seed % 3);
         VirtualMesh mesh = new VirtualMesh(seed, size, 0.3);
         SimulatedNode founder = mesh.nodes.get(0);
@@ -72,9 +72,9 @@ class ArrivalTest {
         assertThat(mesh.counted("suspicions.written")).isZero();
     }
 
-    /** It is not waited for without end. */
+    /** The wait for it is bounded. */
     @Test
-    void aNewcomerThatNeverSpeaksIsDeadInTheEnd() {
+    void silentNewcomerIsEventuallyDeclaredDead() {
         VirtualMesh mesh = new VirtualMesh(1, 3, 0.3);
         mesh.bootAll();
         mesh.run(4_000);

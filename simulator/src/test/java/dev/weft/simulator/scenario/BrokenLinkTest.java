@@ -9,15 +9,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BrokenLinkTest {
     private static final int NODES = 5;
 
-    /** So long they have known each other before. */
+    /** How long the members have known each other beforehand. */
     private static final long BEFORE_MILLIS = 10_000;
 
     private final VirtualMesh mesh = new VirtualMesh(1, NODES, 0);
 
-    /** Between any two of them it is four times as long there and back. */
+    /** The round trip between any two of them takes four times as long. */
     @ParameterizedTest
     @ValueSource(longs = {0, 25, 50, 75, 100})
-    void nobodyIsSuspectedForItHoweverFarAllAreFromEachOther(long farMillis) {
+    void brokenLinkCausesNoSuspicionAtAnyLatency(long farMillis) {
         mesh.nodes.forEach(node -> mesh.putFarAway(node, farMillis));
         mesh.bootAll();
         mesh.runUntil(() -> mesh.allShowAlive(NODES), 10_000);

@@ -58,7 +58,7 @@ class ChurnTest {
             int runners, long members, long entries, long bytes, long listBytes, long elements, long joinMillis) {}
 
     @Test
-    void everythingButTheIdsOfTheForgottenLevelsOff() {
+    void stateLevelsOffExceptForTheIdsOfForgottenMembers() {
         mesh.bootAll();
         mesh.run(5_000);
         List<Sample> samples = new ArrayList<>();
@@ -136,7 +136,7 @@ class ChurnTest {
                 held.stream().filter(entry -> !ForgettingCodec.isFull(entry)).toList();
         assertThat(member.disk.load()).hasSameSizeAs(held);
         AtomicLong elements = new AtomicLong();
-        CollectionSizes.look(member.core(), Void.class, (name, size) -> elements.addAndGet(size));
+        CollectionSizes.visit(member.core(), Void.class, (name, size) -> elements.addAndGet(size));
         elements.addAndGet(-ELEMENTS_PER_LIST * (held.size() - others.size()));
         return new Sample(
                 runners,

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who hears nobody at all is probably cut off itself, and does not blame the others for it at once. */
+/** A node that hears from no peer is probably cut off itself, so it does not accuse the others at once. */
 class CutOffTest {
     private static final int NODES = 10;
 
@@ -23,12 +23,12 @@ class CutOffTest {
         mesh.run(10_000);
     }
 
-    /** What it would have written against them would be shown by all others when it is back. */
+    /** Its accusations would be shown by all other nodes once it reconnects. */
     @ParameterizedTest
     @ValueSource(longs = {500, 2_000, 4_000})
-    void aShortCutBlamesNobodyElse(long cutMillis) {
+    void brieflyIsolatedNodeSuspectsNobody(long cutMillis) {
         for (int i = 0; i < 20; i++) {
-            // Another time of its probes each time.
+            // Hit a different phase of its probe schedule each time.
             mesh.run(5_000 + 37L * i);
             mesh.cutOff(alone);
             mesh.run(cutMillis);
@@ -41,7 +41,7 @@ class CutOffTest {
     }
 
     @Test
-    void whoIsCutOffForLongShowsThatItReachesNobody() {
+    void longIsolatedNodeShowsAllOthersAsDead() {
         mesh.cutOff(alone);
         assertThat(mesh.runUntil(() -> alone.core().shownView().count(MemberStatus.DEAD) == NODES - 1, 60_000))
                 .isLessThan(20_000);
@@ -49,7 +49,7 @@ class CutOffTest {
 
     /** Of three, two may well be switched off together; so the wait is a short one. */
     @Test
-    void allOthersMayBeGoneIndeed() {
+    void lastSurvivorSoonShowsTheOthersAsDead() {
         VirtualMesh small = new VirtualMesh(1, 3, 0);
         small.bootAll();
         small.runUntil(() -> small.allShowAlive(3), 10_000);

@@ -60,7 +60,7 @@ class EphemeralMembersTest {
     }
 
     @Test
-    void anAbsentRunnerIsRemovedOnTimeAndIsToldSoWhenItReturns() {
+    void absentRunnerIsRemovedOnTimeAndLearnsOfItOnReturn() {
         start(3, "10.86.0.0/16");
         SimulatedNode runner = runner(TERMS);
         mesh.losePower(runner);
@@ -69,7 +69,7 @@ class EphemeralMembersTest {
         mesh.run(SLACK_MILLIS);
         assertThat(knows(1, runner)).isFalse();
         Map<String, Integer> sizes = new HashMap<>();
-        CollectionSizes.look(node(1).core(), Void.class, sizes::put);
+        CollectionSizes.visit(node(1).core(), Void.class, sizes::put);
         assertThat(sizes)
                 .as("sessions and verdicts")
                 .containsEntry("incoming", 2)
@@ -99,7 +99,7 @@ class EphemeralMembersTest {
     }
 
     @Test
-    void aRunnerThatReturnsInTimeBeginsAgain() {
+    void runnerThatReturnsInTimeResetsItsAbsence() {
         start(2, "10.86.0.0/16");
         SimulatedNode runner = runner(TERMS);
         for (int absence = 0; absence < 3; absence++) {
@@ -158,7 +158,7 @@ class EphemeralMembersTest {
     }
 
     @Test
-    void nobodyMovesToTheAddressOfAForgottenMember() {
+    void forgettingMembersChangesNoOtherMembersAddress() {
         start(2, "10.86.0.0/24");
         Map<NodeId, Inet4Address> first = new HashMap<>();
         for (int round = 0; round < 2; round++) {

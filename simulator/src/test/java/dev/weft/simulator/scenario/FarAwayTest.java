@@ -6,11 +6,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member whose answers take long, as over a satellite: that is found out, and then they are waited for. */
+/** A member with high latency, as over a satellite link: its peers measure it and wait accordingly. */
 @Tag("slow")
 class FarAwayTest {
     private static final int NODES = 10;
-    /** Of the schedule, for so many nodes. */
+    /** One round of the probe schedule at this mesh size. */
     private static final long ROUND_MILLIS = 400;
 
     /** Each probes each in nine rounds, and little is known of a peer before its third answer. */
@@ -23,7 +23,7 @@ class FarAwayTest {
     /** At most 1.4 s there and back: less than the longest wait for an answer. */
     @ParameterizedTest
     @ValueSource(longs = {100, 200, 300, 400, 500, 600, 700})
-    void whoIsFarAwayIsNotSuspectedAndTriedOnlyOnce(long oneWayMillis) {
+    void distantMemberIsNotSuspectedAndRarelyNeedsARetry(long oneWayMillis) {
         mesh.bootAll();
         mesh.runUntil(() -> mesh.allShowAlive(NODES), 5_000);
         mesh.putFarAway(mesh.nodes.get(3), oneWayMillis);

@@ -48,7 +48,7 @@ class FirewallsTest {
     }
 
     @Test
-    void bothSidesKnowWhoAnswersInsideTheTunnelAlone() {
+    void bothSidesDetectAPeerThatAnswersOnlyInsideTheTunnel() {
         mesh.cutOff(closed);
         mesh.run(NOTICED_MILLIS);
         assertThat(mesh.allShowAlive(NODES)).isTrue();
@@ -62,7 +62,7 @@ class FirewallsTest {
     }
 
     @Test
-    void whereAllPortsAreOpenNobodyIsAskedButOnceByIpv6() {
+    void openPortsCostAtMostOneIpv6CheckPerPeer() {
         long before = mesh.counted("sent.introduction");
         mesh.run(NOTICED_MILLIS);
         assertThat(mesh.counted("sent.introduction")).isLessThanOrEqualTo(before + NODES * (NODES - 1));
@@ -70,15 +70,15 @@ class FirewallsTest {
     }
 
     @Test
-    void ofWhoIsDownNothingIsSaid() {
+    void poweredOffMemberIsNotReportedAsFirewalled() {
         mesh.losePower(closed);
         mesh.run(NOTICED_MILLIS);
         assertThat(found(open)).isEmpty();
     }
 
-    /** What the machine has asked for comes in, as through most firewalls. */
+    /** Replies to the machine's own traffic get in, as with most firewalls. */
     @Test
-    void ipv6ThatIsDroppedUnlessItIsAnAnswerIsNoticedByWhoIsShutOut() {
+    void statefulIpv6FilterIsDetectedOnlyByTheBlockedSide() {
         mesh.tunnels().droppingIpv6.add(closed.index);
         mesh.tunnels().lettingAnswersIn = true;
         mesh.run(3 * Firewalls.IPV6.settledMillis());

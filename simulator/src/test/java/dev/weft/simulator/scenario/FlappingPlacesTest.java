@@ -29,16 +29,18 @@ class FlappingPlacesTest {
     }
 
     @Test
-    void itAnnouncesThemLessAndLessOften() {
+    void flappingEndpointsAreAnnouncedWithBackoff() {
         long before = entries();
         change(40);
         assertThat(entries() - before).isBetween(3L, 8L);
         mesh.run(EndpointChangeBackoff.MAX_GAP_MILLIS);
-        assertThat(shownPlaces()).as("the last ones are told in the end").isEqualTo(places(40));
+        assertThat(shownPlaces())
+                .as("the last endpoints are eventually announced")
+                .isEqualTo(places(40));
     }
 
     @Test
-    void oneChangeIsToldAtOnceAndOtherNewsToo() {
+    void singleEndpointChangeAndOtherNewsAreAnnouncedAtOnce() {
         change(20);
         mesh.run(EndpointChangeBackoff.MAX_GAP_MILLIS + EndpointChangeBackoff.CALM_MILLIS);
         mesh.announce(flapping, facts(21, List.of()));

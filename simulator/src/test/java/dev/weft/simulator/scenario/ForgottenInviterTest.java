@@ -17,8 +17,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Somebody was let in, and lets in others while those who let it in are down and have not got it on their disks; then
- * it is gone for good. Its guests must prove by themselves that they may be there.
+ * An admin joins and invites others while the members that admitted it are down and have lost its admission; then it is
+ * gone for good. Its invitees must prove their own right to be members.
  */
 class ForgottenInviterTest {
     private static final Duration LONG = Duration.ofDays(1);
@@ -46,11 +46,11 @@ class ForgottenInviterTest {
         return admin;
     }
 
-    private SimulatedNode guestOf(SimulatedNode inviter, boolean admin) {
-        SimulatedNode guest = mesh.admit(inviter, LONG, admin);
-        mesh.boot(guest);
+    private SimulatedNode inviteeOf(SimulatedNode inviter, boolean admin) {
+        SimulatedNode invitee = mesh.admit(inviter, LONG, admin);
+        mesh.boot(invitee);
         mesh.run(6_000);
-        return guest;
+        return invitee;
     }
 
     private void theOthersReturn() {
@@ -59,28 +59,28 @@ class ForgottenInviterTest {
         mesh.run(20_000);
     }
 
-    private boolean knowsItsGuest(SimulatedNode guest) {
-        return founder.core().ledger().record(guest.id).isPresent();
+    private boolean founderKnows(SimulatedNode invitee) {
+        return founder.core().ledger().record(invitee.id).isPresent();
     }
 
     @Test
-    void itsGuestIsLetInAndOneViewIsReached() {
+    void inviteeOfAForgottenInviterIsAdmittedAndViewsConverge() {
         SimulatedNode admin = forgottenAdmin(LONG);
-        SimulatedNode guest = guestOf(admin, false);
+        SimulatedNode invitee = inviteeOf(admin, false);
         admin.hostIsUp = false;
         admin.halt();
         theOthersReturn();
 
         assertThat(mesh.allShowAlive(3)).isTrue();
-        assertThat(guest.core().ledger().digest())
+        assertThat(invitee.core().ledger().digest())
                 .isEqualTo(founder.core().ledger().digest());
     }
 
     @Test
-    void soIsTheGuestOfALongLineOfGuests() {
+    void lastInviteeOfALongForgottenChainIsAdmitted() {
         SimulatedNode last = forgottenAdmin(LONG);
         for (int i = 0; i < 4; i++) {
-            SimulatedNode next = guestOf(last, true);
+            SimulatedNode next = inviteeOf(last, true);
             last.hostIsUp = false;
             last.halt();
             last = next;
@@ -93,21 +93,21 @@ class ForgottenInviterTest {
     }
 
     @Test
-    void anInviteThatIsOverIsNoWayInForAnybodyBehindIt() {
+    void expiredInviteAdmitsNobodyFurtherDownTheChain() {
         SimulatedNode admin = forgottenAdmin(Duration.ofMinutes(1));
-        SimulatedNode guest = guestOf(admin, false);
+        SimulatedNode invitee = inviteeOf(admin, false);
         admin.hostIsUp = false;
         admin.halt();
         mesh.run(60_000);
         theOthersReturn();
 
-        assertThat(knowsItsGuest(guest)).isFalse();
+        assertThat(founderKnows(invitee)).isFalse();
         assertThat(founder.core().ledger().record(admin.id)).isEmpty();
         assertThat(founder.core().counters()).doesNotContainKey("introductions.vouched");
     }
 
     @Test
-    void whoHasForgottenItsOwnGuestIsNotToldWhoItIsItself() {
+    void inviterThatForgotItsInviteeIsNotSentItsOwnAdmission() {
         SimulatedNode inviter = mesh.admit(founder, LONG, true);
         mesh.boot(inviter);
         mesh.run(6_000);
@@ -116,32 +116,32 @@ class ForgottenInviterTest {
         mesh.run(600);
         List.of(founder, neighbour, inviter).forEach(mesh::losePower);
         assertThat(inviter.loadLedger().record(forgotten.id)).isEmpty();
-        SimulatedNode guest = guestOf(forgotten, false);
+        SimulatedNode invitee = inviteeOf(forgotten, false);
         forgotten.hostIsUp = false;
         forgotten.halt();
         mesh.boot(inviter);
         mesh.run(6_000);
-        assertThat(inviter.core().ledger().record(guest.id)).isPresent();
+        assertThat(inviter.core().ledger().record(invitee.id)).isPresent();
         theOthersReturn();
 
         assertThat(mesh.allShowAlive(4)).isTrue();
         assertThat(mesh.counted(DropReason.MALFORMED.counter())).isZero();
     }
 
-    /** A founder that was cloned and then restored has forgotten the guest, and asks in a session that seems over. */
+    /** A cloned and then restored founder has forgotten the invitee, and asks in a session that seems stale. */
     @Test
-    void aGuestProvesItsAdmissionAlsoToAMemberInAStaleSession() {
+    void inviteeProvesItsAdmissionEvenToAMemberInAStaleSession() {
         SimulatedNode admin = mesh.admit(founder, LONG, true);
         mesh.boot(admin);
         mesh.run(6_000);
-        SimulatedNode guest = guestOf(admin, false);
-        receiveFromFounder(guest, 900, new Message.Ping(1, 2));
-        long introductions = guest.core().counters().getOrDefault("sent.introduction", 0L);
+        SimulatedNode invitee = inviteeOf(admin, false);
+        receiveFromFounder(invitee, 900, new Message.Ping(1, 2));
+        long introductions = invitee.core().counters().getOrDefault("sent.introduction", 0L);
 
-        receiveFromFounder(guest, 899, new Message.Refused(Verdict.UNKNOWN_INVITER.word()));
+        receiveFromFounder(invitee, 899, new Message.Refused(Verdict.UNKNOWN_INVITER.word()));
 
-        assertThat(guest.core().counters()).containsEntry(DropReason.STALE_SESSION.counter(), 1L);
-        assertThat(guest.core().counters().get("sent.introduction")).isGreaterThan(introductions);
+        assertThat(invitee.core().counters()).containsEntry(DropReason.STALE_SESSION.counter(), 1L);
+        assertThat(invitee.core().counters().get("sent.introduction")).isGreaterThan(introductions);
     }
 
     private void receiveFromFounder(SimulatedNode receiver, long session, Message message) {

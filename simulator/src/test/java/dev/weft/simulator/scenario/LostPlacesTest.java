@@ -11,11 +11,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All members have announced places where nobody reaches them, and then all were restarted. */
+/** All members have announced unreachable endpoints, and were then restarted. */
 class LostPlacesTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 5})
-    void theMeshClosesByItselfWhenTheCauseIsGone(int nodes) {
+    void meshReconnectsAfterAllAnnouncedUnreachableEndpoints(int nodes) {
         VirtualMesh mesh = new VirtualMesh(1, nodes, 0);
         mesh.bootAll();
         mesh.runUntil(() -> mesh.allShowAlive(nodes), 10_000);
@@ -30,7 +30,7 @@ class LostPlacesTest {
         assertThat(mesh.runUntil(() -> mesh.allShowAlive(nodes), 60_000)).isLessThan(30_000);
     }
 
-    /** As many as may be announced, and nobody is at any of them. */
+    /** The maximum number of endpoints, all of them unreachable. */
     private static LocalFacts astray(LocalFacts facts, int index) {
         List<Endpoint> nowhere = IntStream.range(0, LocalFacts.MAX_ENDPOINTS)
                 .mapToObj(i -> Endpoint.parse("10." + (200 + i) + "." + index + ".1:51821"))

@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Test;
 /** Nodes behind NATs, in virtual time: three that have addresses of their own, and two that do not. */
 class NatTest {
     private static final int NODES = 5;
-    /** As long as it takes until a tunnel with a short round trip is silent. */
+    /** The time until a tunnel with a short round trip counts as silent. */
     private static final long SILENT_MILLIS =
-            TunnelProbe.SILENT_PROBES * (TunnelProbes.SHORTEST_TIMEOUT_MILLIS + TunnelProbes.LOOK_MILLIS);
+            TunnelProbe.SILENT_PROBES * (TunnelProbes.SHORTEST_TIMEOUT_MILLIS + TunnelProbes.CHECK_INTERVAL_MILLIS);
 
     private static final List<Service> RELAY = List.of(new Service(Service.RELAY, 51820, Map.of()));
 
@@ -43,7 +43,9 @@ class NatTest {
         joinBehindNats();
         assertThat(observedControl(one)).containsExactly(Endpoint.of(outsideOfOne));
         assertThat(observedControl(two)).containsExactly(Endpoint.of(outsideOfTwo));
-        assertThat(observedControl(open)).as("who is seen where it says").isEmpty();
+        assertThat(observedControl(open))
+                .as("a node that is seen at its announced endpoint")
+                .isEmpty();
 
         Endpoint wireguard = Endpoint.parse("198.19.0.1:41820");
         mesh.see(open, sessions(Map.of(one.id, wireguard)));
@@ -60,15 +62,15 @@ class NatTest {
                         .endpoints()
                         .get(0))
                 .isEqualTo(wireguard);
-        long told = mesh.counted("sent.sighted");
+        long sightings = mesh.counted("sent.sighted");
         mesh.run(600_000);
         assertThat(mesh.counted("sent.sighted"))
-                .as("whoever announces it hears no more of it")
-                .isEqualTo(told);
+                .as("an announced endpoint is not reported again")
+                .isEqualTo(sightings);
     }
 
     @Test
-    void bothAreReachedWhereEachTriesWhatTheOtherAnnounces() {
+    void nodesBehindNatsReachEachOtherAtAnnouncedEndpoints() {
         joinBehindNats();
         mesh.announceObserved(one);
         mesh.announceObserved(two);
@@ -81,7 +83,7 @@ class NatTest {
     }
 
     @Test
-    void anotherMappingIsNoticedAndNobodyDiesOfIt() {
+    void changedMappingIsDetectedWithoutAVerdict() {
         joinBehindNats();
         mesh.announceObserved(one);
         mesh.run(10_000);
@@ -92,7 +94,7 @@ class NatTest {
         assertThat(mesh.counted("verdicts.written")).isZero();
     }
 
-    /** Two members relay, and see both that have no direct way to each other. */
+    /** Two members relay, and both reach the two nodes that have no direct path to each other. */
     private Map<NodeId, Endpoint> joinWithTwoRelays() {
         mesh.nodes.get(1).services = RELAY;
         mesh.nodes.get(2).services = RELAY;
@@ -136,7 +138,7 @@ class NatTest {
     }
 
     @Test
-    void aRelayByDefaultCarriesNothingThatItCouldRead() {
+    void defaultRelayCarriesNothingThatItCouldRead() {
         Service level = new Service(
                 Service.MESH, 51820, Map.of(FeatureLevel.ATTRIBUTE, Integer.toString(FeatureLevel.CURRENT)));
         SimulatedNode old = mesh.nodes.get(1);
@@ -163,7 +165,7 @@ class NatTest {
     }
 
     @Test
-    void whoLosesItsRelayToDeathTakesAnother() {
+    void deadRelayIsReplacedByAnother() {
         Map<NodeId, Endpoint> relays = joinWithTwoRelays();
         mesh.see(one, new DataPath(new TreeMap<>(relays), new TreeSet<>(List.of(two.id)), new TreeSet<>()));
         mesh.see(two, new DataPath(new TreeMap<>(relays), new TreeSet<>(List.of(one.id)), new TreeSet<>()));
@@ -181,7 +183,7 @@ class NatTest {
     }
 
     @Test
-    void whoseAgentIsDownGoesOnRelayingAndBeingRelayed() {
+    void relayingContinuesWhileAnAgentIsDown() {
         SimulatedNode relay = mesh.nodes.get(1);
         relay.services = RELAY;
         joinBehindNats();
@@ -216,7 +218,7 @@ class NatTest {
     }
 
     @Test
-    void aTunnelThatAnsweredAndDoesNotAnyMoreIsSilentWithinSecondsOnceThereIsDoubt() {
+    void suspectTunnelThatStopsAnsweringIsSilentWithinSeconds() {
         SimulatedNode near = mesh.nodes.get(1);
         DataPath path = sessions(Map.of(near.id, Endpoint.of(near.address)));
         bootWithTunnelTo(near, path);
@@ -234,7 +236,7 @@ class NatTest {
     }
 
     @Test
-    void anAgentThatStandsStillHasNoSilentTunnelWhenItIsBack() {
+    void pausedAgentHasNoSilentTunnelAfterItResumes() {
         SimulatedNode near = mesh.nodes.get(1);
         DataPath path = sessions(Map.of(near.id, Endpoint.of(near.address)));
         bootWithTunnelTo(near, path);
@@ -244,7 +246,7 @@ class NatTest {
         assertThat(mesh.runUntil(() -> mesh.allShow(near, MemberStatus.DEAD), 20_000))
                 .isLessThan(20_000);
         mesh.run(20_000);
-        assertThat(silent(open)).as("what is dead is the member").isEmpty();
+        assertThat(silent(open)).as("the member is dead, not its tunnel").isEmpty();
         mesh.boot(near);
         assertThat(mesh.runUntil(() -> mesh.allShowAlive(NODES), 10_000)).isLessThan(10_000);
         assertThat(mesh.runUntil(() -> !silent(open).isEmpty(), 20_000))
@@ -265,7 +267,7 @@ class NatTest {
     }
 
     @Test
-    void whoMovesAndWhoeverIsGivenUpByTheOtherEndIsAskedAtOnce() {
+    void peerThatMovesOrRequestsARelayIsProbedAtOnce() {
         mesh.nodes.get(2).services = RELAY;
         mesh.bootAll();
         assertThat(mesh.runUntil(() -> mesh.allShowAlive(NODES), 10_000)).isLessThan(10_000);
@@ -285,7 +287,7 @@ class NatTest {
                         new TreeSet<>(List.of(open.id)),
                         new TreeSet<>()));
         assertThat(mesh.runUntil(() -> silent(open).contains(near.id), 20_000))
-                .as("the relay told it that the other end asks for a way")
+                .as("the relay reported that the other end asks for a path")
                 .isLessThan(SILENT_MILLIS + RelayChoice.RENEW_MILLIS);
 
         mesh.tunnel(open, near, true);

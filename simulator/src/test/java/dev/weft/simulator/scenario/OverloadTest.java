@@ -27,7 +27,7 @@ class OverloadTest {
 
     /** As in a lab, each newcomer starts when at most one other is still joining. */
     @Test
-    void aHundredJoinWithoutAFalseVerdict() {
+    void aHundredNodesJoinWithoutAFalseVerdict() {
         VirtualMesh mesh = new VirtualMesh(SEED, 100, 0);
         // Starting Java takes the other processor.
         mesh.runOn(new SharedProcessors(1));

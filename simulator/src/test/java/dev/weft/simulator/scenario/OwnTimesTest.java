@@ -41,7 +41,7 @@ class OwnTimesTest {
     }
 
     @Test
-    void timesAreRightAgainSoonAfterTheClockIs() {
+    void shownTimesRecoverSoonAfterTheClockIsCorrected() {
         wrong.clockOffsetMillis = YEARS;
         announce();
         assertThat(shownSince()).isAfter(now().plus(Duration.ofDays(1_000)));
@@ -54,9 +54,9 @@ class OwnTimesTest {
         assertThat(mesh.counted("entries.time-went-back")).isZero();
     }
 
-    /** Its feed is as long as it was: it has said once what there is to say. */
+    /** Its feed has not grown: the correction was announced only once. */
     @Test
-    void itIsSaidOnceAndHoldsAfterARestart() {
+    void clockCorrectionIsAnnouncedOnceAndSurvivesARestart() {
         wrong.clockOffsetMillis = YEARS;
         announce();
         wrong.clockOffsetMillis = 0;

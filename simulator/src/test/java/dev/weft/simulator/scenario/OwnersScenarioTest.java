@@ -213,12 +213,12 @@ class OwnersScenarioTest {
         start(1);
         InviteToken token = mesh.invite(node(0), Duration.ofDays(1), false);
         mesh.run(3_000);
-        SimulatedNode guest = mesh.admit(token);
+        SimulatedNode invitee = mesh.admit(token);
         mesh.cutOff(node(1));
         mesh.command(node(1), (core, at) -> core.withdrawInvite(token.invite().name(), at));
-        mesh.boot(guest);
+        mesh.boot(invitee);
         mesh.run(5_000);
-        mesh.command(node(0), (core, at) -> core.asOwner(at).setRole(guest.id, Role.OWNER));
+        mesh.command(node(0), (core, at) -> core.asOwner(at).setRole(invitee.id, Role.OWNER));
 
         mesh.heal();
 

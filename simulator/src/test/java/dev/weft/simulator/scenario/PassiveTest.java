@@ -46,7 +46,7 @@ class PassiveTest {
     }
 
     @Test
-    void whoAsksAndWhoDoesNotSeeEachOtherAlive() {
+    void activeAndPassiveNodesSeeEachOtherAlive() {
         begin();
         setPassive(true, 1, 3, 5);
         mesh.run(120_000);
@@ -70,7 +70,7 @@ class PassiveTest {
     }
 
     @Test
-    void aDeadPassiveNodeIsNoticedByThoseWhoAsk() {
+    void deadPassiveNodeIsDetectedByActiveNodes() {
         begin();
         setPassive(true, 1, 2);
         mesh.run(5_000);
@@ -81,7 +81,7 @@ class PassiveTest {
     }
 
     @Test
-    void aPassiveNodeThatIsDoubtedSaysAtOnceThatItLives() {
+    void suspectedPassiveNodeRefutesAtOnce() {
         begin();
         SimulatedNode doubted = nodes.get(1);
         mesh.setPassive(doubted, true);
@@ -96,7 +96,7 @@ class PassiveTest {
     }
 
     @Test
-    void whatAPassiveNodeSaysReachesAll() {
+    void passiveNodesAnnouncementReachesAllMembers() {
         begin();
         setPassive(true, 0, 1, 2);
         mesh.run(1_000);
@@ -113,7 +113,7 @@ class PassiveTest {
     }
 
     @Test
-    void whoJoinsWhileItIsPassiveAsksUntilItIsIn() {
+    void passiveNewcomerCompletesItsJoinWithoutProbing() {
         nodes.forEach(node -> {
             if (node.index != 0) {
                 node.startsPassive = true;
@@ -127,7 +127,7 @@ class PassiveTest {
     }
 
     @Test
-    void whatWasFoundElsewhereIsTakenInAnyOrder() {
+    void entriesFromAnotherSourceAreAcceptedInAnyOrder() {
         begin();
         SimulatedNode cutOff = nodes.get(4);
         mesh.setPassive(cutOff, true);
@@ -143,7 +143,7 @@ class PassiveTest {
 
     /** A service tells everybody of a new member but one; passive nodes do not pass on what others say, either. */
     @Test
-    void aMemberThatIsHiddenFromOneIsFoundByAComparisonThroughATunnel() {
+    void hiddenMemberIsFoundByASyncThroughATunnel() {
         begin();
         for (SimulatedNode one : nodes) {
             SortedMap<NodeId, Endpoint> others = new TreeMap<>();

@@ -8,7 +8,7 @@ import dev.weft.simulator.mesh.SimulatedNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A mesh in which nothing happens: what it says stays little, and what it keeps does not grow. */
+/** An idle mesh: its traffic stays low, and its state does not grow. */
 class RestTest {
     private static final int NODES = 3;
     private static final long SETTLE_MILLIS = 300_000;
@@ -21,13 +21,13 @@ class RestTest {
     private final VirtualMesh mesh = new VirtualMesh(11, NODES, 0);
 
     @Test
-    void tenMinutesAreLikeTheFirst() {
+    void idleTrafficAndMemoryStayFlatForTenMinutes() {
         restsFor(10 * MINUTE_MILLIS);
     }
 
     @Test
     @Tag("soak")
-    void aDayIsLikeTheFirstMinutes() {
+    void idleTrafficAndMemoryStayFlatForADay() {
         restsFor(24 * HOUR_MILLIS);
     }
 
@@ -41,7 +41,7 @@ class RestTest {
         mesh.run(millis);
         assertThat(kept()).as("elements of all collections").isLessThanOrEqualTo(kept);
         assertThat((mesh.counted("bytes.sent") - said) * 1_000 / millis / NODES)
-                .as("bytes a second and node")
+                .as("bytes per second and node")
                 .isBetween(1L, BYTES_PER_SECOND);
         assertThat(mesh.counted("suspicions.written")).isEqualTo(suspicions);
     }
@@ -49,7 +49,7 @@ class RestTest {
     private int kept() {
         int[] sum = {0};
         for (SimulatedNode node : mesh.nodes) {
-            CollectionSizes.look(node.core(), Ledger.class, (name, size) -> sum[0] += size);
+            CollectionSizes.visit(node.core(), Ledger.class, (name, size) -> sum[0] += size);
             sum[0] += (int) node.core().ledger().feeds().entryCount();
         }
         return sum[0];

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 class RetentionTest {
     private static final int STARTS = 2 * RetentionConfig.DEFAULT.checkpointEntries();
 
-    /** Each start is an announcement; and no life is as long as the time between two looks. */
+    /** Each start writes an announcement, and no run lasts as long as the interval between two checks. */
     @Test
-    void whoStartsAgainAndAgainDoesNotWriteWithoutEnd() {
+    void feedOfARepeatedlyRestartedNodeStaysBounded() {
         VirtualMesh mesh = new VirtualMesh(3, 2, 0);
         mesh.bootAll();
         SimulatedNode founder = mesh.nodes.get(0);

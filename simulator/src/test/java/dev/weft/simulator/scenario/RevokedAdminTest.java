@@ -35,19 +35,19 @@ class RevokedAdminTest {
     RevokedAdminTest() {
         mesh.bootAll();
         mesh.run(4_000);
-        admin = guestOf(founder);
-        lost = guestOf(admin);
+        admin = inviteeOf(founder);
+        lost = inviteeOf(admin);
     }
 
-    private SimulatedNode guestOf(SimulatedNode inviter) {
+    private SimulatedNode inviteeOf(SimulatedNode inviter) {
         return join(mesh.invite(inviter, LONG, true));
     }
 
     private SimulatedNode join(InviteToken token) {
-        SimulatedNode guest = mesh.admit(token);
-        mesh.boot(guest);
+        SimulatedNode invitee = mesh.admit(token);
+        mesh.boot(invitee);
         mesh.run(4_000);
-        return guest;
+        return invitee;
     }
 
     /** Machines that are off do not learn that they are out. */
@@ -126,21 +126,21 @@ class RevokedAdminTest {
     }
 
     @Test
-    void guestsThatWentOutWithTheLostMachineStayOut() {
+    void inviteesRevokedWithTheLostMachineStayOut() {
         OptionalLong earlier = head(admin);
         OptionalLong stolenAt = head(lost);
-        SimulatedNode thiefsGuest = guestOf(lost);
+        SimulatedNode thiefsInvitee = inviteeOf(lost);
         revoke(founder, lost, OptionalLong.empty());
         revoke(admin, lost, stolenAt);
-        assertThat(isIn(thiefsGuest)).isFalse();
+        assertThat(isIn(thiefsInvitee)).isFalse();
         revoke(founder, admin, earlier);
 
-        assertThat(isIn(thiefsGuest)).isFalse();
+        assertThat(isIn(thiefsInvitee)).isFalse();
     }
 
     @Test
-    void whatWasSignedAgainOutlastsTheRevocationOfItsSigner() {
-        SimulatedNode below = guestOf(lost);
+    void reissuedRevocationOutlastsTheRevocationOfItsSigner() {
+        SimulatedNode below = inviteeOf(lost);
         OptionalLong ofAdmin = head(admin);
         OptionalLong ofLost = head(lost);
         revoke(lost, below, OptionalLong.empty());
@@ -205,10 +205,10 @@ class RevokedAdminTest {
     }
 
     @Test
-    void onlyThoseWhoAreNamedReturn() {
-        SimulatedNode victim = guestOf(admin);
-        SimulatedNode named = guestOf(victim);
-        SimulatedNode unnamed = guestOf(victim);
+    void onlyNamedMembersAndInvitesAreReadmitted() {
+        SimulatedNode victim = inviteeOf(admin);
+        SimulatedNode named = inviteeOf(victim);
+        SimulatedNode unnamed = inviteeOf(victim);
         InviteToken leaked = mesh.invite(admin, LONG, false);
         InviteToken wanted = mesh.invite(admin, LONG, false);
         mesh.run(1_000);

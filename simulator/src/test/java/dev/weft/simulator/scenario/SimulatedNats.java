@@ -23,7 +23,7 @@ public final class SimulatedNats {
             insides.remove(before);
         }
         insides.put(outside, node);
-        opened.removeIf(way -> way.startsWith(node.index + ">"));
+        opened.removeIf(pathKey -> pathKey.startsWith(node.index + ">"));
     }
 
     /** The node's address as seen by others. */
@@ -43,12 +43,12 @@ public final class SimulatedNats {
      */
     @Nullable
     public SimulatedNode leadsTo(SimulatedNode from, InetSocketAddress to) {
-        opened.add(way(from, to));
+        opened.add(pathKey(from, to));
         SimulatedNode inside = insides.get(to);
-        return inside != null && opened.contains(way(inside, seenAt(from))) ? inside : null;
+        return inside != null && opened.contains(pathKey(inside, seenAt(from))) ? inside : null;
     }
 
-    private static String way(SimulatedNode from, InetSocketAddress to) {
+    private static String pathKey(SimulatedNode from, InetSocketAddress to) {
         return from.index + ">" + to;
     }
 }

@@ -41,16 +41,16 @@ public final class SimulatedTunnels {
 
     /** The time since {@code to} last received a datagram from {@code from}. */
     public long quietMillis(SimulatedNode from, SimulatedNode to, long now) {
-        return now - heardAt.getOrDefault(way(from, to), 0L);
+        return now - heardAt.getOrDefault(pathKey(from, to), 0L);
     }
 
     public void set(SimulatedNode one, SimulatedNode two, boolean works) {
         if (works) {
-            working.add(way(one, two));
-            working.add(way(two, one));
+            working.add(pathKey(one, two));
+            working.add(pathKey(two, one));
         } else {
-            working.remove(way(one, two));
-            working.remove(way(two, one));
+            working.remove(pathKey(one, two));
+            working.remove(pathKey(two, one));
         }
     }
 
@@ -66,10 +66,10 @@ public final class SimulatedTunnels {
         boolean isIpv6 = address instanceof Inet6Address;
         for (SimulatedNode node : nodes) {
             if (node.id.equals(member.id())
-                    && working.contains(way(from, node))
+                    && working.contains(pathKey(from, node))
                     && !(isIpv6 && isDropped(from, node, now))
                     && chance.nextDouble() >= loss) {
-                heardAt.put(way(from, node), now);
+                heardAt.put(pathKey(from, node), now);
                 return node;
             }
         }
@@ -77,9 +77,9 @@ public final class SimulatedTunnels {
     }
 
     private boolean isDropped(SimulatedNode from, SimulatedNode to, long now) {
-        ipv6SentAt.put(way(from, to), now);
+        ipv6SentAt.put(pathKey(from, to), now);
         boolean isAnswer = lettingAnswersIn
-                && now - ipv6SentAt.getOrDefault(way(to, from), -REMEMBERED_MILLIS) < REMEMBERED_MILLIS;
+                && now - ipv6SentAt.getOrDefault(pathKey(to, from), -REMEMBERED_MILLIS) < REMEMBERED_MILLIS;
         return droppingIpv6.contains(to.index) && !isAnswer;
     }
 
@@ -96,7 +96,7 @@ public final class SimulatedTunnels {
                 .findFirst();
     }
 
-    private static String way(SimulatedNode from, SimulatedNode to) {
+    private static String pathKey(SimulatedNode from, SimulatedNode to) {
         return from.index + ">" + to.index;
     }
 }

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * When two halves meet, each reads that the other one held its members for dead. Whoever stands still in that very
- * moment cannot answer, and was there all the time: its own side does not show it as dead.
+ * When two halves meet, each learns that the other declared its members dead. A node that is paused at that moment
+ * cannot refute this, but was reachable throughout, so its own side does not show it as dead.
  */
 @Tag("slow")
 class SlowAtHealTest {
@@ -21,7 +21,7 @@ class SlowAtHealTest {
 
     @ParameterizedTest
     @ValueSource(longs = {200, 800, 1500})
-    void itsOwnSideDoesNotShowItAsDead(long stillMillis) {
+    void nodePausedDuringAHealIsNotShownDeadByItsOwnSide(long stillMillis) {
         mesh.bootAll();
         mesh.runUntil(() -> mesh.allShowAlive(NODES), 10_000);
         List<SimulatedNode> left = mesh.nodes.subList(0, NODES / 2);

@@ -18,21 +18,21 @@ class SlowStartTest {
     private final SimulatedNode slow = mesh.nodes.get(2);
 
     @Test
-    void whoSaysThatItIsSlowIsNotHeldForDead() {
+    void nodeThatAnnouncesASlowStartIsNotDeclaredDead() {
         slow.services = List.of(
                 new Service(Service.MESH, 51820, Map.of(Service.MESH_STANDSTILL, Long.toString(STANDSTILL_MILLIS))));
-        assertThat(millisUntilDead()).as("it goes on before").isEqualTo(STANDSTILL_MILLIS);
+        assertThat(millisUntilDead()).as("it resumes before any verdict").isEqualTo(STANDSTILL_MILLIS);
         assertThat(mesh.runUntil(() -> mesh.allShowAlive(NODES), 5_000)).isLessThan(5_000);
         assertThat(mesh.counted("verdicts.written")).isZero();
     }
 
     @Test
-    void allOthersAreMissedAsSoonAsEver() {
+    void nodeWithoutASlowStartIsDeclaredDeadAsUsual() {
         assertThat(millisUntilDead()).isLessThan(5_000);
     }
 
     @Test
-    void whatMakesNoSenseCountsForNothing() {
+    void invalidStandstillAttributeIsIgnored() {
         slow.services = List.of(new Service(Service.MESH, 51820, Map.of(Service.MESH_STANDSTILL, "-1 day")));
         assertThat(millisUntilDead()).isLessThan(5_000);
     }

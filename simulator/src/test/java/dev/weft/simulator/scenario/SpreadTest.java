@@ -7,7 +7,7 @@ import dev.weft.simulator.mesh.SimulatedNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How fast news goes round in fifty nodes, and how soon they are silent again. */
+/** How fast news spreads among fifty nodes, and how soon their gossip stops. */
 @Tag("slow")
 class SpreadTest {
     private static final int NODES = 50;
@@ -16,7 +16,7 @@ class SpreadTest {
     private final VirtualMesh mesh = new VirtualMesh(1, NODES, 0);
 
     @Test
-    void aVerdictReachesEverybodyInOneHopAndAMeshThatKnowsFallsSilent() {
+    void verdictReachesAllMembersInOneHopAndGossipStopsAtRest() {
         mesh.bootAll();
         assertThat(mesh.runUntil(() -> mesh.allShowAlive(NODES), 5_000)).isLessThan(1_000);
         mesh.run(SETTLED_MILLIS);

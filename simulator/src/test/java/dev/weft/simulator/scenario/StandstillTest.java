@@ -22,16 +22,16 @@ class StandstillTest {
         SimulatedNode still = mesh.nodes.get(1);
         SimulatedNode slow = mesh.nodes.get(3);
         for (int i = 0; i < 50; i++) {
-            // Another time of its probes each time.
+            // Hit a different phase of its probe schedule each time.
             mesh.run(5_000 + 37L * i);
-            // Too short to be accused for, but who pings it now has to try longer, and through helpers.
+            // Too short for an accusation, but a node that pings it now must retry and use helpers.
             mesh.suspend(slow, 300);
             mesh.run(290);
             mesh.suspend(still, 3_000);
             mesh.run(5_000);
         }
         assertThat(still.core().counters().getOrDefault("probes.indirect", 0L))
-                .as("so often it was waiting for somebody who was slow")
+                .as("times it was waiting for a slow peer")
                 .isPositive();
         assertThat(still.core().counters().getOrDefault("suspicions.written", 0L))
                 .isZero();

@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Forty-nine that join by one founder in the same moment: nobody waits until a probe happens to find what it has
- * missed.
+ * Forty-nine nodes join through one founder at the same moment. None has to wait for a probe to reveal the entries that
+ * it has missed.
  */
 @Tag("slow")
 class StartAtOnceTest {

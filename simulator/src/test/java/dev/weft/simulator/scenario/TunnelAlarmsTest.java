@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class TunnelAlarmsTest {
     private static final int NODES = 12;
     private static final long STEP_MILLIS = 500;
-    /** As the agent asks for beside the probes: nothing at all has come out of the tunnel for so long. */
+    /** The agent's condition besides the probes: nothing at all has come out of the tunnel for this long. */
     private static final long MUTE_MILLIS = 4_000;
 
     private static final double MEAN_PERIOD_HOURS = 0.9 * TunnelProbes.PERIOD_MILLIS / 3_600_000;
@@ -45,7 +45,7 @@ class TunnelAlarmsTest {
     private final VirtualMesh mesh = new VirtualMesh(11, NODES, 0);
 
     @Test
-    void theyAreAsManyAsProbesAreLostInARow() {
+    void falseAlarmRateMatchesTheOddsOfConsecutiveProbeLosses() {
         mesh.bootAll();
         mesh.runUntil(() -> mesh.allShowAlive(NODES), 60_000);
         for (SimulatedNode one : mesh.nodes) {
@@ -65,9 +65,9 @@ class TunnelAlarmsTest {
             Set<String> now = new HashSet<>();
             for (SimulatedNode node : mesh.nodes) {
                 for (NodeId other : node.core().reachability().reach().silent()) {
-                    String way = node.index + " " + other;
-                    now.add(way);
-                    if (!before.contains(way)) {
+                    String pathKey = node.index + " " + other;
+                    now.add(pathKey);
+                    if (!before.contains(pathKey)) {
                         silent++;
                         alarms += isMute(other, node) ? 1 : 0;
                     }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Members tell of their tunnels when somebody asks, and only then. */
+/** Members report on their tunnels only on request. */
 class TunnelSurveyTest {
     private static final int NODES = 5;
 
@@ -43,7 +43,7 @@ class TunnelSurveyTest {
     }
 
     @Test
-    void whoAsksLearnsWhoReachesWhom() {
+    void surveyReportsTheTunnelsOfEveryMember() {
         joinWithTunnels();
         assertThat(mesh.survey(asking)).containsOnlyKeys(asking.id);
         mesh.run(100);
@@ -55,10 +55,10 @@ class TunnelSurveyTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsAskedEverMoreSeldom() {
+    void unresponsiveMemberIsSurveyedWithBackoff() {
         joinWithTunnels();
         mesh.breakLink(asking, mesh.nodes.get(1));
-        for (int look = 0; look < 60; look++) {
+        for (int poll = 0; poll < 60; poll++) {
             mesh.survey(asking);
             mesh.run(TunnelSurvey.ASK_AGAIN_MILLIS);
         }
@@ -67,11 +67,11 @@ class TunnelSurveyTest {
     }
 
     @Test
-    void nobodyIsAskedWhileNobodyLooksAndNobodyTooOften() {
+    void surveyRunsOnlyOnDemandAndIsRateLimited() {
         joinWithTunnels();
         mesh.run(300_000);
         assertThat(mesh.counted("sent.tunnels-request")).isZero();
-        for (int look = 0; look < 20; look++) {
+        for (int poll = 0; poll < 20; poll++) {
             mesh.survey(asking);
             mesh.run(100);
         }

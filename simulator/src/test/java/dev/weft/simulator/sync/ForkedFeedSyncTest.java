@@ -1,8 +1,8 @@
 package dev.weft.simulator.sync;
 
 import static dev.weft.simulator.sync.PlainRules.CHECKPOINT;
-import static dev.weft.simulator.sync.PlainRules.LASTING;
-import static dev.weft.simulator.sync.PlainRules.PASSING;
+import static dev.weft.simulator.sync.PlainRules.DURABLE;
+import static dev.weft.simulator.sync.PlainRules.TRANSIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -44,19 +44,19 @@ class ForkedFeedSyncTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
             Author author = new Author(new StandInCrypto(), random);
-            List<Entry> all = write(author, PASSING, 1);
+            List<Entry> all = write(author, TRANSIENT, 1);
             if (kept > 0) {
-                all.addAll(write(author, LASTING, kept));
+                all.addAll(write(author, DURABLE, kept));
                 all.addAll(write(author, CHECKPOINT, 1));
             }
             List<List<Entry>> lost = new ArrayList<>();
             for (int fork = 0; fork < FORKS; fork++) {
-                all.addAll(write(author, PASSING, length / (FORKS + 1) + random.nextInt(MAX_LOST)));
-                lost.add(write(author, PASSING, 1 + random.nextInt(MAX_LOST)));
+                all.addAll(write(author, TRANSIENT, length / (FORKS + 1) + random.nextInt(MAX_LOST)));
+                lost.add(write(author, TRANSIENT, 1 + random.nextInt(MAX_LOST)));
                 all.addAll(lost.get(fork));
                 author.feed.removeAll(lost.get(fork));
             }
-            all.addAll(write(author, PASSING, length / (FORKS + 1)));
+            all.addAll(write(author, TRANSIENT, length / (FORKS + 1)));
             SyncStage stage = new SyncStage(random, 5, loss);
             stage.node(new FeedSet(new PlainRules())).holds(all);
             SyncStage.Node late = stage.node(new FeedSet(new PlainRules()));

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Feed rules with three kinds of entries: a checkpoint releases the passing ones before it, and keeps the lasting. */
+/** Feed rules with three kinds of entry: a checkpoint releases earlier transient ones and keeps durable ones. */
 final class PlainRules implements FeedRules {
-    static final int PASSING = 4_711;
-    static final int LASTING = 4_712;
+    static final int TRANSIENT = 4_711;
+    static final int DURABLE = 4_712;
     static final int CHECKPOINT = 4_713;
 
     @Override
@@ -19,7 +19,7 @@ final class PlainRules implements FeedRules {
 
     @Override
     public Weight weightOf(Entry entry, List<Entry> first) {
-        return entry.kind() == LASTING ? Weight.FINAL : Weight.PASSING;
+        return entry.kind() == DURABLE ? Weight.FINAL : Weight.TRANSIENT;
     }
 
     @Override

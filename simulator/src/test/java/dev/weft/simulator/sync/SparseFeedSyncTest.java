@@ -1,8 +1,8 @@
 package dev.weft.simulator.sync;
 
 import static dev.weft.simulator.sync.PlainRules.CHECKPOINT;
-import static dev.weft.simulator.sync.PlainRules.LASTING;
-import static dev.weft.simulator.sync.PlainRules.PASSING;
+import static dev.weft.simulator.sync.PlainRules.DURABLE;
+import static dev.weft.simulator.sync.PlainRules.TRANSIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.controlplane.feed.Entry;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A newcomer gets all that a checkpoint keeps, however far it lies apart. */
+/** A newcomer gets all entries that a checkpoint keeps, however far apart they are. */
 class SparseFeedSyncTest {
     private static final long SEED = 9;
 
@@ -36,14 +36,14 @@ class SparseFeedSyncTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 30, 300})
-    void whatACheckpointKeepsOfALongPast(int apart) {
+    void newcomerGetsAllSparseEntriesThatACheckpointKeeps(int apart) {
         Author author = new Author(crypto, random);
         List<Entry> held = new ArrayList<>();
         List<Long> kept = new ArrayList<>();
-        held.add(author.write(PASSING, new byte[100]));
+        held.add(author.write(TRANSIENT, new byte[100]));
         for (int i = 0; i < Checkpoint.MAX_KEPT; i++) {
             for (int j = 0; j < apart; j++) {
-                author.write(PASSING, new byte[100]);
+                author.write(TRANSIENT, new byte[100]);
             }
             held.add(author.head());
             kept.add(author.head().sequence());
@@ -64,11 +64,11 @@ class SparseFeedSyncTest {
     @CsvSource({"550, 0, 0, 2000", "8, 0, 0, 2000", "8, 300, 0, 2000", "1, 549, 0, 2000", "550, 0, 0.05, 5000"})
     void aGapAmongManyLastingEntriesIsFilledSoon(int missing, int from, double loss, long limitMillis) {
         Author author = new Author(crypto, random);
-        Entry first = author.write(PASSING, new byte[100]);
+        Entry first = author.write(TRANSIENT, new byte[100]);
         List<Entry> lists = new ArrayList<>();
         for (int i = 0; i < LISTS; i++) {
-            author.write(PASSING, new byte[100]);
-            lists.add(author.write(LASTING, new byte[850]));
+            author.write(TRANSIENT, new byte[100]);
+            lists.add(author.write(DURABLE, new byte[850]));
         }
         Entry checkpoint = author.write(CHECKPOINT, new byte[100]);
         FeedSet full = new FeedSet(new PlainRules());

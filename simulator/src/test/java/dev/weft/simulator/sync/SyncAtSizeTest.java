@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What sync costs when there is much: datagrams, duplicates, memory, time. */
+/** The cost of syncing large ledgers: datagrams, duplicates, memory and time. */
 @Tag("slow")
 class SyncAtSizeTest {
     private static final long SEED = 4;
@@ -51,12 +51,12 @@ class SyncAtSizeTest {
         Entry one = author.write(4_711, new byte[41]);
         SyncStage.Node full = stage.node().holds(shared).holds(List.of(one));
         SyncStage.Node less = stage.node().holds(shared);
-        stage.tell(listenerLacksIt ? full : less, listenerLacksIt ? less : full);
+        stage.sendDigest(listenerLacksIt ? full : less, listenerLacksIt ? less : full);
         stage.run(250, 0);
         assertThat(stage.areEqual()).isTrue();
         assertThat(less.feeds.holds(one)).isTrue();
         System.out.println("one of 1,000 authors differs, " + lacking + ": " + stage.datagrams + " datagrams");
-        // Where a feed parts is looked for backwards.
+        // The fork point is searched for backwards.
         assertThat(stage.datagrams).isLessThanOrEqualTo(lacking == Lacking.ONE_SIDE_OF_A_FORK ? 10 : 5);
     }
 
@@ -66,7 +66,7 @@ class SyncAtSizeTest {
         List<Entry> entries = feeds(10_000, 1);
         SyncStage.Node full = stage.node().holds(entries);
         SyncStage.Node less = stage.node().holds(entries.subList(0, entries.size() - 1));
-        stage.tell(full, less);
+        stage.sendDigest(full, less);
         stage.run(250, 0);
         assertThat(stage.areEqual()).isTrue();
         System.out.println("one of 10,000 authors differs: " + stage.datagrams + " datagrams");
@@ -90,7 +90,7 @@ class SyncAtSizeTest {
     }
 
     @Test
-    void severalHelpersDoNotSendTheSame() {
+    void severalHelpersSendFewDuplicates() {
         SyncStage stage = new SyncStage(random, 5, 0);
         List<Entry> entries = feeds(500, 10);
         for (int i = 0; i < 4; i++) {
@@ -98,8 +98,8 @@ class SyncAtSizeTest {
         }
         SyncStage.Node empty = stage.node();
         for (SyncStage.Node helper : stage.nodes.subList(0, 4)) {
-            stage.tell(empty, helper);
-            stage.tell(helper, empty);
+            stage.sendDigest(empty, helper);
+            stage.sendDigest(helper, empty);
         }
         long millis = stage.runUntilEqual(60_000, 200);
         System.out.println("5,000 entries with four helpers: " + millis + " ms, " + empty.duplicates + " duplicates of "
@@ -114,7 +114,7 @@ class SyncAtSizeTest {
         SyncStage.Node first = stage.node().holds(entries);
         stage.node().holds(entries);
         SyncStage.Node empty = stage.node();
-        stage.tell(first, empty);
+        stage.sendDigest(first, empty);
         stage.run(100, 0);
         long before = empty.feeds.entryCount();
         assertThat(before).isBetween(100L, 5_000L);
@@ -135,7 +135,7 @@ class SyncAtSizeTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 40, 190, 199})
-    void bothBranchesOfAForkArriveWhereverTheyPart(int partsAt) {
+    void bothBranchesOfAForkArriveWhereverTheyDiverge(int partsAt) {
         SyncStage stage = new SyncStage(random, 5, 0);
         Author author = new Author(crypto, random);
         for (int i = 0; i < 200; i++) {
@@ -155,30 +155,30 @@ class SyncAtSizeTest {
     }
 
     @Test
-    void whoWasDeadIsSyncedAtOnce() {
+    void memberThatWasDeadIsSyncedAtOnce() {
         SyncStage stage = new SyncStage(random, 5, 0);
         List<Entry> entries = feeds(20, 3);
         SyncStage.Node here = stage.node().holds(entries);
         SyncStage.Node there = stage.node().holds(entries.subList(0, 40));
         there.at(stage.now);
         there.dialogue.ledgerChanged(false);
-        stage.tell(here, there);
+        stage.sendDigest(here, there);
         assertThat(stage.datagrams).as("news that gossip may carry").isZero();
         there.dead.add(here.id);
-        stage.tell(here, there);
+        stage.sendDigest(here, there);
         stage.run(50, 0);
         assertThat(stage.areEqual()).isTrue();
     }
 
     @Test
-    void whateverDiffersIsFound() {
+    void randomlyDifferingLedgersConverge() {
         for (long seed = 1; seed <= 30; seed++) {
             String finding = SyncSeedRunner.anyFinding(seed, 1);
             assertThat(finding).isNull();
         }
     }
 
-    /** The most of these times that lie within so many milliseconds. */
+    /** The largest number of these times within any window of the given length. */
     private static int mostIn(long millis, List<Long> times) {
         int most = 0;
         int from = 0;

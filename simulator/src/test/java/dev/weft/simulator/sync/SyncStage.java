@@ -110,7 +110,7 @@ final class SyncStage {
     }
 
     /** {@code teller}'s digest reaches {@code listener}, as on a probe. */
-    void tell(Node teller, Node listener) {
+    void sendDigest(Node teller, Node listener) {
         listener.at(now);
         listener.dialogue.heardFrom(teller.id);
         listener.dialogue.compare(teller.id, teller.address, teller.feeds.digest());
@@ -121,7 +121,7 @@ final class SyncStage {
     void run(long millis, long periodMillis) {
         long end = now + millis;
         for (long at = now; at < end && periodMillis > 0; at += periodMillis) {
-            plan(at, this::tellAll);
+            plan(at, this::sendAllDigests);
         }
         while (!events.isEmpty() && events.peek().at <= end) {
             Event next = events.poll();
@@ -153,11 +153,11 @@ final class SyncStage {
                 <= 1;
     }
 
-    private void tellAll() {
+    private void sendAllDigests() {
         for (Node node : nodes) {
             Node other = nodes.get(random.nextInt(nodes.size()));
             if (other != node && random.nextDouble() >= loss && node != silent && other != silent) {
-                tell(node, other);
+                sendDigest(node, other);
             }
         }
     }
@@ -201,7 +201,7 @@ final class SyncStage {
 
     private static void take(Node node, Node from, Entry entry) {
         node.entriesReceived++;
-        node.dialogue.came(entry.author(), entry.sequence(), from.id);
+        node.dialogue.arrived(entry.author(), entry.sequence(), from.id);
         switch (node.feeds.check(entry)) {
             case NEXT, AHEAD, FORK -> {
                 node.feeds.add(entry);

@@ -1,9 +1,9 @@
 package dev.weft.agent.cli.command;
 
+import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.daemon.Departure;
-import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.http.json.StatusJson;
@@ -73,7 +73,7 @@ public final class FormerMembership {
      * Whether the membership in the state folder continues with this token: it is of the same network, and either a
      * member has admitted this machine or the token is for the invite that it has been presenting.
      */
-    public static boolean goesOnWith(AgentPaths paths, String token) {
+    public static boolean continuesWith(AgentPaths paths, String token) {
         Path state = paths.stateFolder();
         Invite invite = Enrolment.read(token).invite();
         if (!Enrolment.network(state).equals(Optional.of(invite.network()))) {
@@ -100,7 +100,7 @@ public final class FormerMembership {
         Enrolment.requireUnexpired(Enrolment.read(token));
         // The interface has the key that is given up, so the next agent would not accept it as its own.
         if (ask(paths).isPresent()) {
-            new AgentClient(paths.whereToAsk()).post("/v1/down", Map.of(), StatusJson.class);
+            new AgentClient(paths.clientSocket()).post("/v1/down", Map.of(), StatusJson.class);
             service.ifPresent(Service::stop);
             Startup.awaitEnd(() -> Enrolment.isInUse(paths.stateFolder()), Clock.system());
         } else {
@@ -150,7 +150,7 @@ public final class FormerMembership {
     /** The status of the agent; empty if none is running. */
     public static Optional<StatusJson> ask(AgentPaths paths) {
         try {
-            return Optional.of(new AgentClient(paths.whereToAsk()).get("/v1/status", StatusJson.class));
+            return Optional.of(new AgentClient(paths.clientSocket()).get("/v1/status", StatusJson.class));
         } catch (SocketException e) {
             return Optional.empty();
         }

@@ -22,7 +22,7 @@ public final class FormerNetwork {
     /** The paths of the unnamed network: the new ones, unless it cannot be moved now. */
     static AgentPaths settle() {
         AgentPaths usual = AgentPaths.usual();
-        if (!STATE.isThere()) {
+        if (!STATE.hasLegacyState()) {
             return usual;
         }
         try {

@@ -1,7 +1,7 @@
 package dev.weft.agent.cli.command;
 
-import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.text.InstanceConverter;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.program.command.CliException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dev.weft.agent.cli.command;
 
-import dev.weft.agent.daemon.AgentPaths;
-import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
 import dev.weft.agent.config.ConfigKey;
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.os.HostName;
 import dev.weft.agent.os.MachineException;

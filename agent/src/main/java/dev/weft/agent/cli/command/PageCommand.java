@@ -46,7 +46,7 @@ public abstract class PageCommand<T> extends WeftCommand {
         }
         Watch pages = new Watch(
                 screen,
-                Screen::asLargeAsNow,
+                Screen::withCurrentSize,
                 pause,
                 commandLine().getCommandSpec().qualifiedName());
         Runtime.getRuntime().addShutdownHook(new Thread(pages::end, "watch-end"));

@@ -9,7 +9,7 @@ public interface RootCommand {
     Locations locations();
 
     /** Whether a user is at a terminal and can be prompted. */
-    boolean hasPerson();
+    boolean isInteractive();
 
     InputStream input();
 

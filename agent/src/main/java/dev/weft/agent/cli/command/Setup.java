@@ -1,7 +1,7 @@
 package dev.weft.agent.cli.command;
 
-import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.config.AgentConfig;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.plane.InvitedPlane;
 import dev.weft.controlplane.Member;

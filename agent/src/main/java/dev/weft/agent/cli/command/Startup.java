@@ -165,7 +165,7 @@ final class Startup {
     }
 
     private CliException failed() {
-        String reason = service.lastWords();
+        String reason = service.exitReason();
         return new CliException("the service " + service.unit() + " does not start: "
                 + (reason.isEmpty() ? "journalctl -u " + service.unit() + " may tell why" : reason));
     }

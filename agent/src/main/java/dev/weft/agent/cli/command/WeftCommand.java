@@ -1,11 +1,11 @@
 package dev.weft.agent.cli.command;
 
-import dev.weft.agent.daemon.AgentLauncher;
-import dev.weft.agent.daemon.AgentPaths;
-import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.cli.text.Query;
 import dev.weft.agent.config.AgentConfig;
 import dev.weft.agent.config.AgentConfigReader;
+import dev.weft.agent.daemon.AgentLauncher;
+import dev.weft.agent.daemon.AgentPaths;
+import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.instance.FolderOwner;
@@ -68,26 +68,26 @@ public abstract class WeftCommand implements Callable<Integer> {
     }
 
     public final AgentPaths paths() {
-        return places().resolve(weft().environment());
+        return effectiveLocations().resolve(weft().environment());
     }
 
     /** {@code weft} with the options that select the current network. */
     public final String command() {
-        return "weft" + places().words();
+        return "weft" + effectiveLocations().words();
     }
 
     public final String instanceName() {
-        return places().instanceName(weft().environment());
+        return effectiveLocations().instanceName(weft().environment());
     }
 
-    private Locations places() {
-        return locations.after(parent instanceof WeftCommand whole ? whole.places() : weft().locations());
+    private Locations effectiveLocations() {
+        return locations.after(parent instanceof WeftCommand whole ? whole.effectiveLocations() : weft().locations());
     }
 
     /** Queries the running agent; if there is none, the error says what to do first. */
     public final <T> T ask(Function<AgentClient, T> question) {
         try {
-            return question.apply(new AgentClient(paths().whereToAsk()));
+            return question.apply(new AgentClient(paths().clientSocket()));
         } catch (AgentNotRunningException e) {
             requireMembership();
             Optional<Departure> left = Departure.read(paths().stateFolder());
@@ -125,7 +125,9 @@ public abstract class WeftCommand implements Callable<Integer> {
         AgentPaths paths = paths();
         Path socket = UserSpaceWireGuard.socket(config().interfaceName());
         if (!service.state().isReady()
-                && FolderOwner.find().filter(weft -> weft.misses(socket)).isPresent()) {
+                && FolderOwner.find()
+                        .filter(weft -> weft.isOwnedByAnother(socket))
+                        .isPresent()) {
             AgentLauncher.takeDown(paths, config());
         }
         new Startup(service, paths.socket(), config().hostsFile(), Clock.system(), progress).run();
@@ -138,8 +140,8 @@ public abstract class WeftCommand implements Callable<Integer> {
     /** Reads the settings. A file named by an option must exist. */
     public final AgentConfig config() {
         Path file = paths().configFile();
-        if (places().namesConfig()) {
-            return AgentConfigReader.readThere(file, HostName.read());
+        if (effectiveLocations().namesConfig()) {
+            return AgentConfigReader.readRequired(file, HostName.read());
         }
         return AgentConfigReader.read(file, HostName.read());
     }

@@ -27,7 +27,8 @@ public final class HelpCommand extends WeftCommand {
                 throw new ParameterException(
                         command,
                         "unknown command '" + name + "'"
-                                + UsageText.meant(name, command.getSubcommands().keySet()));
+                                + UsageText.didYouMean(
+                                        name, command.getSubcommands().keySet()));
             }
             command = part;
         }

@@ -1,6 +1,5 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.command.Enrolled;
 import dev.weft.agent.cli.command.EnrolledText;
 import dev.weft.agent.cli.command.FormerMembership;
@@ -10,6 +9,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.config.ConfigKey;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.config.SettingsWriter;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.instance.Service;
 import dev.weft.program.command.CliException;

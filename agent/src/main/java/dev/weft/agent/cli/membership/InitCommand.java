@@ -1,11 +1,11 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.command.Enrolled;
 import dev.weft.agent.cli.command.OtherNetworks;
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.text.RangeConverter;
 import dev.weft.agent.config.ConfigKey;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.nodeplane.Enrolment;

@@ -1,12 +1,12 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.command.Enrolled;
 import dev.weft.agent.cli.command.FormerMembership;
 import dev.weft.agent.cli.command.OtherNetworks;
 import dev.weft.agent.cli.command.Setup;
 import dev.weft.agent.cli.text.HiddenInput;
 import dev.weft.agent.config.ConfigKey;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.instance.Service;
 import dev.weft.agent.os.ProcessRunner;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ public final class JoinCommand extends EnrolCommand {
 
     @Override
     protected void run() {
-        boolean isAsked = tokenFile == null && (token == null || token.equals(STREAM)) && weft().hasPerson();
+        boolean isAsked = tokenFile == null && (token == null || token.equals(STREAM)) && weft().isInteractive();
         if (!isAsked && (token == null) == (tokenFile == null)) {
             throw new ParameterException(commandLine(), "give a token: '-' for standard input, or --token-file FILE");
         }
@@ -91,7 +91,7 @@ public final class JoinCommand extends EnrolCommand {
         if (!Setup.exists(paths.stateFolder())) {
             return Optional.empty();
         }
-        staysMember = !newIdentity && FormerMembership.goesOnWith(paths, found);
+        staysMember = !newIdentity && FormerMembership.continuesWith(paths, found);
         return staysMember
                 ? Optional.empty()
                 : FormerMembership.putAsideToJoin(paths, service, found, newIdentity, this::config);

@@ -1,7 +1,7 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.cli.text.PathConverter;
+import dev.weft.agent.daemon.AgentPaths;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.controlplane.ControlPlaneException;

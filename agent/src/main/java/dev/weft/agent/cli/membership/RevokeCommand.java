@@ -1,7 +1,5 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.controlplane.time.Moment;
-
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.ConfirmationPrompt;

@@ -63,7 +63,7 @@ final class TokenInput {
             throw new CliException(
                     text.isBlank()
                             ? "there is no token in " + from + "; 'weft invite' on an admin's machine prints one"
-                            : whatIsWrong(text));
+                            : rejectionReason(text));
         }
         return tokens.get(0);
     }
@@ -81,7 +81,7 @@ final class TokenInput {
         }
     }
 
-    private static String whatIsWrong(String text) {
+    private static String rejectionReason(String text) {
         try {
             InviteToken.parse(text, CRYPTO);
             return "this is not an invite token";

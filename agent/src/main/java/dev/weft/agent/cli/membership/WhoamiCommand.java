@@ -1,7 +1,7 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.daemon.Departure;
 import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.AgentNotRunningException;
 import dev.weft.agent.http.json.StatusJson;
@@ -71,7 +71,7 @@ public final class WhoamiCommand extends WeftCommand {
     protected void run() {
         Page page;
         try {
-            page = Page.of(new AgentClient(paths().whereToAsk()).get("/v1/status", StatusJson.class));
+            page = Page.of(new AgentClient(paths().clientSocket()).get("/v1/status", StatusJson.class));
         } catch (AgentNotRunningException e) {
             page = readState(paths().stateFolder());
         }

@@ -1,8 +1,8 @@
 package dev.weft.agent.cli.plane;
 
-import dev.weft.agent.daemon.CoordinatorLauncher;
 import dev.weft.agent.cli.command.RootCommand;
 import dev.weft.agent.cli.command.Version;
+import dev.weft.agent.daemon.CoordinatorLauncher;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.coordinator.CoordinatorAddress;
 import dev.weft.controlplane.coordinator.service.CoordinatorIdentity;

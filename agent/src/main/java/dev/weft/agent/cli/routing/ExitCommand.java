@@ -1,10 +1,10 @@
 package dev.weft.agent.cli.routing;
 
-import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.cli.command.NextStep;
+import dev.weft.agent.daemon.AgentLauncher;
 import dev.weft.agent.http.client.AgentNotRunningException;
-import dev.weft.agent.routing.ExitChoice;
 import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.routing.ExitChoice;
 import dev.weft.controlplane.routing.Offer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package dev.weft.agent.cli.text;
 
-import dev.weft.agent.daemon.AgentException;
 import dev.weft.agent.config.ConfigException;
+import dev.weft.agent.daemon.AgentException;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.connection.SocketException;
 import dev.weft.agent.instance.InstanceException;
@@ -20,17 +20,17 @@ public final class ErrorText {
     private ErrorText() {}
 
     public static String of(Throwable thrown) {
-        return FailureText.of(thrown, isMeantForPeople(thrown));
+        return FailureText.of(thrown, isUserFacing(thrown));
     }
 
     /** Whether the failure will recur until the user changes something, so that a service manager need not retry. */
-    public static boolean isLasting(Throwable thrown) {
+    public static boolean isPermanent(Throwable thrown) {
         return thrown instanceof ConfigException
-                || (thrown instanceof AgentException refused && refused.isLasting())
+                || (thrown instanceof AgentException refused && refused.isPermanent())
                 || (thrown instanceof RefusedException refused && refused.status() == BAD_REQUEST);
     }
 
-    private static boolean isMeantForPeople(Throwable thrown) {
+    private static boolean isUserFacing(Throwable thrown) {
         return thrown instanceof CliException
                 || thrown instanceof AgentException
                 || thrown instanceof InstanceException

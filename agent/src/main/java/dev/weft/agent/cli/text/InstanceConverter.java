@@ -9,8 +9,8 @@ public final class InstanceConverter implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
         try {
-            AgentPaths places = AgentPaths.ofInstance(text);
-            return String.valueOf(places.stateFolder().getFileName());
+            AgentPaths paths = AgentPaths.ofInstance(text);
+            return String.valueOf(paths.stateFolder().getFileName());
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException(e.getMessage());
         }

@@ -40,7 +40,7 @@ public record Screen(PrintWriter out, boolean colour, int width, int height) {
     }
 
     /** This screen with the terminal's current size; unchanged if it is not a terminal. */
-    public Screen asLargeAsNow() {
+    public Screen withCurrentSize() {
         return height == UNBOUNDED
                 ? this
                 : TerminalSize.now()

@@ -12,9 +12,9 @@ public final class AccessCheck {
     public static final String EVENTS = "/v1/events";
 
     private static final Set<String> READING = Set.of("GET", "HEAD");
-    private static final Set<String> OF_THE_MESH = Set.of("/metrics", "/healthz", "/readyz");
+    private static final Set<String> MESH_PATHS = Set.of("/metrics", "/healthz", "/readyz");
     /** A web page can point its own domain at this machine (DNS rebinding), but not an IP address or localhost. */
-    private static final Pattern UNFORGED_HOST =
+    private static final Pattern REBINDING_SAFE_HOST =
             Pattern.compile("(localhost|[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-fA-F:.]+\\])(:[0-9]{1,5})?");
 
     private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
@@ -28,17 +28,17 @@ public final class AccessCheck {
         }
         String host = context.header("Host");
         // Browsers always send Host, because HTTP/1.1 requires it.
-        if (host != null && !UNFORGED_HOST.matcher(host).matches()) {
+        if (host != null && !REBINDING_SAFE_HOST.matcher(host).matches()) {
             throw new Problem(403, "ask for this machine by an address or as localhost, not as '" + host + "'");
         }
         if (isFromAnotherSite(context, host)) {
             throw new Problem(403, "a page of another site may not use this interface");
         }
-        if (accessPoint == AccessPoint.MESH && !OF_THE_MESH.contains(context.path())) {
+        if (accessPoint == AccessPoint.MESH && !MESH_PATHS.contains(context.path())) {
             throw new Problem(
                     403,
                     "other members may read "
-                            + String.join(", ", OF_THE_MESH.stream().sorted().toList()) + " here, and nothing else");
+                            + String.join(", ", MESH_PATHS.stream().sorted().toList()) + " here, and nothing else");
         }
         if (!READING.contains(context.method().name())) {
             throw new Problem(

@@ -21,7 +21,7 @@ public final class SocketFile {
 
     private static final String FOLDER_MODE = "rwxr-x---";
     private static final String SOCKET_MODE = "rw-rw-rw-";
-    private static final Set<PosixFilePermission> OF_OTHERS = Set.of(
+    private static final Set<PosixFilePermission> OTHERS_PERMISSIONS = Set.of(
             PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE, PosixFilePermission.OTHERS_EXECUTE);
 
     private SocketFile() {}
@@ -64,7 +64,7 @@ public final class SocketFile {
                         folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(FOLDER_MODE)));
             }
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(folder);
-            if (mode.stream().anyMatch(OF_OTHERS::contains)) {
+            if (mode.stream().anyMatch(OTHERS_PERMISSIONS::contains)) {
                 throw new SocketException("the socket's folder " + folder + " is open to everybody ("
                         + PosixFilePermissions.toString(mode) + "); make it 0750 or tighter, or choose another with"
                         + " --socket");

@@ -115,7 +115,7 @@ public final class TcpListeners {
         try {
             port = new Port(address, accessPoint, bind(address));
         } catch (IOException e) {
-            sayOnce(address, accessPoint, e);
+            logOnce(address, accessPoint, e);
             return;
         }
         if (isTaken(port)) {
@@ -144,7 +144,7 @@ public final class TcpListeners {
             return true;
         } catch (Exception e) {
             close(port.socket());
-            sayOnce(port.address(), port.accessPoint(), e);
+            logOnce(port.address(), port.accessPoint(), e);
             return false;
         }
     }
@@ -157,7 +157,7 @@ public final class TcpListeners {
         }
     }
 
-    private void sayOnce(InetSocketAddress address, AccessPoint accessPoint, Exception e) {
+    private void logOnce(InetSocketAddress address, AccessPoint accessPoint, Exception e) {
         Throwable cause = e instanceof IOException && e.getCause() != null ? e.getCause() : e;
         String reason = String.valueOf(cause.getMessage());
         if (!reason.equals(failures.put(address.toString(), reason))) {

@@ -94,12 +94,12 @@ public final class EventHub implements AutoCloseable {
             current = change.snapshot();
             for (MembershipEvent event : change.events()) {
                 byte[] wire = history.add(event.kind().word(), Json.text(EventJson.of(event, change.snapshot())));
-                tellAll(wire);
+                broadcast(wire);
             }
         }
         if (missed) {
             history.skip();
-            tellAll(reset("overrun"));
+            broadcast(reset("overrun"));
         }
     }
 
@@ -107,7 +107,7 @@ public final class EventHub implements AutoCloseable {
         return history.outside("reset", Json.text(ResetJson.of(reason, current)));
     }
 
-    private void tellAll(byte[] bytes) {
+    private void broadcast(byte[] bytes) {
         for (EventStream stream : List.copyOf(streams)) {
             if (!stream.offer(bytes)) {
                 // Otherwise its unread events would be held forever, or it would miss some without knowing.
@@ -120,7 +120,7 @@ public final class EventHub implements AutoCloseable {
 
     /** Keeps connections alive and detects dead ones. */
     public void heartbeat() {
-        tellAll(HEARTBEAT);
+        broadcast(HEARTBEAT);
     }
 
     /** Reserves a listener slot; returns false if none is free. */

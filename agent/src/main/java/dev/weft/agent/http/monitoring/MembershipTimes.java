@@ -31,7 +31,7 @@ public final class MembershipTimes {
         }
     }
 
-    public synchronized void happened(List<MembershipEvent> events) {
+    public synchronized void recordEvents(List<MembershipEvent> events) {
         for (MembershipEvent event : events) {
             counts.merge(event.kind(), 1L, Long::sum);
             judge(event);

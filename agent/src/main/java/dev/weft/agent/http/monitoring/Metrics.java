@@ -62,7 +62,8 @@ public final class Metrics {
                 .and("network_name", snapshot.view().networkName())
                 .and("control_plane", status.kind());
         text.gauges("weft_info", "This agent.", Map.of(labels, 1));
-        text.gauge("weft_healthy", "As /healthz says.", Readiness.failures(agent).isEmpty() ? 1 : 0);
+        text.gauge(
+                "weft_healthy", "As /healthz says.", Readiness.failures(agent).isEmpty() ? 1 : 0);
         List<FindingJson> findings = Views.findings(agent, snapshot, status);
         Map<Labels, Integer> counts = new LinkedHashMap<>();
         for (Code code : Code.values()) {
@@ -87,6 +88,7 @@ public final class Metrics {
                 "Whether the control plane shows what may be old, as GET /v1/plane says.",
                 agent.planes().state().trouble().isEmpty() ? 0 : 1);
         text.gauge("weft_time_seconds", "This machine's clock, in seconds since 1970.", (double) clock.epochSeconds());
-        text.gauge("weft_ready", "As /readyz says.", Readiness.unreadiness(agent).isEmpty() ? 1 : 0);
+        text.gauge(
+                "weft_ready", "As /readyz says.", Readiness.unreadiness(agent).isEmpty() ? 1 : 0);
     }
 }

@@ -1,12 +1,10 @@
 package dev.weft.agent.http.monitoring;
 
 import dev.weft.agent.announcement.OwnServices;
-
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.HealthJson;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Readiness;
-import dev.weft.controlplane.metrics.MetricsText;
 import dev.weft.controlplane.metrics.MetricsText;
 import dev.weft.program.http.Problem;
 import dev.weft.program.json.Json;

@@ -1,15 +1,14 @@
 package dev.weft.agent.http.routing;
 
-import dev.weft.agent.routing.Statements;
-
-import dev.weft.agent.http.json.GuestsJson;
-import dev.weft.agent.routing.GuestMapping;
-import dev.weft.agent.routing.GuestEndpoint;
-import dev.weft.agent.routing.GuestConfiguration;
-import dev.weft.agent.routing.ForwardingFaults;
-import dev.weft.agent.routing.Topology;
-import dev.weft.agent.routing.Flow;
 import dev.weft.agent.http.json.GuestJson;
+import dev.weft.agent.http.json.GuestsJson;
+import dev.weft.agent.routing.Flow;
+import dev.weft.agent.routing.ForwardingFaults;
+import dev.weft.agent.routing.GuestConfiguration;
+import dev.weft.agent.routing.GuestEndpoint;
+import dev.weft.agent.routing.GuestMapping;
+import dev.weft.agent.routing.Statements;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fact;
@@ -71,7 +70,9 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         Map<PublicKey32, Long> handshakes = machine.guestHandshakes();
         return guests.stream()
                 .map(guest -> json(
-                        guest.value(), snapshot.view(), handshakes.get(guest.value().key())))
+                        guest.value(),
+                        snapshot.view(),
+                        handshakes.get(guest.value().key())))
                 .toList();
     }
 
@@ -95,8 +96,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
                 handshakeSeconds == null
                         ? null
                         : handshakeSeconds > 0
-                                ? Instant.ofEpochSecond(handshakeSeconds)
-                                        .toString()
+                                ? Instant.ofEpochSecond(handshakeSeconds).toString()
                                 : "never");
     }
 
@@ -197,8 +197,10 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
 
     private Optional<Gateway> awaitGateway(Guest guest) {
         CompletableFuture<Optional<Gateway>> found = new CompletableFuture<>();
-        ControlPlane.Subscription subscription = controlPlane.subscribe((snapshot, events) ->
-                Gateway.of(guest.gateway(), snapshot.view()).filter(gateway -> gateway.received() == null || gateway.receives(guest)).ifPresent(gateway -> found.complete(Optional.of(gateway))));
+        ControlPlane.Subscription subscription =
+                controlPlane.subscribe((snapshot, events) -> Gateway.of(guest.gateway(), snapshot.view())
+                        .filter(gateway -> gateway.received() == null || gateway.receives(guest))
+                        .ifPresent(gateway -> found.complete(Optional.of(gateway))));
         try {
             return found.completeOnTimeout(Optional.empty(), GATEWAY_WITHIN_SECONDS, TimeUnit.SECONDS)
                     .join();

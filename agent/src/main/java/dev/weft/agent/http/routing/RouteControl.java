@@ -1,12 +1,11 @@
 package dev.weft.agent.http.routing;
 
+import dev.weft.agent.finding.Finding;
+import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.routing.Flow;
+import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.routing.Statements;
-
-import dev.weft.agent.http.json.RoutesJson;
-import dev.weft.agent.routing.ForwardingFaults;
-import dev.weft.agent.routing.Flow;
-import dev.weft.agent.finding.Finding;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
@@ -35,9 +34,8 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         List<RoutesJson.RouteJson> routes = OfferedRoute.in(view).stream()
                 .map(route -> json(route, snapshot))
                 .toList();
-        List<String> notes = new ArrayList<>(machine.findings().stream()
-                .map(Finding::evidence)
-                .toList());
+        List<String> notes = new ArrayList<>(
+                machine.findings().stream().map(Finding::evidence).toList());
         OfferedRoute.in(view).stream()
                 .filter(route -> route.isApproved() && !route.router().equals(snapshot.self()))
                 .flatMap(route -> faultOf(route, view).stream())
@@ -91,9 +89,7 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
                 && routing != null
                 && routing.local().contains(range)) {
             return RoutesJson.LOCAL;
-        } else if (faults
-                .reason(route.offer())
-                .isPresent()) {
+        } else if (faults.reason(route.offer()).isPresent()) {
             return RoutesJson.BLOCKED;
         } else if (route.router().equals(self)) {
             return RoutesJson.OWN;

@@ -1,12 +1,12 @@
 package dev.weft.agent.http.routing;
 
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import java.util.List;
 import java.util.Map;
-import dev.weft.controlplane.identity.NodeId;
 import org.jspecify.annotations.Nullable;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.agent.routing.RoutingStatus;
 
 /** This machine's part in routes, exits and guests. */
 public interface RoutingMachine {

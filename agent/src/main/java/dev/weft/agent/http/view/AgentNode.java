@@ -1,15 +1,14 @@
 package dev.weft.agent.http.view;
 
-import dev.weft.agent.routing.RoutingStatus;
-
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.hosts.NameDuties;
 import dev.weft.agent.http.json.ExplanationJson;
 import dev.weft.agent.http.json.PlanJson;
 import dev.weft.agent.http.json.RotationJson;
 import dev.weft.agent.http.json.TunnelJson;
-import dev.weft.agent.plane.PlaneControl;
 import dev.weft.agent.http.routing.RoutingMachine;
+import dev.weft.agent.plane.PlaneControl;
+import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.LocalFacts;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What a user should know about the way in which the network is governed. */
+/** What a user should know about how the network is governed. */
 public final class OwnerNotes {
     private static final int MAX_NAMES = 10;
 

@@ -63,7 +63,7 @@ public final class Views {
         List<Member> found = matching(members, member -> member.id().toString().equals(idOrName));
         if (found.isEmpty()) {
             found = matching(members, member -> member.name().equals(idOrName));
-            // A machine that has been replaced or reinstalled does not stand in its successor's way.
+            // A machine that has been replaced or reinstalled does not shadow its successor.
             List<Member> current = matching(found, MemberNames::isCurrent);
             found = current.isEmpty() ? found : current;
         }
@@ -128,9 +128,8 @@ public final class Views {
 
     /** The one diagnosis that status, doctor, the page and the metrics show. */
     public static List<FindingJson> findings(AgentNode agent, Snapshot snapshot, ControlPlaneStatus status) {
-        Diagnosis diagnosis = new Diagnosis(snapshot)
-                .add(Code.AGENT_STUCK, agent.failures())
-                .controlPlane(status);
+        Diagnosis diagnosis =
+                new Diagnosis(snapshot).add(Code.AGENT_STUCK, agent.failures()).controlPlane(status);
         agent.diagnose(diagnosis);
         diagnosis.add(Code.MEMBERS_TOO_OLD, OwnerNotes.warning(snapshot.view()).orElse(""));
         diagnosis.add(OwnerNotes.advice(snapshot, agent.recoveryPhraseFile()));

@@ -1,16 +1,16 @@
 package dev.weft.agent.os.machine;
 
 import dev.weft.agent.os.ChangesKernel;
-import java.util.stream.Collectors;
 import dev.weft.agent.os.CommandRunner;
+import dev.weft.agent.os.MachineException;
+import dev.weft.agent.os.network.NetworkState;
 import java.util.HashMap;
 import java.util.List;
-import dev.weft.agent.os.MachineException;
 import java.util.Map;
-import dev.weft.agent.os.network.NetworkState;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The agent's nftables tables; others are never touched. Reading them starts no process as long as the kernel's

@@ -1,8 +1,6 @@
 package dev.weft.agent.os.machine;
 
-import java.util.ArrayList;
 import dev.weft.agent.os.ChangesKernel;
-
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.os.MachineException;
@@ -26,6 +24,7 @@ import dev.weft.agent.wireguard.UserSpaceAnswer;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -246,7 +245,7 @@ public final class Machine {
         return network.rules();
     }
 
-    /** The WireGuard behind an interface. Ask for it anew each time, since the interface may have been replaced. */
+    /** The WireGuard behind an interface. Do not cache it, since the interface may have been replaced. */
     public WireGuardDevice wireguard(String name) {
         WireGuardDevice inKernel = new KernelDevice(name, runner, network, kernel);
         return userSpace.hasSocket(name) ? new UserSpaceDevice(name, userSpace, userSpaceAnswer, inKernel) : inKernel;

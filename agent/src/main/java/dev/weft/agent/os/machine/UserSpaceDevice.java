@@ -1,7 +1,6 @@
 package dev.weft.agent.os.machine;
 
 import dev.weft.agent.os.ChangesKernel;
-
 import dev.weft.agent.wireguard.UserSpaceAnswer;
 import dev.weft.agent.wireguard.WireGuardSet;
 import dev.weft.agent.wireguard.WireGuardState;

@@ -1,7 +1,6 @@
 package dev.weft.agent.os.machine;
 
 import dev.weft.agent.os.ChangesKernel;
-
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -74,7 +73,7 @@ public final class UserSpaceWireGuard implements AutoCloseable {
             try {
                 return answer(kept, question);
             } catch (IOException e) {
-                LOG.debug("wireguard-go has ended since it was asked last", e);
+                LOG.debug("wireguard-go has exited since the last request", e);
             }
         }
         close();
@@ -97,7 +96,7 @@ public final class UserSpaceWireGuard implements AutoCloseable {
             try {
                 kept.close();
             } catch (IOException e) {
-                LOG.debug("a connection to wireguard-go ends with an error", e);
+                LOG.debug("a connection to wireguard-go ended with an error", e);
             }
         }
     }

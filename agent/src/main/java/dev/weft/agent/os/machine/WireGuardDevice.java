@@ -1,7 +1,6 @@
 package dev.weft.agent.os.machine;
 
 import dev.weft.agent.os.ChangesKernel;
-
 import dev.weft.agent.os.CommandException;
 import dev.weft.agent.wireguard.WireGuardSet;
 import dev.weft.agent.wireguard.WireGuardState;
@@ -16,7 +15,7 @@ public interface WireGuardDevice {
     @ChangesKernel
     void apply(WireGuardSet settings);
 
-    /** Sets the key from a file; it never stands in a command's arguments. */
+    /** Sets the key from a file; it never appears in a command's arguments. */
     @ChangesKernel
     void setPrivateKey(Path keyFile);
 

@@ -1,7 +1,5 @@
 package dev.weft.agent.os.netlink;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import dev.weft.agent.os.MachineException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -11,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Asks nftables without starting {@code nft}. The numbers are those of nf_tables.h. */

@@ -1,7 +1,6 @@
 package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.ChangesKernel;
-
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.identity.PrivateKey32;

@@ -1,7 +1,6 @@
 package dev.weft.agent.os.netlink;
 
 import dev.weft.agent.os.ChangesKernel;
-
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.network.Ipv4Settings;
@@ -72,8 +71,8 @@ public final class Netlink implements NetworkState {
     @Override
     public synchronized OptionalInt mtuTo(InetAddress address) {
         try {
-            return list(() -> NetlinkRequest.routeTo(address), RouteMessage::way).stream()
-                    .mapToInt(way -> way.mtu() > 0 ? way.mtu() : mtuOf(way.index()))
+            return list(() -> NetlinkRequest.routeTo(address), RouteMessage::routeLookup).stream()
+                    .mapToInt(path -> path.mtu() > 0 ? path.mtu() : mtuOf(path.index()))
                     .filter(mtu -> mtu > 0)
                     .findFirst();
         } catch (NetlinkException e) {
@@ -101,7 +100,7 @@ public final class Netlink implements NetworkState {
         boolean checksAll = isOnForAll(LibC.AF_INET, RouteMessage.ALL_RP_FILTER);
         Map<String, Ipv4Settings> settings = new TreeMap<>();
         for (RouteMessage message : list(NetlinkRequest::allLinks)) {
-            if (message instanceof RouteMessage.OfLink link && link.nature().master() == 0) {
+            if (message instanceof RouteMessage.OfLink link && link.properties().master() == 0) {
                 Ipv4Settings own = link.ipv4();
                 settings.put(
                         link.name(),
@@ -130,7 +129,8 @@ public final class Netlink implements NetworkState {
                     .map(one -> new LinkState(
                             one,
                             routes(one.index())
-                                    .map(route -> new Route(route.destination(), name, route.table(), route.hasCarrier()))
+                                    .map(route ->
+                                            new Route(route.destination(), name, route.table(), route.hasCarrier()))
                                     .toList()));
         } catch (NetlinkException e) {
             // The interface may vanish between two requests. The kernel returns ERANGE for an invalid interface name.
@@ -256,13 +256,14 @@ public final class Netlink implements NetworkState {
 
     private static List<Link> links(List<RouteMessage> links, List<RouteMessage> addresses) {
         Map<Integer, List<IpPrefix>> prefixes = new LinkedHashMap<>();
-        Map<Integer, Set<IpPrefix>> passing = new LinkedHashMap<>();
+        Map<Integer, Set<IpPrefix>> transientAddresses = new LinkedHashMap<>();
         for (RouteMessage message : addresses) {
             if (message instanceof RouteMessage.OfAddress address) {
                 prefixes.computeIfAbsent(address.index(), index -> new ArrayList<>())
                         .add(address.address());
-                if (address.passing()) {
-                    passing.computeIfAbsent(address.index(), index -> new HashSet<>())
+                if (address.isTransient()) {
+                    transientAddresses
+                            .computeIfAbsent(address.index(), index -> new HashSet<>())
                             .add(address.address());
                 }
             }
@@ -277,7 +278,8 @@ public final class Netlink implements NetworkState {
                         link.loopback(),
                         link.mtu(),
                         prefixes.getOrDefault(link.index(), List.of()),
-                        link.nature().withPassing(passing.getOrDefault(link.index(), Set.of()))))
+                        link.properties()
+                                .withTransientAddresses(transientAddresses.getOrDefault(link.index(), Set.of()))))
                 .toList();
     }
 

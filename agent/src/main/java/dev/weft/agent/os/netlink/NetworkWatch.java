@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 final class NetworkWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NetworkWatch.class);
     /** Bounds how long the thread outlives {@link #close}; checking the flag costs almost nothing. */
-    private static final int LOOK_EVERY_MILLIS = 10_000;
+    private static final int POLL_MILLIS = 10_000;
 
     private final NetlinkSocket socket;
     private final Consumer<NetworkChange> listener;
@@ -42,7 +42,7 @@ final class NetworkWatch implements AutoCloseable {
 
     private void next() {
         try {
-            for (NetlinkMessage message : socket.receive(LOOK_EVERY_MILLIS)) {
+            for (NetlinkMessage message : socket.receive(POLL_MILLIS)) {
                 RouteMessage.read(message).map(NetworkWatch::change).ifPresent(listener);
             }
         } catch (NetlinkSocket.OverrunException e) {

@@ -1,9 +1,9 @@
 package dev.weft.agent.os.netlink;
 
-import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.LibC;
 import dev.weft.agent.os.network.Ipv4Settings;
 import dev.weft.agent.os.network.LinkProperties;
+import dev.weft.agent.os.network.Route;
 import dev.weft.agent.os.network.Rule;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -63,11 +63,11 @@ sealed interface RouteMessage {
             boolean loopback,
             int mtu,
             Ipv4Settings ipv4,
-            LinkProperties nature)
+            LinkProperties properties)
             implements RouteMessage {}
 
-    /** An interface address; see {@link LinkProperties} for {@code passing}. */
-    record OfAddress(boolean removed, int index, IpPrefix address, boolean passing) implements RouteMessage {}
+    /** An interface address; see {@link LinkProperties} for {@code isTransient}. */
+    record OfAddress(boolean removed, int index, IpPrefix address, boolean isTransient) implements RouteMessage {}
 
     /** A routing rule. */
     record OfRule(boolean removed, Rule rule) implements RouteMessage {
@@ -129,11 +129,11 @@ sealed interface RouteMessage {
                                         isIpv4SettingOn(attributes, FORWARDING),
                                         isIpv4SettingOn(attributes, RP_FILTER),
                                         isIpv4SettingOn(attributes, SOURCE_MARK)),
-                                nature(attributes)));
+                                properties(attributes)));
     }
 
     /** IFLA_LINKINFO with IFLA_INFO_KIND, IFLA_MASTER, and IFLA_LINK without IFLA_LINK_NETNSID. */
-    private static LinkProperties nature(Map<Integer, ByteBuffer> attributes) {
+    private static LinkProperties properties(Map<Integer, ByteBuffer> attributes) {
         String kind = Optional.ofNullable(attributes.get(18))
                 .map(info -> new NetlinkMessage(0, 0, 0, info).attributes(0))
                 .flatMap(info -> NetlinkMessage.text(info, 1))
@@ -225,7 +225,7 @@ sealed interface RouteMessage {
                         NetlinkMessage.text(attributes, LINK_NAME).orElse(""),
                         length == 0 ? null : destination.get(),
                         effect.toString(),
-                        isKernels(attributes.get(RULE_PROTOCOL)))));
+                        isKernelProtocol(attributes.get(RULE_PROTOCOL)))));
     }
 
     /** The header has only one byte for the table. */
@@ -246,7 +246,7 @@ sealed interface RouteMessage {
      * Checks for RTPROT_KERNEL. Older kernels do not report the protocol; nothing can be done there, so the check
      * passes.
      */
-    private static boolean isKernels(@org.jspecify.annotations.Nullable ByteBuffer protocol) {
+    private static boolean isKernelProtocol(@org.jspecify.annotations.Nullable ByteBuffer protocol) {
         return protocol == null || protocol.remaining() == 0 || protocol.get(0) == 2;
     }
 
@@ -260,11 +260,11 @@ sealed interface RouteMessage {
         int prefixLength = Byte.toUnsignedInt(message.payload().get(1));
         ByteBuffer local = attributes.get(2);
         return prefix(message, local == null ? attributes.get(1) : local, prefixLength)
-                .map(prefix -> new OfAddress(isRemoval(message), index, prefix, isPassing(message, attributes)));
+                .map(prefix -> new OfAddress(isRemoval(message), index, prefix, hasTransientFlag(message, attributes)));
     }
 
     /** IFA_F_TEMPORARY, _DADFAILED, _DEPRECATED and _TENTATIVE; the first means something else for IPv4. */
-    private static boolean isPassing(NetlinkMessage message, Map<Integer, ByteBuffer> attributes) {
+    private static boolean hasTransientFlag(NetlinkMessage message, Map<Integer, ByteBuffer> attributes) {
         int flags = NetlinkMessage.number(attributes, 8)
                 .orElse(Byte.toUnsignedInt(message.payload().get(2)));
         boolean isIpv6 = message.payload().get(0) == LibC.AF_INET6;
@@ -300,13 +300,13 @@ sealed interface RouteMessage {
      * @param index of the interface
      * @param mtu the configured or learned MTU of this path; 0 if the interface's MTU applies
      */
-    record Way(int index, int mtu) {}
+    record RouteLookup(int index, int mtu) {}
 
-    static Optional<Way> way(NetlinkMessage message) {
+    static Optional<RouteLookup> routeLookup(NetlinkMessage message) {
         try {
             Map<Integer, ByteBuffer> attributes = message.attributes(12);
             return message.type() == 24
-                    ? NetlinkMessage.number(attributes, ROUTE_OUT).map(index -> new Way(index, mtu(attributes)))
+                    ? NetlinkMessage.number(attributes, ROUTE_OUT).map(index -> new RouteLookup(index, mtu(attributes)))
                     : Optional.empty();
         } catch (IndexOutOfBoundsException e) {
             return Optional.empty();

@@ -42,22 +42,23 @@ final class InnerLinks {
     }
 
     boolean isInner(Link link) {
-        LinkProperties nature = link.nature();
-        return switch (nature.kind()) {
+        LinkProperties properties = link.properties();
+        return switch (properties.kind()) {
             // A bridge with a hardware port is the machine's uplink, whatever its name.
-            case "bridge" -> all.stream().noneMatch(port -> port.nature().master() == link.index() && isHardware(port));
+            case "bridge" ->
+                all.stream().noneMatch(port -> port.properties().master() == link.index() && isHardware(port));
             case "veth" ->
-                nature.master() != 0
-                        || nature.isPairHere()
+                properties.master() != 0
+                        || properties.isPairHere()
                         || INNER_NAMES.matcher(link.name()).matches();
             default ->
-                INNER_KINDS.contains(nature.kind())
+                INNER_KINDS.contains(properties.kind())
                         || INNER_NAMES.matcher(link.name()).matches();
         };
     }
 
     private static boolean isHardware(Link port) {
-        return Set.of("", "bond", "team", "vlan").contains(port.nature().kind())
+        return Set.of("", "bond", "team", "vlan").contains(port.properties().kind())
                 && !INNER_NAMES.matcher(port.name()).matches();
     }
 }

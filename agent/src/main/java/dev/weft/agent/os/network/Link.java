@@ -12,7 +12,7 @@ import java.util.List;
  * @param loopback whether it is the loopback interface
  * @param mtu in bytes
  * @param addresses all its addresses, link-local ones included
- * @param nature what kind of interface it is
+ * @param properties what kind of interface it is
  */
 public record Link(
         int index,
@@ -21,7 +21,7 @@ public record Link(
         boolean loopback,
         int mtu,
         List<IpPrefix> addresses,
-        LinkProperties nature) {
+        LinkProperties properties) {
     public Link {
         addresses = List.copyOf(addresses);
     }
@@ -33,11 +33,11 @@ public record Link(
 
     /** The kernel's interface kind, such as {@code bridge}; empty for hardware. */
     public String kind() {
-        return nature.kind();
+        return properties.kind();
     }
 
     /** Whether it may have IPv6 addresses. */
     public boolean carriesIpv6() {
-        return nature.carriesIpv6();
+        return properties.carriesIpv6();
     }
 }

@@ -10,17 +10,18 @@ import java.util.Set;
  * @param master the index of the bridge, bond or similar that it is a port of; 0 if none
  * @param isPairHere whether it is one end of a pair whose other end is in the same network namespace
  * @param carriesIpv6 whether it may have IPv6 addresses; the kernel may lack IPv6 or have it disabled on this interface
- * @param passing transient addresses: temporary, deprecated and tentative ones
+ * @param transientAddresses transient addresses: temporary, deprecated and tentative ones
  */
-public record LinkProperties(String kind, int master, boolean isPairHere, boolean carriesIpv6, Set<IpPrefix> passing) {
+public record LinkProperties(
+        String kind, int master, boolean isPairHere, boolean carriesIpv6, Set<IpPrefix> transientAddresses) {
     /** The properties of a plain hardware interface. */
     static final LinkProperties HARDWARE = new LinkProperties("", 0, false, true, Set.of());
 
     public LinkProperties {
-        passing = Set.copyOf(passing);
+        transientAddresses = Set.copyOf(transientAddresses);
     }
 
-    public LinkProperties withPassing(Set<IpPrefix> addresses) {
+    public LinkProperties withTransientAddresses(Set<IpPrefix> addresses) {
         return new LinkProperties(kind, master, isPairHere, carriesIpv6, addresses);
     }
 }

@@ -51,7 +51,8 @@ public final class LocalAddresses {
     private Stream<Ranked> ranked(Link link, boolean innerToo) {
         boolean counts = innerToo || !inner.isInner(link);
         return link.addresses().stream()
-                .filter(prefix -> !link.nature().passing().contains(prefix) && isReachable(prefix.address()))
+                .filter(prefix ->
+                        !link.properties().transientAddresses().contains(prefix) && isReachable(prefix.address()))
                 .map(prefix -> new Ranked(IpPrefix.host(prefix.address()), rank(link, prefix)))
                 .filter(ranked -> counts || ranked.rank() < sources.size());
     }

@@ -1,14 +1,13 @@
 package dev.weft.agent.os.network;
 
 import dev.weft.agent.os.ChangesKernel;
-
-import java.util.Set;
 import dev.weft.controlplane.identity.PrivateKey32;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** A machine's interfaces, addresses and routes, as reported by its kernel. */

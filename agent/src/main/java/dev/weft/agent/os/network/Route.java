@@ -2,7 +2,6 @@ package dev.weft.agent.os.network;
 
 import dev.weft.controlplane.identity.IpPrefix;
 
-
 /**
  * A unicast route of any table.
  *

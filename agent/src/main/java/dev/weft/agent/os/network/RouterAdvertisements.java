@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds the interfaces whose IPv6 depends on the kernel's heeding router advertisements. With {@code accept_ra=1}, it
+ * Finds the interfaces whose IPv6 depends on the kernel accepting router advertisements. With {@code accept_ra=1}, it
  * stops doing so as soon as the machine forwards IPv6, and drops the default route. NetworkManager and systemd-networkd
  * set 0 and handle the advertisements themselves.
  *

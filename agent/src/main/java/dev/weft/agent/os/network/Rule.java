@@ -1,9 +1,8 @@
 package dev.weft.agent.os.network;
 
-import java.util.Objects;
-
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.Comparator;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

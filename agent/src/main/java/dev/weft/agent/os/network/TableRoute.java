@@ -1,7 +1,7 @@
 package dev.weft.agent.os.network;
 
-import java.util.List;
 import dev.weft.controlplane.identity.IpPrefix;
+import java.util.List;
 
 /**
  * A route in a certain table.

@@ -36,7 +36,8 @@ public final class UnderlayRoutes {
 
     /** Whether a route other than a default route leads to hosts of the range. */
     public static boolean leadTo(IpPrefix range, List<Route> routes) {
-        return routes.stream().anyMatch(route -> !route.isDefault() && route.destination().overlaps(range));
+        return routes.stream()
+                .anyMatch(route -> !route.isDefault() && route.destination().overlaps(range));
     }
 
     /** The interfaces through which hosts of a range are reached; for everything, those of the default routes. */
@@ -58,7 +59,9 @@ public final class UnderlayRoutes {
     /** The routes that do not lead into the mesh interface, its guests' interface or nowhere. */
     public static List<Route> without(String meshInterface, List<Route> routes) {
         List<String> excluded = List.of("", meshInterface, InterfaceNames.forGuests(meshInterface));
-        return routes.stream().filter(route -> !excluded.contains(route.device())).toList();
+        return routes.stream()
+                .filter(route -> !excluded.contains(route.device()))
+                .toList();
     }
 
     /** The mesh MTU for the given underlay MTU. */

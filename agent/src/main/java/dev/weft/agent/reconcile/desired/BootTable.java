@@ -1,9 +1,9 @@
 package dev.weft.agent.reconcile.desired;
 
-import java.util.ArrayList;
-import java.util.Collection;
 import dev.weft.agent.os.machine.FilterTables;
 import dev.weft.controlplane.identity.IpPrefix;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,7 +22,9 @@ final class BootTable {
         }
         List<IpPrefix> ranges = Stream.of(
                         layout.topology().mesh(),
-                        layout.topology().guests().isEmpty() ? List.<IpPrefix>of() : layout.topology().guestRanges(),
+                        layout.topology().guests().isEmpty()
+                                ? List.<IpPrefix>of()
+                                : layout.topology().guestRanges(),
                         layout.remoteRanges())
                 .flatMap(Collection::stream)
                 .toList();

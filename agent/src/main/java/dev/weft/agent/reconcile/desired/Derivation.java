@@ -4,29 +4,29 @@ import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.kernel.Footprint;
-import dev.weft.controlplane.routing.Guest;
-import java.util.HashMap;
-import java.net.InetAddress;
 import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.agent.kernel.KernelState;
-import java.util.List;
-import java.util.Map;
-import dev.weft.controlplane.identity.NodeId;
-import java.util.Optional;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.Reach;
-import dev.weft.agent.wireguard.RelayPorts;
-import dev.weft.controlplane.rules.RulesInForce;
-import java.util.Set;
-import dev.weft.controlplane.Snapshot;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import dev.weft.agent.os.network.TableRoute;
 import dev.weft.agent.routing.Topology;
+import dev.weft.agent.wireguard.RelayPorts;
+import dev.weft.controlplane.Reach;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.rules.RulesInForce;
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.weft.controlplane.View;
 
 /** Derives the desired state. The result depends on the {@link Inputs} alone; the fields only save time. */
 public final class Derivation {
@@ -54,9 +54,11 @@ public final class Derivation {
         DesiredInterface members = isMember
                 ? members(inputs, config, isCutOff ? access.restricted() : Set.of())
                 : DesiredInterface.of(config, new TreeMap<>());
-        Topology topology = members.addresses().isEmpty() || isCutOff ? inputs.topology().empty() : inputs.topology();
+        Topology topology =
+                members.addresses().isEmpty() || isCutOff ? inputs.topology().empty() : inputs.topology();
         RoutingLayout layout = RoutingLayout.of(inputs, topology, members.addresses(), paths(inputs));
-        DesiredInterface mesh = members.carrying(rangesByPeer(layout, inputs.snapshot().view(), members));
+        DesiredInterface mesh =
+                members.carrying(rangesByPeer(layout, inputs.snapshot().view(), members));
 
         Map<String, DesiredInterface> interfaces = new TreeMap<>(Map.of(config.name(), mesh));
         InterfaceConfig guests = inputs.settings().guests();
@@ -93,14 +95,19 @@ public final class Derivation {
                 view,
                 List.of(
                         rules.rulebook().ruleSets(),
-                        rules.trialEnds().stream().map(RulesInForce.TrialEnd::trial).toList(),
+                        rules.trialEnds().stream()
+                                .map(RulesInForce.TrialEnd::trial)
+                                .toList(),
                         inputs.topology(),
                         config.name(),
                         ports),
-                () -> AccessTable.of(rules.rulebook(), rules.trialEnds(), view, inputs.topology(), config.name(), ports));
+                () -> AccessTable.of(
+                        rules.rulebook(), rules.trialEnds(), view, inputs.topology(), config.name(), ports));
     }
 
-    /** @param cutOff without a packet filter, WireGuard is the only gate, and admits a member to every port or to none */
+    /**
+     * @param cutOff without a packet filter, WireGuard is the only gate, and admits a member to every port or to none
+     */
     private DesiredInterface members(Inputs inputs, InterfaceConfig config, Set<NodeId> cutOff) {
         Snapshot snapshot = inputs.snapshot();
         View view = snapshot.view();
@@ -141,12 +148,13 @@ public final class Derivation {
     private static Map<PublicKey32, Set<IpPrefix>> rangesByPeer(
             RoutingLayout layout, View view, DesiredInterface members) {
         Map<PublicKey32, Set<IpPrefix>> ranges = new HashMap<>();
-        layout.rangesByMember().forEach((id, carried) -> view.member(id).ifPresent(member -> {
-            DesiredPeer peer = members.peers().get(member.wireguardKey());
-            if (peer != null && peer.allowedIps().contains(IpPrefix.host(member.meshIp6()))) {
-                ranges.put(peer.key(), carried);
-            }
-        }));
+        layout.rangesByMember()
+                .forEach((id, carried) -> view.member(id).ifPresent(member -> {
+                    DesiredPeer peer = members.peers().get(member.wireguardKey());
+                    if (peer != null && peer.allowedIps().contains(IpPrefix.host(member.meshIp6()))) {
+                        ranges.put(peer.key(), carried);
+                    }
+                }));
         return ranges;
     }
 

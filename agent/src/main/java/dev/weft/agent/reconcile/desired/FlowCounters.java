@@ -1,13 +1,12 @@
 package dev.weft.agent.reconcile.desired;
 
-import dev.weft.agent.kernel.Footprint;
-
-import dev.weft.agent.routing.Flow;
-import dev.weft.agent.routing.Topology;
 import static dev.weft.agent.reconcile.desired.NftText.TCP_OR_UDP;
 import static dev.weft.agent.reconcile.desired.NftText.quoted;
 
 import dev.weft.agent.hosts.NameDuties;
+import dev.weft.agent.kernel.Footprint;
+import dev.weft.agent.routing.Flow;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.routing.Offer;
 import java.util.ArrayList;
@@ -72,7 +71,10 @@ final class FlowCounters {
             add(counters.forward, Flow.FROM_GUESTS, "iifname " + guests + " oifname " + inside);
             add(counters.forward, Flow.TO_GUESTS, "iifname " + mesh + " oifname " + guests);
             add(counters.input, Flow.GUEST_DNS, "iifname " + guests + dns);
-            add(counters.input, Flow.GUEST_TUNNELS, "udp dport " + layout.inputs().settings().guestPort());
+            add(
+                    counters.input,
+                    Flow.GUEST_TUNNELS,
+                    "udp dport " + layout.inputs().settings().guestPort());
         }
         return counters.text();
     }

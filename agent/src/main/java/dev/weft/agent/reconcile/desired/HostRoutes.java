@@ -1,18 +1,18 @@
 package dev.weft.agent.reconcile.desired;
 
-import java.util.ArrayList;
-import dev.weft.controlplane.DataPath;
 import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.kernel.Footprint;
+import dev.weft.agent.os.network.TableRoute;
+import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import dev.weft.controlplane.Member;
-import dev.weft.controlplane.identity.NodeId;
 import java.util.Objects;
 import java.util.stream.Stream;
-import dev.weft.agent.os.network.TableRoute;
 
 /** The routes to single members that the mesh's connected route is not enough for. */
 final class HostRoutes {
@@ -32,8 +32,14 @@ final class HostRoutes {
                 continue;
             }
             // The kernel's WireGuard rejects packets for an address that no peer has, so that connections fail at once.
-            if (tunnels.dropsInSilence() && peer.allowedIps().isEmpty() && !mesh.relays().containsKey(peer.key())) {
-                inMesh(Stream.of(member.meshIp4(), member.meshIp6()).filter(Objects::nonNull).map(IpPrefix::host), mesh)
+            if (tunnels.dropsInSilence()
+                    && peer.allowedIps().isEmpty()
+                    && !mesh.relays().containsKey(peer.key())) {
+                inMesh(
+                                Stream.of(member.meshIp4(), member.meshIp6())
+                                        .filter(Objects::nonNull)
+                                        .map(IpPrefix::host),
+                                mesh)
                         .forEach(host -> routes.add(TableRoute.unreachable(host)));
             }
             // The packets of a nested tunnel are wrapped twice, and probes may have shown a path to drop large ones.
@@ -51,7 +57,7 @@ final class HostRoutes {
 
     /** The addresses of members, in the families that the interface has. */
     private static Stream<IpPrefix> inMesh(Stream<IpPrefix> ranges, DesiredInterface mesh) {
-        return ranges.filter(range ->
-                mesh.addresses().stream().anyMatch(own -> own.network().contains(range)));
+        return ranges.filter(
+                range -> mesh.addresses().stream().anyMatch(own -> own.network().contains(range)));
     }
 }

@@ -4,19 +4,19 @@ import dev.weft.agent.kernel.ActualKernel;
 import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.controlplane.identity.IpPrefix;
-import java.util.List;
-import java.util.Map;
-import dev.weft.controlplane.identity.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.agent.os.network.Route;
+import dev.weft.agent.routing.Topology;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import dev.weft.controlplane.Snapshot;
 import java.util.SortedSet;
-import dev.weft.agent.routing.Topology;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that the desired state depends on.

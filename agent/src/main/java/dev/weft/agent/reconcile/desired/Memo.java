@@ -1,9 +1,9 @@
 package dev.weft.agent.reconcile.desired;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import dev.weft.controlplane.View;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Remembers one result. Most passes have the same inputs, and some results are slow to derive in a large mesh. */
 final class Memo<T> {

@@ -1,8 +1,8 @@
 package dev.weft.agent.reconcile.desired;
 
-import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.kernel.DesiredInterface;
+import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.kernel.InterfaceConfig;
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -27,9 +27,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the desired state of the mesh interface. One invalid record must not take the overlay down, so it is skipped with a reason. If two
- * members claim the same key or address, a present member wins over a dead one, and then the lower id wins, so that all
- * nodes agree.
+ * Builds the desired state of the mesh interface. One invalid record must not take the overlay down, so it is skipped
+ * with a reason. If two members claim the same key or address, a present member wins over a dead one, and then the
+ * lower id wins, so that all nodes agree.
  */
 public final class MeshInterface {
     /** The keepalive interval for silent peers. After each keepalive, WireGuard retries every 5 s for 90 s. */

@@ -1,9 +1,9 @@
 package dev.weft.agent.reconcile.desired;
 
+import dev.weft.agent.os.network.Rule;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
-import dev.weft.agent.os.network.Rule;
 
 /**
  * Finds routing rules with which another VPN takes traffic before Weft's rules see it. wg-quick names no priority, so
@@ -18,7 +18,9 @@ final class OtherVpns {
     /** The priority of the first such rule in an address family; empty if none stands ahead of Weft's block. */
     static OptionalInt firstPriority(RoutingLayout layout, boolean ipv4) {
         List<Rule> ahead = layout.host().routing().otherRules().stream()
-                .filter(rule -> rule.ipv4() == ipv4 && !rule.lasts() && rule.priority() < layout.names().priority(0))
+                .filter(rule -> rule.ipv4() == ipv4
+                        && !rule.lasts()
+                        && rule.priority() < layout.names().priority(0))
                 .filter(rule -> rule.input().isEmpty() && rule.destination() == null)
                 .filter(rule -> FOR_ALL.matcher(rule.effect()).matches())
                 .toList();

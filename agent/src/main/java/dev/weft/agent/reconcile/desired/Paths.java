@@ -41,8 +41,8 @@ public record Paths(Reach reach, SortedSet<NodeId> unreached, List<IpPrefix> onL
     }
 
     /**
-     * Whether a peer with these endpoints may be in the same private network. Machines behind different NATs may use the
-     * same range without reaching each other, so behind a NAT, it must have the same external address.
+     * Whether a peer with these endpoints may be in the same private network. Machines behind different NATs may use
+     * the same range without reaching each other, so behind a NAT, it must have the same external address.
      */
     boolean isNeighbour(List<Endpoint> endpoints) {
         Set<InetAddress> outside =

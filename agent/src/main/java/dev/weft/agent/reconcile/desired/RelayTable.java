@@ -1,7 +1,6 @@
 package dev.weft.agent.reconcile.desired;
 
 import dev.weft.agent.kernel.Footprint;
-
 import dev.weft.agent.wireguard.RelayPorts;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
@@ -53,7 +52,9 @@ final class RelayTable {
         if (own == null || others.isEmpty()) {
             return "";
         }
-        return TEXT.formatted(names.relayTable(), names.meshInterface(),
+        return TEXT.formatted(
+                names.relayTable(),
+                names.meshInterface(),
                 address(own),
                 elements(
                         others, port -> address(port) + " . " + port.wireguard().port()),
@@ -62,7 +63,8 @@ final class RelayTable {
                 elements(others, port -> port.number() + " : " + address(port)),
                 elements(
                         others, port -> port.number() + " : " + port.wireguard().port()),
-                FlowCounters.ofRelay(names.meshInterface()), RoutingTable.refusingUnadmitted(NftText.quoted(List.of(names.meshInterface())), names));
+                FlowCounters.ofRelay(names.meshInterface()),
+                RoutingTable.refusingUnadmitted(NftText.quoted(List.of(names.meshInterface())), names));
     }
 
     private static String address(RelayPorts.Port port) {

@@ -1,39 +1,39 @@
 package dev.weft.agent.reconcile.desired;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.weft.controlplane.DataPath;
 import dev.weft.agent.kernel.Feature;
 import dev.weft.agent.kernel.Footprint;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.net.InetAddress;
-import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.agent.kernel.Sysctl;
 import dev.weft.agent.os.network.Ipv4Settings;
+import dev.weft.agent.os.network.Route;
+import dev.weft.agent.os.network.TableRoute;
+import dev.weft.agent.os.network.UnderlayRoutes;
+import dev.weft.agent.routing.Topology;
+import dev.weft.controlplane.DataPath;
+import dev.weft.controlplane.Reach;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.OfferedRoute;
+import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.rules.MemberNames;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.weft.controlplane.rules.MemberNames;
-import dev.weft.controlplane.identity.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.weft.controlplane.routing.Offer;
-import dev.weft.controlplane.routing.OfferedRoute;
 import java.util.Optional;
 import java.util.OptionalInt;
-import dev.weft.controlplane.routing.Ranges;
-import dev.weft.controlplane.Reach;
-import dev.weft.agent.os.network.Route;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.stream.Stream;
-import dev.weft.agent.kernel.Sysctl;
-import dev.weft.agent.os.network.TableRoute;
-import dev.weft.agent.routing.Topology;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.weft.agent.os.network.UnderlayRoutes;
-import dev.weft.controlplane.View;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one machine forwards for others and sends through others. Its routes, {@link RoutingRules rules} and
@@ -61,13 +61,15 @@ public record RoutingLayout(
     static RoutingLayout of(Inputs inputs, Topology topology, Set<IpPrefix> addresses, Paths paths) {
         View view = inputs.snapshot().view();
         Map<IpPrefix, NodeId> carriers = new TreeMap<>();
-        topology.remoteRoutes().forEach((range, offers) -> carriers.put(
-                range,
-                offers.stream()
-                        .map(OfferedRoute::router)
-                        .filter(router -> router.equals(inputs.tunnels().carriers().get(range)))
-                        .findFirst()
-                        .orElse(offers.get(0).router())));
+        topology.remoteRoutes()
+                .forEach((range, offers) -> carriers.put(
+                        range,
+                        offers.stream()
+                                .map(OfferedRoute::router)
+                                .filter(router -> router.equals(
+                                        inputs.tunnels().carriers().get(range)))
+                                .findFirst()
+                                .orElse(offers.get(0).router())));
         NodeId chosen = inputs.settings().exit();
         Exit exit = chosen == null
                 ? null
@@ -75,7 +77,8 @@ public record RoutingLayout(
         List<IpPrefix> neighbours = topology.ownRoutes().stream()
                 .filter(route -> !route.masquerade())
                 .flatMap(site -> view.members().stream()
-                        .filter(member -> MemberNames.isCurrent(member) && !member.id().equals(topology.self()))
+                        .filter(member ->
+                                MemberNames.isCurrent(member) && !member.id().equals(topology.self()))
                         .filter(member -> paths.isNeighbour(member.endpoints()))
                         .flatMap(member -> member.endpoints().stream())
                         .map(endpoint -> IpPrefix.host(endpoint.address()))
@@ -165,7 +168,8 @@ public record RoutingLayout(
     /** Its own routes to networks that it was attached to, and no longer reaches. */
     public List<Offer> disconnected() {
         return topology.ownRoutes().stream()
-                .filter(route -> host().attached().contains(route.lan()) && devicesTo(route).isEmpty())
+                .filter(route -> host().attached().contains(route.lan())
+                        && devicesTo(route).isEmpty())
                 .toList();
     }
 
@@ -204,18 +208,21 @@ public record RoutingLayout(
                 .collect(Collectors.toSet());
         // Their check of sources would drop what they forward, unless it sees the packets' marks.
         Stream<String> checking = settings.keySet().stream()
-                .filter(name -> !List.of("lo", names().meshInterface(), names().guestInterface()).contains(name))
+                .filter(name -> !List.of("lo", names().meshInterface(), names().guestInterface())
+                        .contains(name))
                 .filter(name -> {
                     Ipv4Settings own = settings.getOrDefault(name, Ipv4Settings.OFF);
                     boolean forwardsAnyway = own.forwards() && !isSwitchedOn(new Sysctl(name, Sysctl.Kind.FORWARDING));
                     return own.checksSource() && (forwardsAnyway || returning.contains(name));
                 })
-                .sorted(Comparator.comparing((String name) -> !returning.contains(name)).thenComparing(name -> name))
+                .sorted(Comparator.comparing((String name) -> !returning.contains(name))
+                        .thenComparing(name -> name))
                 .limit(MAX_SOURCE_MARKS);
         return Stream.concat(
                         returning.stream().map(name -> new Sysctl(name, Sysctl.Kind.FORWARDING)),
                         checking.map(name -> new Sysctl(name, Sysctl.Kind.SOURCE_MARK)))
-                .filter(setting -> !setting.isOnEverywhere(settings) && (!setting.isOn(settings) || isSwitchedOn(setting)))
+                .filter(setting ->
+                        !setting.isOnEverywhere(settings) && (!setting.isOn(settings) || isSwitchedOn(setting)))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -228,22 +235,25 @@ public record RoutingLayout(
         List<TableRoute> routes = new ArrayList<>();
         carriers.forEach((range, router) -> routes.add(through(router, range, names().routesTable())));
         // Those go with the interface, and the default route must not take their place.
-        remoteRanges().forEach(range -> routes.add(TableRoute.unreachable(range, names().routesTable(), Footprint.METRIC)));
+        remoteRanges()
+                .forEach(range -> routes.add(TableRoute.unreachable(range, names().routesTable(), Footprint.METRIC)));
         if (exit != null && !exit.addresses().isEmpty()) {
             Ranges.EVERYTHING.forEach(all -> routes.add(through(exit.member(), all, names().exitTable())));
         }
-        topology.guests().forEach((guest, own) -> own.forEach(address -> {
-            if (!guest.gateway().equals(topology.self())) {
-                routes.add(through(guest.gateway(), address, TableRoute.MAIN));
-            } else if (hasGuestInterface()) {
-                routes.add(new TableRoute(address, names().guestInterface(), TableRoute.MAIN, 0));
-            }
-        }));
+        topology.guests()
+                .forEach((guest, own) -> own.forEach(address -> {
+                    if (!guest.gateway().equals(topology.self())) {
+                        routes.add(through(guest.gateway(), address, TableRoute.MAIN));
+                    } else if (hasGuestInterface()) {
+                        routes.add(new TableRoute(address, names().guestInterface(), TableRoute.MAIN, 0));
+                    }
+                }));
         Map<TableRoute, Optional<InetAddress>> sourced = new LinkedHashMap<>();
         for (TableRoute route : routes) {
             addresses.stream()
                     .filter(own -> own.isIpv4() == route.destination().isIpv4())
-                    .forEach(own -> sourced.put(route, route.isUnreachable() ? Optional.empty() : Optional.of(own.address())));
+                    .forEach(own ->
+                            sourced.put(route, route.isUnreachable() ? Optional.empty() : Optional.of(own.address())));
         }
         return sourced;
     }

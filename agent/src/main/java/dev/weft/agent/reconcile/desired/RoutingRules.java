@@ -1,18 +1,17 @@
 package dev.weft.agent.reconcile.desired;
 
-import dev.weft.agent.os.UnderlayUser;
-
 import dev.weft.agent.kernel.Footprint;
+import dev.weft.agent.os.UnderlayUser;
+import dev.weft.agent.os.network.Rule;
+import dev.weft.agent.os.network.UnderlayRoutes;
 import dev.weft.controlplane.identity.IpPrefix;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.OptionalInt;
-import dev.weft.agent.os.network.Rule;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.stream.Stream;
 import java.util.TreeSet;
-import dev.weft.agent.os.network.UnderlayRoutes;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the routing rules of one address family. The input rules decide what may be forwarded from members and
@@ -50,7 +49,9 @@ final class RoutingRules {
         for (IpPrefix mesh : layout.meshRanges()) {
             RoutingRules family = new RoutingRules(layout, mesh, rules);
             family.addInputRules();
-            if (layout.exit() != null || !layout.remoteRanges().isEmpty() || layout.topology().forwards()) {
+            if (layout.exit() != null
+                    || !layout.remoteRanges().isEmpty()
+                    || layout.topology().forwards()) {
                 family.addBlock();
             }
         }
@@ -113,8 +114,8 @@ final class RoutingRules {
 
     /** Brings these packets to the block past another VPN's rules, and leaves all others to that VPN. */
     private void lead(String input, @Nullable IpPrefix destination, String selector) {
-        lead.ifPresent(priority ->
-                rules.add(new Rule(priority, mesh.isIpv4(), input, destination, selector + names.jump())));
+        lead.ifPresent(
+                priority -> rules.add(new Rule(priority, mesh.isIpv4(), input, destination, selector + names.jump())));
     }
 
     private void exempt(int offset, String input, String selector) {
@@ -149,7 +150,9 @@ final class RoutingRules {
         List<IpPrefix> parts = List.of(range);
         for (IpPrefix inner : layout.remoteRanges()) {
             if (range.contains(inner) && !range.equals(inner)) {
-                parts = parts.stream().flatMap(part -> part.minus(inner).stream()).toList();
+                parts = parts.stream()
+                        .flatMap(part -> part.minus(inner).stream())
+                        .toList();
             }
         }
         parts.forEach(part -> block(1, "", part, MAIN + " suppress_prefixlength " + (range.prefixLength() - 1)));
@@ -168,7 +171,8 @@ final class RoutingRules {
             block(6, LOCAL, null, "from 0.0.0.0/32" + toExit);
             block(7, LOCAL, null, MAIN);
         } else {
-            Stream.of("::/1", "8000::/1").forEach(half -> block(7, LOCAL, null, "from " + IpPrefix.parse(half) + " " + MAIN));
+            Stream.of("::/1", "8000::/1")
+                    .forEach(half -> block(7, LOCAL, null, "from " + IpPrefix.parse(half) + " " + MAIN));
         }
         block(8, "", null, "lookup " + names.exitTable());
         // The route in that table goes with the interface.

@@ -1,19 +1,15 @@
 package dev.weft.agent.reconcile.desired;
 
-import dev.weft.agent.os.UnderlayUser;
-
-import java.util.Comparator;
-import dev.weft.agent.kernel.Footprint;
-import java.util.Set;
-import dev.weft.agent.kernel.Sysctl;
-
-import dev.weft.agent.routing.Topology;
 import static dev.weft.agent.reconcile.desired.NftText.TCP_OR_UDP;
 import static dev.weft.agent.reconcile.desired.NftText.byFamily;
 import static dev.weft.agent.reconcile.desired.NftText.family;
 import static dev.weft.agent.reconcile.desired.NftText.quoted;
 
 import dev.weft.agent.hosts.NameDuties;
+import dev.weft.agent.kernel.Footprint;
+import dev.weft.agent.kernel.Sysctl;
+import dev.weft.agent.os.UnderlayUser;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.routing.Guest;
@@ -23,7 +19,9 @@ import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -79,9 +77,7 @@ final class RoutingTable {
                     List.of("iifname \"" + names.meshInterface() + "\" meta nfproto ipv6 meta mark set meta mark | "
                             + Marks.FROM_MESH));
         }
-        return chains.isEmpty()
-                ? ""
-                : "table inet " + names.routingTable() + " {\n" + chains + "}\n";
+        return chains.isEmpty() ? "" : "table inet " + names.routingTable() + " {\n" + chains + "}\n";
     }
 
     private List<IpPrefix> lans(Predicate<Offer> which) {
@@ -100,7 +96,8 @@ final class RoutingTable {
                         .formatted(inside, family(route.range()), route.range(), route.lan()));
             }
         }
-        for (InetAddress own : layout.addresses().stream().map(IpPrefix::address).toList()) {
+        for (InetAddress own :
+                layout.addresses().stream().map(IpPrefix::address).toList()) {
             rules.add(guests + family(IpPrefix.host(own)) + " daddr " + own.getHostAddress() + " " + DNS
                     + toResolver(own));
         }
@@ -153,7 +150,12 @@ final class RoutingTable {
         if (topology.isExit()) {
             rules.addAll(byFamily(
                     "%s daddr %s accept",
-                    join(Ranges.PRIVATE, Ranges.UNROUTABLE, layout.host().onLink(), topology.mesh(), lans(route -> true))));
+                    join(
+                            Ranges.PRIVATE,
+                            Ranges.UNROUTABLE,
+                            layout.host().onLink(),
+                            topology.mesh(),
+                            lans(route -> true))));
             rules.add("iifname \"" + names.meshInterface() + "\" " + pass);
             rules.addAll(byFamily(
                     "%s saddr %s " + pass,
@@ -179,8 +181,8 @@ final class RoutingTable {
     /** Forwarding for the members must open nothing to the neighbours, and nothing more of this machine. */
     private void protect() {
         String clamp = " tcp flags & (syn | rst) == syn tcp option maxseg size set rt mtu";
-        List<String> rules = new ArrayList<>(List.of(
-                refusingUnadmitted(inside, names), "oifname " + inside + clamp, "iifname " + inside + clamp));
+        List<String> rules = new ArrayList<>(
+                List.of(refusingUnadmitted(inside, names), "oifname " + inside + clamp, "iifname " + inside + clamp));
         keepInAttachedNetworks(rules);
         rules.addAll(List.of(
                 "iifname " + inside + " accept",
@@ -235,7 +237,7 @@ final class RoutingTable {
         rules.addAll(byFamily(
                 "%s daddr %s accept", join(topology.mesh(), layout.carriers().keySet())));
         exit.forEach(address -> rules.add(DNS + toResolver(address)));
-        chain("own_dns", "nat hook output priority -100", join(agentsOwn(layout), rules));
+        chain("own_dns", "nat hook output priority -100", join(agentTrafficRules(layout), rules));
         chain(
                 "containers_dns",
                 "nat hook prerouting priority dstnat + 1",
@@ -247,7 +249,7 @@ final class RoutingTable {
                         + " ct status dnat masquerade"));
     }
 
-    private static List<String> agentsOwn(RoutingLayout layout) {
+    private static List<String> agentTrafficRules(RoutingLayout layout) {
         int user = layout.inputs().settings().user();
         return user == UnderlayUser.NONE ? List.of() : List.of("meta skuid " + user + " accept");
     }
@@ -255,11 +257,14 @@ final class RoutingTable {
     /** Accepts what enters a tunnel, what carries the tunnels, and what the agent needs in order to recover. */
     static List<String> exemptions(RoutingLayout layout) {
         Footprint names = layout.names();
-        return join(List.of(
-                "oifname " + quoted(List.of("lo", names.meshInterface(), names.guestInterface())) + " accept",
-                "udp sport { " + layout.ownPorts().stream().map(String::valueOf).collect(Collectors.joining(", "))
-                        + " } accept"),
-                agentsOwn(layout));
+        return join(
+                List.of(
+                        "oifname " + quoted(List.of("lo", names.meshInterface(), names.guestInterface())) + " accept",
+                        "udp sport { "
+                                + layout.ownPorts().stream()
+                                        .map(String::valueOf)
+                                        .collect(Collectors.joining(", ")) + " } accept"),
+                agentTrafficRules(layout));
     }
 
     private void confine() {
@@ -290,7 +295,12 @@ final class RoutingTable {
                 .filter(lan -> Ranges.isPrivate(lan)
                         || lan.prefixLength() >= (lan.isIpv4() ? WIDEST_PUBLIC_LAN_IPV4 : WIDEST_PUBLIC_LAN_IPV6))
                 .toList();
-        rules.addAll(byFamily("%s daddr %s accept", join(local, Ranges.UNROUTABLE, topology.ownRoutes().stream().map(Offer::lan).toList())));
+        rules.addAll(byFamily(
+                "%s daddr %s accept",
+                join(
+                        local,
+                        Ranges.UNROUTABLE,
+                        topology.ownRoutes().stream().map(Offer::lan).toList())));
         rules.add("counter drop");
         return NftText.chain("confine", "filter hook postrouting priority filter", rules);
     }

@@ -1,11 +1,10 @@
 package dev.weft.agent.reconcile.desired;
 
-import dev.weft.agent.kernel.Footprint;
-
-import dev.weft.agent.routing.Topology;
 import dev.weft.agent.hosts.NameDuties;
+import dev.weft.agent.kernel.Footprint;
 import dev.weft.agent.os.machine.FilterTables;
 import dev.weft.agent.os.network.InterfaceNames;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;

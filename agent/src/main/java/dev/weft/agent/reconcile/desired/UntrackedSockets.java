@@ -1,7 +1,6 @@
 package dev.weft.agent.reconcile.desired;
 
 import dev.weft.agent.kernel.Footprint;
-
 import dev.weft.agent.os.machine.Connection;
 import java.util.HashMap;
 import java.util.List;
@@ -73,7 +72,8 @@ public record UntrackedSockets(Map<String, Set<Integer>> ports) {
                         .map(String::valueOf)
                         .collect(Collectors.joining(
                                 ", ",
-                                "add element inet " + new Footprint(interfaceName).accessTable() + " " + set.getKey() + " { ",
+                                "add element inet " + new Footprint(interfaceName).accessTable() + " " + set.getKey()
+                                        + " { ",
                                 " }\n")))
                 .collect(Collectors.joining());
     }

@@ -39,13 +39,13 @@ public final class AgentlessTunnels {
     public static final long HANDSHAKE_MILLIS = 3_000;
 
     /** The timeout for peers that send only keepalives: longer than two of WireGuard's own keepalive intervals. */
-    static final long PATIENT_ANSWER_MILLIS = 25_000;
+    static final long LONG_ANSWER_MILLIS = 25_000;
 
     /** Shorter than the time after which WireGuard drops an unused session. */
-    static final long ASK_IDLE_EVERY_MILLIS = 40_000;
+    static final long IDLE_PROBE_INTERVAL_MILLIS = 40_000;
 
     /** The most probes per pass; the rest wait for later passes. */
-    static final int MAX_QUESTIONS = 64;
+    static final int MAX_PROBES = 64;
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -113,7 +113,7 @@ public final class AgentlessTunnels {
      * @param quiet tracks unanswered traffic of any kind, based on the byte counters
      * @return the peers that were silent and are responding again
      */
-    public List<PublicKey32> look(
+    public List<PublicKey32> observe(
             View view, SortedMap<PublicKey32, PeerState> peers, QuietWatch quiet, long nowMillis) {
         Set<NodeId> dead = new HashSet<>();
         List<PublicKey32> heardAgain = new ArrayList<>();
@@ -128,7 +128,7 @@ public final class AgentlessTunnels {
                         member.id(),
                         (id, known) ->
                                 known == null || !known.key.equals(peer.key()) ? new Tunnel(peer.key(), peer) : known);
-                if (look(tunnel, peer, quiet.unansweredMillis(peer.key(), nowMillis), nowMillis)) {
+                if (observe(tunnel, peer, quiet.unansweredMillis(peer.key(), nowMillis), nowMillis)) {
                     heardAgain.add(peer.key());
                 }
             }
@@ -138,11 +138,11 @@ public final class AgentlessTunnels {
     }
 
     /** Returns whether the tunnel was silent and is responding again. */
-    private static boolean look(Tunnel tunnel, PeerState peer, long unansweredMillis, long nowMillis) {
+    private static boolean observe(Tunnel tunnel, PeerState peer, long unansweredMillis, long nowMillis) {
         boolean wasSilent = tunnel.state == State.SILENT;
         if (isHeard(tunnel, peer)) {
             // If it is alive but did not answer, a firewall drops the probes and only its keepalives arrive.
-            tunnel.answerMillis = tunnel.state == State.RENEWING ? PATIENT_ANSWER_MILLIS : tunnel.answerMillis;
+            tunnel.answerMillis = tunnel.state == State.RENEWING ? LONG_ANSWER_MILLIS : tunnel.answerMillis;
             tunnel.state = State.ANSWERING;
             tunnel.askedMillis = NEVER;
             tunnel.wasHeard = true;
@@ -195,10 +195,10 @@ public final class AgentlessTunnels {
         tunnels.entrySet().stream()
                 .filter(entry -> entry.getValue().state == State.ANSWERING && !idle.contains(entry.getValue().key))
                 .filter(entry -> entry.getValue().askedMillis != NEVER
-                        || nowMillis - entry.getValue().questionMillis >= ASK_IDLE_EVERY_MILLIS)
+                        || nowMillis - entry.getValue().questionMillis >= IDLE_PROBE_INTERVAL_MILLIS)
                 .sorted(Comparator.comparingLong((Map.Entry<NodeId, Tunnel> entry) -> entry.getValue().questionMillis)
                         .thenComparing(Map.Entry::getKey))
-                .limit(MAX_QUESTIONS)
+                .limit(MAX_PROBES)
                 .forEach(entry -> view.member(entry.getKey()).ifPresent(member -> {
                     Tunnel tunnel = entry.getValue();
                     tunnel.questionMillis = nowMillis;

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * trips on earth; the first attempt comes sooner only if WireGuard has sent nothing, because it tried just before.
  */
 public final class HandshakeWatch {
-    static final long LOOK_EVERY_MILLIS = 100;
-    static final long LOOK_AT_OLDER_EVERY_MILLIS = 1_000;
+    static final long POLL_MILLIS = 100;
+    static final long SLOW_POLL_MILLIS = 1_000;
     /** The size of a handshake response. */
     static final long ANSWER_BYTES = 92;
     /** The size of a handshake initiation plus a response. */
@@ -41,16 +41,16 @@ public final class HandshakeWatch {
     static final long MAY_CROSS_MILLIS = 1_000;
 
     /** How long a handshake message gets for its answer. */
-    static final long PATIENCE_OF_LOWER_MILLIS = 450;
+    static final long LOWER_KEY_TIMEOUT_MILLIS = 450;
 
     /** Longer by a round trip, so that the other side's new attempt arrives first. */
-    static final long PATIENCE_OF_HIGHER_MILLIS = 850;
+    static final long HIGHER_KEY_TIMEOUT_MILLIS = 850;
 
     private static final long YOUNG_MILLIS = 5_000;
     private static final long NEVER = Long.MAX_VALUE;
-    private static final List<Long> ATTEMPTS_OF_LOWER_MILLIS =
+    private static final List<Long> LOWER_KEY_ATTEMPTS_MILLIS =
             List.of(150L, 500L, 1_200L, 2_600L, 7_000L, 15_000L, 31_000L);
-    private static final List<Long> ATTEMPTS_OF_HIGHER_MILLIS =
+    private static final List<Long> HIGHER_KEY_ATTEMPTS_MILLIS =
             List.of(300L, 800L, 1_800L, 3_600L, 9_000L, 19_000L, 37_000L);
 
     private PublicKey32 ownKey;
@@ -77,7 +77,7 @@ public final class HandshakeWatch {
         this.ownKey = ownKey;
     }
 
-    public void ownKeyIs(PublicKey32 now) {
+    public void setOwnKey(PublicKey32 now) {
         ownKey = now;
     }
 
@@ -121,14 +121,14 @@ public final class HandshakeWatch {
                 }
                 continue;
             }
-            // A one-way session sends data all the time, which is no progress.
+            // A one-way session sends data all the time, which does not count as progress.
             boolean hasAsked = !peer.hasHandshake() && peer.sentBytes() > state.sentBytes;
             if (hasAsked || peer.receivedBytes() != state.receivedBytes) {
                 state.movedMillis = nowMillis;
             }
             state.receivedBytes = peer.receivedBytes();
             state.sentBytes = peer.sentBytes();
-            if (nowMillis - state.movedMillis >= patienceMillis(entry.getKey())
+            if (nowMillis - state.movedMillis >= timeoutMillis(entry.getKey())
                     && nowMillis - state.sinceMillis >= schedule.get(state.attempts)) {
                 state.attempts++;
                 state.receivedBytes = 0;
@@ -148,17 +148,17 @@ public final class HandshakeWatch {
         return peer.hasHandshake() && peer.receivedBytes() == ANSWER_BYTES;
     }
 
-    public OptionalLong nextLookMillis(long nowMillis) {
+    public OptionalLong nextPollMillis(long nowMillis) {
         boolean young = watched.values().stream().anyMatch(state -> nowMillis - state.sinceMillis < YOUNG_MILLIS);
-        long every = young ? LOOK_EVERY_MILLIS : LOOK_AT_OLDER_EVERY_MILLIS;
+        long every = young ? POLL_MILLIS : SLOW_POLL_MILLIS;
         return watched.isEmpty() ? OptionalLong.empty() : OptionalLong.of(nowMillis + every);
     }
 
-    private long patienceMillis(PublicKey32 key) {
-        return ownKey.compareTo(key) < 0 ? PATIENCE_OF_LOWER_MILLIS : PATIENCE_OF_HIGHER_MILLIS;
+    private long timeoutMillis(PublicKey32 key) {
+        return ownKey.compareTo(key) < 0 ? LOWER_KEY_TIMEOUT_MILLIS : HIGHER_KEY_TIMEOUT_MILLIS;
     }
 
     private List<Long> schedule(PublicKey32 key) {
-        return ownKey.compareTo(key) < 0 ? ATTEMPTS_OF_LOWER_MILLIS : ATTEMPTS_OF_HIGHER_MILLIS;
+        return ownKey.compareTo(key) < 0 ? LOWER_KEY_ATTEMPTS_MILLIS : HIGHER_KEY_ATTEMPTS_MILLIS;
     }
 }

@@ -61,7 +61,7 @@ public final class IdleTunnels {
     }
 
     /** Records the peers' counters. */
-    public void look(SortedMap<PublicKey32, PeerState> peers, long nowSeconds, long nowMillis) {
+    public void observe(SortedMap<PublicKey32, PeerState> peers, long nowSeconds, long nowMillis) {
         sent.keySet().retainAll(onDemand);
         Set<PublicKey32> now = new HashSet<>();
         for (PeerState peer : peers.values()) {

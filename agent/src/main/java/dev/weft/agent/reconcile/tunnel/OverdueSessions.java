@@ -44,7 +44,7 @@ public final class OverdueSessions {
             IdleTunnels idle,
             SteadyTime time) {
         Set<PublicKey32> overdue = new TreeSet<>();
-        if (time.isBehindItself()) {
+        if (time.isCatchingUp()) {
             return overdue;
         }
         for (Member member : view.members()) {

@@ -26,7 +26,7 @@ public final class PathReports {
     private final PathWatch watch = new PathWatch();
     private volatile Consumer<DataPath> listener = path -> {};
     private volatile DataPath last = DataPath.NONE;
-    private long toldMillis = Long.MIN_VALUE / 2;
+    private long reportedMillis = Long.MIN_VALUE / 2;
 
     public void onChange(Consumer<DataPath> newListener) {
         listener = newListener;
@@ -47,7 +47,7 @@ public final class PathReports {
      *
      * @param quietPeers peers with unanswered traffic
      */
-    public void look(
+    public void observe(
             View view,
             DesiredInterface desired,
             SortedMap<PublicKey32, PeerState> peers,
@@ -55,7 +55,7 @@ public final class PathReports {
             IdleTunnels idle,
             long nowSeconds,
             long nowMillis) {
-        // A nested session is no direct path. It also shows that the other end has found none.
+        // A nested session is not a direct path. It also shows that the other end has found none.
         SortedMap<PublicKey32, PeerState> direct = new TreeMap<>(peers);
         for (PeerState peer : peers.values()) {
             if (peer.hasSession(nowSeconds) && RelayPorts.isNested(peer, view)) {
@@ -63,7 +63,7 @@ public final class PathReports {
                 watch.isDead(peer.key(), nowMillis);
             }
         }
-        watch.look(desired.peers(), direct, idle.idle(), nowSeconds, nowMillis);
+        watch.observe(desired.peers(), direct, idle.idle(), nowSeconds, nowMillis);
         SortedMap<NodeId, Endpoint> sessions = new TreeMap<>();
         SortedSet<NodeId> unreached = new TreeSet<>();
         SortedSet<NodeId> quiet = new TreeSet<>();
@@ -83,9 +83,9 @@ public final class PathReports {
             }
         }
         DataPath now = new DataPath(sessions, unreached, quiet, desired.config().mtu(), onDemand);
-        if (!now.equals(last) || nowMillis - toldMillis >= REPEAT_MILLIS) {
+        if (!now.equals(last) || nowMillis - reportedMillis >= REPEAT_MILLIS) {
             last = now;
-            toldMillis = nowMillis;
+            reportedMillis = nowMillis;
             listener.accept(now);
         }
     }

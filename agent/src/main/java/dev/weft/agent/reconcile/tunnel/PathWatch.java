@@ -27,7 +27,7 @@ final class PathWatch {
     private SortedSet<PublicKey32> unreached = new TreeSet<>();
 
     /** Updates the set of unreached peers, to which idle ones never belong. */
-    void look(
+    void observe(
             SortedMap<PublicKey32, DesiredPeer> wanted,
             SortedMap<PublicKey32, PeerState> peers,
             Set<PublicKey32> idle,

@@ -46,21 +46,21 @@ public final class QuietWatch {
 
     private final Map<PublicKey32, Seen> seen = new HashMap<>();
 
-    private long lookedMillis;
+    private long observedMillis;
 
     /** Records the peers' current counters. */
-    public void look(SortedMap<PublicKey32, PeerState> peers, long nowMillis) {
+    public void observe(SortedMap<PublicKey32, PeerState> peers, long nowMillis) {
         seen.keySet().retainAll(peers.keySet());
         peers.forEach((key, peer) -> seen.merge(
                 key,
                 new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, NEVER, NEVER),
                 (before, first) -> next(before, peer, nowMillis)));
-        lookedMillis = nowMillis;
+        observedMillis = nowMillis;
     }
 
     /** Records that all counters are as they were. */
     public void unchanged(long nowMillis) {
-        lookedMillis = nowMillis;
+        observedMillis = nowMillis;
     }
 
     private Seen next(Seen before, PeerState peer, long nowMillis) {
@@ -70,8 +70,8 @@ public final class QuietWatch {
         if (wasAddedAgain || (received > 0 && !PeerState.isOnlyInitiations(received))) {
             return new Seen(peer.receivedBytes(), peer.sentBytes(), nowMillis, NEVER, NEVER);
         }
-        boolean asks = sent > keepaliveBytes(peer, nowMillis - lookedMillis);
-        long asked = asks ? Math.min(before.askedMillis, lookedMillis) : before.askedMillis;
+        boolean asks = sent > keepaliveBytes(peer, nowMillis - observedMillis);
+        long asked = asks ? Math.min(before.askedMillis, observedMillis) : before.askedMillis;
         long noticed = asks ? Math.min(before.noticedMillis, nowMillis) : before.noticedMillis;
         return new Seen(peer.receivedBytes(), peer.sentBytes(), before.heardMillis, asked, noticed);
     }

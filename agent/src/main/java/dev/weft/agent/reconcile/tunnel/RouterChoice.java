@@ -1,7 +1,5 @@
 package dev.weft.agent.reconcile.tunnel;
 
-import java.util.function.Predicate;
-
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.OfferedRoute;
@@ -14,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * without its agent. A router carries until it is blocked or its tunnel stops answering, and another one works.
  */
 public final class RouterChoice {
-    /** How often to look while a range has a second router. */
-    public static final long LOOK_MILLIS = 500;
+    /** How often to poll while a range has a second router. */
+    public static final long POLL_MILLIS = 500;
 
     /** Long enough for several probes to be lost. */
     static final long SILENT_MILLIS = 2_500;
@@ -55,7 +54,7 @@ public final class RouterChoice {
      *
      * @param isBlocked whether a router has said that it cannot carry its offer
      */
-    public Set<NodeId> look(
+    public Set<NodeId> observe(
             Map<IpPrefix, List<OfferedRoute>> routes,
             Function<NodeId, Tunnel> tunnels,
             Predicate<OfferedRoute> isBlocked,
@@ -86,23 +85,32 @@ public final class RouterChoice {
                 heard, before != null && before.works() && works ? before.steadySinceMillis() : nowMillis, works);
     }
 
-    private NodeId choose(IpPrefix range, List<OfferedRoute> offers, Function<NodeId, Tunnel> tunnels, Predicate<OfferedRoute> isBlocked, long nowMillis) {
+    private NodeId choose(
+            IpPrefix range,
+            List<OfferedRoute> offers,
+            Function<NodeId, Tunnel> tunnels,
+            Predicate<OfferedRoute> isBlocked,
+            long nowMillis) {
         List<NodeId> routers = offers.stream().map(OfferedRoute::router).toList();
-        // After a restart of the agent, the interface says who carries.
+        // After a restart of the agent, the interface shows which router is in use.
         NodeId current = Optional.ofNullable(carriers.get(range))
                 .filter(routers::contains)
                 .or(() -> routers.stream()
                         .filter(router -> tunnels.apply(router).ranges().contains(range))
                         .findFirst())
                 .orElse(null);
-        List<NodeId> blocked = offers.stream().filter(isBlocked).map(OfferedRoute::router).toList();
-        boolean hasFailed = current == null || blocked.contains(current) || nowMillis - healthOf(current).heardMillis() >= SILENT_MILLIS;
+        List<NodeId> blocked =
+                offers.stream().filter(isBlocked).map(OfferedRoute::router).toList();
+        boolean hasFailed = current == null
+                || blocked.contains(current)
+                || nowMillis - healthOf(current).heardMillis() >= SILENT_MILLIS;
         boolean mustAgree = offers.stream().anyMatch(offer -> !offer.offer().masquerade());
         for (NodeId router : routers) {
             Health other = healthOf(router);
             if (router.equals(current) && !hasFailed) {
                 return router;
-            } else if (other.works() && !blocked.contains(router)
+            } else if (other.works()
+                    && !blocked.contains(router)
                     && (hasFailed || (mustAgree && nowMillis - other.steadySinceMillis() >= STEADY_MILLIS))) {
                 return router;
             }

@@ -95,7 +95,7 @@ public final class StandingTunnels {
         Set<NodeId> serving = new HashSet<>(reach.relays().values());
         topology.routes().forEach(route -> serving.add(route.router()));
         topology.guests().keySet().forEach(guest -> serving.add(guest.gateway()));
-        if (members.stream().anyMatch(member -> isCalm(member) && site.unreached.contains(member.id()))) {
+        if (members.stream().anyMatch(member -> hasNoRecentDoubt(member) && site.unreached.contains(member.id()))) {
             members.stream()
                     .filter(member -> member.status().isPresent() && offers(member, Service.RELAY))
                     .map(Member::id)
@@ -115,7 +115,7 @@ public final class StandingTunnels {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Goes on from what the agent's last run has stated. */
+    /** Resumes from what the agent's last run announced. */
     private void resume(StandingWish stated, long nowMillis) {
         if (!isStarted) {
             isStarted = true;
@@ -130,7 +130,7 @@ public final class StandingTunnels {
             if (!member.status().isUndoubted() || IdleTunnels.isJoining(member)) {
                 doubtedAt.put(member.id(), nowMillis);
             } else if (site.unreached.contains(member.id())
-                    && isCalm(member)
+                    && hasNoRecentDoubt(member)
                     && !isTooOld(member)
                     && !triesToo.test(member.id())
                     && !wish.withAll()) {
@@ -142,7 +142,7 @@ public final class StandingTunnels {
         }
     }
 
-    private boolean isCalm(Member member) {
+    private boolean hasNoRecentDoubt(Member member) {
         return !doubtedAt.containsKey(member.id());
     }
 

@@ -40,7 +40,7 @@ class PagesTest {
     @CsvSource(
             nullValues = "none",
             value = {"1000, none", "31, none", "30, MESH", "19, MESH", "18, MESH+ID", "13, MESH+ID", "5, MESH+ID"})
-    void whatMattersLeastIsLeftOutFirst(int width, String leftOut) {
+    void leastImportantColumnsAreDroppedFirst(int width, String leftOut) {
         table().print(screen(width));
 
         String hint = leftOut == null ? "" : "(not shown here: " + leftOut.replace("+", ", ") + ")\n";
@@ -52,7 +52,7 @@ class PagesTest {
     }
 
     @Test
-    void whatIsTooLongIsCutVisibly() {
+    void overlongCellIsTruncatedWithAnEllipsis() {
         Table table = new Table("TIME", "WHAT");
         table.add(Table.Cell.of("now"), Table.Cell.of("something long happened"));
 
@@ -63,7 +63,7 @@ class PagesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {20, 24, 60, 80, 200})
-    void sentencesGoOnBelowAndNothingOfThemIsLost(int width) {
+    void sentencesWrapWithoutLosingText(int width) {
         Table table =
                 new Table("TIME", "AUTHOR", "ENTRY", "WHAT").leavingOut("ENTRY").wrapping();
         String sentence = "node1 declared node2 dead, based on the suspicions of node3 and node4";
@@ -81,7 +81,7 @@ class PagesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {20, 30, 40, 200})
-    void factsGoOnBelowAndFit(int width) {
+    void fieldsWrapToTheScreenWidth(int width) {
         new FieldPrinter(screen(width)).print("node", "node1", "(vlchpoxydgmhz4xhl5mzed7yam)");
         new FieldPrinter(screen(width)).print("problem", Style.RED, "interface wg0 is not there and cannot be made");
 
@@ -98,7 +98,7 @@ class PagesTest {
 
         new Watch(
                         new Screen(reader, false, 80, Screen.UNBOUNDED),
-                        Screen::asLargeAsNow,
+                        Screen::withCurrentSize,
                         Duration.ofMillis(1),
                         "weft members")
                 .run(target -> target.out().println("page " + pages.incrementAndGet()));
@@ -107,7 +107,7 @@ class PagesTest {
     }
 
     @Test
-    void onATerminalThePageStaysInItsPlaceAndAFailureIsPartOfIt() {
+    void watchedPageRedrawsInPlaceAndShowsFailures() {
         AtomicInteger pages = new AtomicInteger();
         ReaderThatLeaves reader = new ReaderThatLeaves(3);
 
@@ -150,7 +150,7 @@ class PagesTest {
 
     @ParameterizedTest
     @CsvSource({"node2, node10", "node2, node02x", "a, b", "a, a1", "a9, a10", "9, 10", "a1b, a1c"})
-    void namesAreSortedAsPeopleDo(String before, String after) {
+    void namesAreSortedInNaturalOrder(String before, String after) {
         assertThat(NaturalOrder.INSTANCE.compare(before, after)).isNegative();
         assertThat(NaturalOrder.INSTANCE.compare(after, before)).isPositive();
         assertThat(NaturalOrder.INSTANCE.compare(before, before)).isZero();
@@ -158,7 +158,7 @@ class PagesTest {
 
     @ParameterizedTest
     @CsvSource({"80, 80", "1, 20", "-7, 20", "x, 2147483647", "999999999999, 2147483647"})
-    void aNonsenseSizeIsNone(String text, int size) {
+    void invalidScreenSizeMeansUnbounded(String text, int size) {
         assertThat(Screen.size(text, Screen.MIN_WIDTH)).isEqualTo(size);
         assertThat(Screen.size(null, Screen.MIN_WIDTH)).isEqualTo(Screen.UNBOUNDED);
     }

@@ -35,7 +35,7 @@ class StartupTest {
         hosts = folder.resolve("hosts");
     }
 
-    private void told(String line) {
+    private void onProgress(String line) {
         progress.add(line);
         if (line.startsWith("members") && namesCome) {
             new HostsKeeper(hosts, socket, clock).update(Samples.snapshot());
@@ -54,11 +54,11 @@ class StartupTest {
                 return true;
             }
         });
-        return new Startup(service, socket, hosts, clock, this::told);
+        return new Startup(service, socket, hosts, clock, this::onProgress);
     }
 
     @Test
-    void whatIsReachedIsToldStepByStep() {
+    void progressIsReportedStepByStep() {
         try (AgentServer server = AgentServer.start(new FakeAgentNode(), socket)) {
             assertThat(server).isNotNull();
             startup("ActiveState=active\nSubState=running\n", "").run();
@@ -71,7 +71,7 @@ class StartupTest {
     }
 
     @Test
-    void itSaysSoWhenNoNamesCome() {
+    void missingNamesAreReported() {
         namesCome = false;
         try (AgentServer server = AgentServer.start(new FakeAgentNode(), socket)) {
             assertThat(server).isNotNull();
@@ -83,7 +83,7 @@ class StartupTest {
     }
 
     @Test
-    void aHostsFileThatCannotBeReadIsNoFailureToStart() throws IOException {
+    void unreadableHostsFileDoesNotFailTheStart() throws IOException {
         namesCome = false;
         Files.createDirectory(hosts);
         try (AgentServer server = AgentServer.start(new FakeAgentNode(), socket)) {

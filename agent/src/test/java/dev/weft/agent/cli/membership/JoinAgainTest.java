@@ -30,7 +30,7 @@ class JoinAgainTest {
     }
 
     @Test
-    void withTheSameInviteTheIdentityStaysSinceAMemberMayHaveCountedIt() throws Exception {
+    void rejoiningWithTheSameInviteKeepsTheIdentity() throws Exception {
         String token = token("founder");
         assertThat(CommandRun.in(folder, "join", token).exitCode()).isZero();
         String key = Files.readString(folder.resolve("state/keys/identity.key"));
@@ -45,7 +45,7 @@ class JoinAgainTest {
     }
 
     @Test
-    void withAnotherInviteItBeginsAnew() throws Exception {
+    void rejoiningWithAnotherInviteStartsOver() throws Exception {
         assertThat(CommandRun.in(folder, "join", token("first")).exitCode()).isZero();
 
         CommandRun again = CommandRun.in(folder, "join", token("second"));

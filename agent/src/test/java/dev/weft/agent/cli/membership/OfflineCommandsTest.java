@@ -24,7 +24,7 @@ class OfflineCommandsTest {
     }
 
     @Test
-    void anInstanceHasPlacesOfItsOwnAndANameThatMakesSense() {
+    void instanceHasItsOwnPathsAndNeedsAValidName() {
         assertThat(CommandRun.in(folder, "--instance", "no-such-one", "status").err())
                 .contains("/var/lib/weft/no-such-one");
         for (String name : List.of("", "Office", "../etc", "a/b", "-a", "x".repeat(32))) {
@@ -35,7 +35,7 @@ class OfflineCommandsTest {
     }
 
     @Test
-    void initPrintsWhoWeAreAndWhatComesNext() {
+    void initPrintsTheIdentityAndTheNextStep() {
         CommandRun run = CommandRun.in(folder, "init", "--network", "office");
 
         assertThat(run.exitCode()).isZero();
@@ -60,7 +60,7 @@ class OfflineCommandsTest {
     }
 
     @Test
-    void whoIsInANetworkIsToldSo() {
+    void secondInitIsRefused() {
         CommandRun first = CommandRun.in(folder, "init");
         CommandRun second = CommandRun.in(folder, "init");
 
@@ -102,7 +102,7 @@ class OfflineCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"invite", "status", "members", "plan", "leave", "down"})
-    void whoIsInNoNetworkIsToldHowToGetIntoOne(String command) {
+    void machineWithoutANetworkIsPointedToInitAndJoin(String command) {
         CommandRun run = CommandRun.in(folder, command, "leave".equals(command) ? "--yes" : "--state=" + folder);
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -113,7 +113,7 @@ class OfflineCommandsTest {
     }
 
     @Test
-    void whoseAgentDoesNotRunIsToldToStartIt() {
+    void memberWithoutARunningAgentIsToldToStartIt() {
         assertThat(CommandRun.in(folder, "init").exitCode()).isZero();
 
         CommandRun run = CommandRun.in(folder, "members");
@@ -126,7 +126,7 @@ class OfflineCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hello", "weft1-", "weft1-%%%", "weft1-AAAAAAAAAAAAAAAA"})
-    void whatIsNoTokenIsRefusedAndLeavesNothing(String token) {
+    void invalidTokenIsRefusedAndLeavesNothing(String token) {
         CommandRun run = CommandRun.withInput(token + "\n", folder, "join", "-");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -140,7 +140,7 @@ class OfflineCommandsTest {
     }
 
     @Test
-    void aTokenFileThatIsNotThereIsNamed() {
+    void missingTokenFileIsReported() {
         Path missing = folder.resolve("missing");
 
         assertThat(CommandRun.in(folder, "join", "--token-file", missing.toString())
@@ -149,7 +149,7 @@ class OfflineCommandsTest {
     }
 
     @Test
-    void somethingEndlessIsNoToken() throws IOException {
+    void oversizedTokenInputIsRefused() throws IOException {
         Path file = Files.writeString(folder.resolve("token"), "x".repeat(TokenInput.MAX_BYTES + 1));
 
         assertThat(CommandRun.in(folder, "join", "--token-file", file.toString())
@@ -158,7 +158,7 @@ class OfflineCommandsTest {
     }
 
     @Test
-    void aBadSettingsFileStopsTheAgentWithItsPlace() throws IOException {
+    void badSettingsFileStopsTheAgentAndLocatesTheFault() throws IOException {
         Files.writeString(folder.resolve("weft.toml"), "nmae = \"x\"\n");
 
         CommandRun run = CommandRun.in(folder, "agent");

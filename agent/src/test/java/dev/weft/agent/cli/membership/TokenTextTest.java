@@ -35,7 +35,7 @@ class TokenTextTest {
                 "weft1-wrong and then T",
                 "T\nT",
             })
-    void aTokenIsFoundAsPeoplePasteIt(String text) {
+    void tokenIsFoundInPastedText(String text) {
         assertThat(TEXT.find(text.replace("T\n", TOKEN + "\n").replaceAll("\\bT\\b", TOKEN)))
                 .containsExactly(TOKEN);
     }
@@ -43,19 +43,19 @@ class TokenTextTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "hello", "weft1-", "weft1-abcDEF_123-456xy", "weft1-abcDEF.123-456xyz", "abcDEF_123-456xyz"})
-    void whatIsNoWholeTokenIsNotGuessedAt(String text) {
+    void incompleteTokenIsNotRecognised(String text) {
         assertThat(TEXT.find(text)).isEmpty();
     }
 
     @Test
-    void twoDifferentTokensAreTwo() {
+    void twoDifferentTokensAreBothFound() {
         TokenText any = new TokenText(text -> text.equals("weft1-one") || text.equals("weft1-two"));
 
         assertThat(any.find("weft1-one or weft1-two")).containsExactly("weft1-one", "weft1-two");
     }
 
     @Test
-    void muchTextIsReadInNoTime() {
+    void longTextIsScannedQuickly() {
         assertThat(TEXT.find("weft1- ".repeat(2_000))).isEmpty();
     }
 }

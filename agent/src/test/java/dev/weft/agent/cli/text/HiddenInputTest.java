@@ -47,14 +47,14 @@ class HiddenInputTest {
     }
 
     @Test
-    void whatIsWrappedIsReadUntilItIsWholeOrALineIsEmpty() {
+    void wrappedInputIsReadUntilCompleteOrAnEmptyLine() {
         assertThat(ask("abc\ndef\nmore\n", true)).isEqualTo("abc\ndef\n");
         assertThat(ask("abc\n\nmore\n", true)).isEqualTo("abc\n\n");
         assertThat(ask("abc", true)).isEqualTo("abc\n");
     }
 
     @Test
-    void whereNothingCanBeHiddenItIsReadAllTheSame() {
+    void inputIsReadEvenIfEchoCannotBeDisabled() {
         assertThat(ask("abcdef\n", false)).isEqualTo("abcdef\n");
     }
 }

@@ -50,19 +50,19 @@ class TypedTextTest {
         "2026-01-02T03:04:05Z, 2026-01-02T03:04:05Z",
         "2026-01-02 04:04:05+01:00, 2026-01-02T03:04:05Z",
     })
-    void times(String typed, Instant meant) {
+    void validTimesAreParsed(String typed, Instant meant) {
         assertThat(TIMES.parse(typed)).contains(meant);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", " ", "25:00", "10:60", "2026-13-01", "2026-02-30 10:00", "someday", "ago", "5 ago", "12/18"})
-    void whatIsNoTime(String typed) {
+    void invalidTimesAreRejected(String typed) {
         assertThat(TIMES.parse(typed)).isEmpty();
     }
 
     @Test
-    void whatBeginsWithAnAtSignIsNoFileOfArguments(@TempDir Path folder) throws IOException {
+    void argumentWithAnAtSignIsNotExpandedAsAFile(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("more"), "--version");
         CommandRun run = CommandRun.in(folder, "@" + file);
         assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
@@ -90,13 +90,13 @@ class TypedTextTest {
         "1h 30 min, PT90M",
         "45 MINUTES, PT45M"
     })
-    void durations(String typed, Duration meant) {
+    void validDurationsAreParsed(String typed, Duration meant) {
         assertThat(DurationText.parse(typed)).contains(meant);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "1M", "h", "1 month", "-1h", "1.5h", "1hx", "999999999h"})
-    void whatIsNoDuration(String typed) {
+    void invalidDurationsAreRejected(String typed) {
         assertThat(DurationText.parse(typed)).isEmpty();
     }
 
@@ -109,7 +109,7 @@ class TypedTextTest {
     }
 
     @Test
-    void anEmptyNameIsToldInWords(@TempDir Path folder) {
+    void emptyMemberNameGetsAClearError(@TempDir Path folder) {
         CommandRun run = CommandRun.in(folder, "explain", "");
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
@@ -117,7 +117,7 @@ class TypedTextTest {
     }
 
     @Test
-    void whoGoesWithARevokedMemberIsKnownBefore() {
+    void inviteesAfterTheCutAreTracedTransitively() {
         InvitesJson invites = new InvitesJson(List.of(
                 invite("a", "2026-01-01T00:00:00Z", "b"),
                 invite("a", "2026-01-03T00:00:00Z", "c"),
@@ -145,7 +145,7 @@ class TypedTextTest {
     }
 
     @Test
-    void nothingIsDoneWithoutAYes() {
+    void confirmationRequiresAYes() {
         StringWriter shown = new StringWriter();
         PrintWriter terminal = new PrintWriter(shown);
 

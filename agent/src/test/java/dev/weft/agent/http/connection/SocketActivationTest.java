@@ -50,7 +50,7 @@ class SocketActivationTest {
     }
 
     @Test
-    void aSocketThatIsOpenedLaterCounts() throws IOException, InterruptedException {
+    void socketOpenedLaterAlsoActivatesTheServer() throws IOException, InterruptedException {
         Path later = folder.resolve("later.sock");
         try (ServerSocketChannel first = SocketFile.listen(folder.resolve("first.sock"));
                 ServerSocketChannel second = SocketFile.listen(later);
@@ -68,7 +68,7 @@ class SocketActivationTest {
     }
 
     @Test
-    void whoeverWaitsIsServedAfterAStartThatFailed() throws IOException, InterruptedException {
+    void waitingClientIsServedAfterAFailedStart() throws IOException, InterruptedException {
         Path socket = folder.resolve("weft.sock");
         AtomicInteger starts = new AtomicInteger();
         try (ServerSocketChannel listening = SocketFile.listen(socket);

@@ -33,7 +33,7 @@ class SocketFileTest {
 
     /** The agent's umask would leave the socket to its user alone; the folder says who may come this far. */
     @Test
-    void theSocketIsForWhoeverMayEnterItsFolder() throws IOException {
+    void socketIsOpenToAnyoneWhoMayEnterItsFolder() throws IOException {
         try (AgentServer server = AgentServer.start(new FakeAgentNode(), socket)) {
             assertThat(server).isNotNull();
             assertThat(mode(socket)).isEqualTo("rw-rw-rw-");
@@ -56,7 +56,7 @@ class SocketFileTest {
     }
 
     @Test
-    void whatACrashedAgentLeftIsRemoved() throws IOException {
+    void staleSocketOfACrashedAgentIsRemoved() throws IOException {
         SocketFile.prepare(socket);
         try (ServerSocketChannel crashed = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             crashed.bind(UnixDomainSocketAddress.of(socket));
@@ -79,7 +79,7 @@ class SocketFileTest {
     }
 
     @Test
-    void anythingElseInThePlaceIsLeftAlone() throws IOException {
+    void otherFileAtTheSocketPathIsLeftAlone() throws IOException {
         SocketFile.prepare(socket);
         Files.writeString(socket, "mine");
 

@@ -57,7 +57,7 @@ class EventRoutesTest {
     }
 
     @Test
-    void theFirstEventIsTheWholeViewThenComeTheChangesInOrder() throws Exception {
+    void streamStartsWithTheWholeViewFollowedByChangesInOrder() throws Exception {
         try (EventClient client = EventClient.open(socket, "")) {
             EventClient.Event first = client.next();
             change(Kind.RECOVERED, MemberStatus.ALIVE);
@@ -82,7 +82,7 @@ class EventRoutesTest {
     }
 
     @Test
-    void whoComesBackHearsWhatItMissedAndNothingTwice() throws Exception {
+    void resumingClientGetsMissedEventsExactlyOnce() throws Exception {
         String last;
         try (EventClient client = EventClient.open(socket, "")) {
             assertThat(client.next().name()).isEqualTo("reset");
@@ -113,7 +113,7 @@ class EventRoutesTest {
     }
 
     @Test
-    void whenThePastIsGoneThatIsSaid() throws Exception {
+    void resumingFromExpiredHistoryYieldsAReset() throws Exception {
         String early;
         try (EventClient client = EventClient.open(socket, "")) {
             early = client.next().id();
@@ -135,7 +135,7 @@ class EventRoutesTest {
     }
 
     @Test
-    void aHundredListenersThatNeverReadAreDroppedAndTheDaemonGoesOn() throws Exception {
+    void hundredStalledListenersAreDroppedAndTheDaemonKeepsServing() throws Exception {
         List<SocketChannel> silent = new ArrayList<>();
         try (EventClient reading = EventClient.open(socket, "")) {
             assertThat(reading.next().name()).isEqualTo("reset");
@@ -144,26 +144,28 @@ class EventRoutesTest {
             }
             Await.until("there is room for others", () -> http.get("/v1/status").status() == 200);
 
-            AtomicLong told = new AtomicLong();
+            AtomicLong reported = new AtomicLong();
             for (int round = 0; round < FLOOD; round++) {
                 change(Kind.UPDATED, MemberStatus.ALIVE);
                 if (round % 50 == 49) {
                     assertThat(http.get("/v1/status").status()).isEqualTo(200);
                     long sent = round + 1L;
-                    // On a busy machine the one who reads must not be taken for one who does not.
-                    Await.until("the one who reads has read it all", () -> {
+                    // On a busy machine the reading client must not be mistaken for a stalled one.
+                    Await.until("the reading client has received everything", () -> {
                         while (reading.events.poll() != null) {
-                            told.incrementAndGet();
+                            reported.incrementAndGet();
                         }
-                        return told.get() >= sent;
+                        return reported.get() >= sent;
                     });
                 }
             }
 
-            Await.until("those who never read are gone", () -> server.eventListeners() == 1);
+            Await.until("the stalled clients are dropped", () -> server.eventListeners() == 1);
             assertThat(server.droppedListeners()).isBetween(20L, EventHub.MAX_LISTENERS - 1L);
-            assertThat(told.get()).isPositive();
-            assertThat(reading.isEnded()).as("who reads is not dropped").isFalse();
+            assertThat(reported.get()).isPositive();
+            assertThat(reading.isEnded())
+                    .as("the reading client is not dropped")
+                    .isFalse();
         } finally {
             for (SocketChannel channel : silent) {
                 channel.close();
@@ -172,7 +174,7 @@ class EventRoutesTest {
     }
 
     @Test
-    void whoComesTooLateIsToldWhy() throws Exception {
+    void listenerBeyondTheLimitIsRefusedWithTheReason() throws Exception {
         List<EventClient> clients = new ArrayList<>();
         try {
             for (int number = 0; number < EventHub.MAX_LISTENERS; number++) {
@@ -186,14 +188,14 @@ class EventRoutesTest {
             }
         }
         change(Kind.DEAD, MemberStatus.DEAD);
-        Await.until("their places are free", () -> {
+        Await.until("their slots are free", () -> {
             change(Kind.UPDATED, MemberStatus.DEAD);
             return server.eventListeners() == 0;
         });
     }
 
     @Test
-    void theEndOfTheAgentIsTheEndOfTheStream() throws Exception {
+    void streamEndsWhenTheAgentStops() throws Exception {
         try (EventClient client = EventClient.open(socket, "")) {
             assertThat(client.next().name()).isEqualTo("reset");
 
@@ -205,7 +207,7 @@ class EventRoutesTest {
     }
 
     @Test
-    void eventsAreReadWithGetAlone() throws IOException {
+    void eventsAcceptOnlyGet() throws IOException {
         TestHttp.problem(http.send("POST", "/v1/events", "{}"), 405);
         assertThat(server.eventListeners()).isZero();
     }

@@ -38,7 +38,7 @@ class MetricsTest {
     }
 
     @Test
-    void membershipLedgerAndTunnelsAreThere() {
+    void membershipLedgerAndTunnelMetricsAreExported() {
         PrometheusText metrics = metrics();
         String second = "{id=" + Samples.node(2) + ", name=node2}";
 
@@ -68,7 +68,7 @@ class MetricsTest {
     }
 
     @Test
-    void theProcessIsThere() {
+    void processMetricsAreExported() {
         PrometheusText metrics = metrics();
 
         assertThat(metrics.value("process_resident_memory_bytes")).isGreaterThan(10_000_000);
@@ -92,7 +92,7 @@ class MetricsTest {
     }
 
     @Test
-    void illHealthIsAMetricToo() {
+    void healthAndReadinessAreExported() {
         assertThat(metrics().value("weft_ready")).isEqualTo(1);
         assertThat(metrics().value("weft_warnings")).isZero();
 
@@ -103,7 +103,7 @@ class MetricsTest {
     }
 
     @Test
-    void whatAlertsAreMadeOfIsThere() {
+    void metricsUsedByAlertsAreExported() {
         assertThat(metrics().value("weft_time_seconds")).isGreaterThan(1_700_000_000);
         assertThat(metrics().value("weft_plane_stale")).isZero();
         assertThat(metrics().value("weft_invite_expiry_timestamp_seconds")).isPositive();

@@ -39,7 +39,7 @@ class OperationsRoutesTest {
     }
 
     @Test
-    void whoIsStillJoiningIsHealthyAndNotReady() {
+    void joiningAgentIsHealthyButNotReady() {
         standing(Snapshot.Standing.JOINING);
         agent.controlPlane.note = "joining was refused by abc: the invite has expired";
 
@@ -68,7 +68,7 @@ class OperationsRoutesTest {
     }
 
     @Test
-    void prometheusFindsThoseWhoShowMetricsTheDeadIncluded() throws IOException {
+    void prometheusDiscoversServiceTargetsIncludingDeadMembers() throws IOException {
         JsonNode groups = targets("?service=chat");
 
         // The third is dead: an alert needs it as a target that does not answer.
@@ -83,7 +83,7 @@ class OperationsRoutesTest {
     }
 
     @Test
-    void prometheusFindsAllAtAPortOfItsChoice() throws IOException {
+    void prometheusDiscoversAllMembersAtAGivenPort() throws IOException {
         assertThat(targets("?port=9100").findValuesAsText("__meta_weft_name"))
                 .containsExactly("node1", "node2", "node3");
         assertThat(targets("?port=9100").get(0).get("targets").get(0).asText()).isEqualTo("10.86.0.17:9100");
@@ -97,7 +97,7 @@ class OperationsRoutesTest {
 
     @ParameterizedTest
     @CsvSource({"port=0, port", "port=65536, port", "port=x, port", "port=1&service=chat, port", "colour=red, colour"})
-    void whatCannotBeAskedNamesTheParameter(String query, String field) throws IOException {
+    void invalidQueryNamesTheParameter(String query, String field) throws IOException {
         ProblemJson problem = TestHttp.problem(http.get("/v1/sd/prometheus?" + query), 400);
 
         assertThat(problem.field()).isEqualTo(field);

@@ -1,12 +1,13 @@
 package dev.weft.agent.os.machine;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.weft.agent.os.CommandRunner;
 import dev.weft.agent.testing.FakeKernel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class FilterTablesTest {
     private static final String NAME = "weft_wg0";

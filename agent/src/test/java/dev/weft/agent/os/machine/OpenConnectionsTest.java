@@ -35,7 +35,7 @@ class OpenConnectionsTest {
     }
 
     @Test
-    void thePortsTellWhoOpenedAConnection() {
+    void portsDetermineWhichSideOpenedAConnection() {
         assertThat(found("""
                         ESTAB 0 0              10.86.1.17:22          10.86.1.18:50000
                         ESTAB 0 0      [::ffff:10.86.1.17]:8080 [::ffff:10.86.1.19]:50001
@@ -50,7 +50,7 @@ class OpenConnectionsTest {
     }
 
     @Test
-    void whereNoneIsOpenOneQuestionIsEnough() {
+    void oneCommandSufficesWhenNoConnectionIsOpen() {
         assertThat(found("")).isEmpty();
         assertThat(commands).hasSize(1);
     }

@@ -65,7 +65,7 @@ class UserSpaceWireGuardTest {
     }
 
     @Test
-    void asksOnceAndReadsTheWholeAnswer() throws IOException {
+    void oneRequestReadsTheWholeResponse() throws IOException {
         String peers = "public_key=00\nallowed_ip=10.86.0.17/32\n".repeat(20_000);
         CompletableFuture<String> question = serve(says("listen_port=1\n", peers, "errno=0\n", "\n"));
         UserSpaceWireGuard asked = asked();
@@ -79,7 +79,7 @@ class UserSpaceWireGuardTest {
     }
 
     @Test
-    void takesMoreSettingsThanASocketHolds() throws IOException {
+    void settingsLargerThanTheSocketBufferAreSentWhole() throws IOException {
         String peers = "public_key=00\nallowed_ip=10.86.0.17/32\n".repeat(20_000);
         String all = "set=1\n" + peers + "\n";
         ByteBuffer heard = ByteBuffer.allocate(all.length());
@@ -100,7 +100,7 @@ class UserSpaceWireGuardTest {
     }
 
     @Test
-    void oneConnectionServesManyQuestionsUntilTheOtherSideEnds() throws IOException {
+    void connectionIsReusedUntilTheOtherSideClosesIt() throws IOException {
         serve(channel -> {
             says(ANSWER).answer(channel);
             int asked = channel.read(ByteBuffer.allocate(64));
@@ -120,7 +120,7 @@ class UserSpaceWireGuardTest {
     }
 
     @Test
-    void anAnswerMayComeInAnyParts() {
+    void responseMayArriveInArbitraryChunks() {
         UserSpaceWireGuard.Answer answer = new UserSpaceWireGuard.Answer();
         for (int bytes = 1; bytes <= ANSWER.length(); bytes++) {
             answer.clear();
@@ -134,32 +134,32 @@ class UserSpaceWireGuardTest {
     }
 
     @Test
-    void anInterfaceWithoutAnySettingsIsAnAnswer() throws IOException {
+    void interfaceWithoutSettingsIsAValidResponse() throws IOException {
         serve(says("errno=0\n\n"));
         assertThat(asked().read("wg0")).contains("errno=0\n\n");
     }
 
     @Test
-    void whoeverFailsOrEndsOrIsNotThereIsNoAnswer() throws IOException {
+    void missingOrFailingProcessYieldsNoResponse() throws IOException {
         assertThat(asked().read("wg0")).isEmpty();
         serve(says("listen_port=1\nerrno=-5\n\n"));
         assertThat(asked().read("wg0")).isEmpty();
     }
 
     @Test
-    void anAnswerThatBreaksOffIsNone() throws IOException {
+    void truncatedResponseIsDiscarded() throws IOException {
         serve(channel -> {
             says("listen_port=1\n").answer(channel);
             channel.close();
         });
         assertThat(asked().read("wg0")).isEmpty();
-        // The file is still there, and nobody behind it any more: what a killed wireguard-go leaves.
+        // A killed wireguard-go leaves its socket file behind with no listener.
         assertThat(folder.resolve("wg0.sock")).exists();
         assertThat(asked().read("wg0")).isEmpty();
     }
 
     @Test
-    void whoeverDoesNotAnswerIsNotWaitedForLong() throws IOException {
+    void unresponsiveProcessTimesOut() throws IOException {
         serve(channel -> {});
         assertThat(asked().read("wg0")).isEmpty();
     }

@@ -23,8 +23,8 @@ class NetlinkMessageTest {
     void aRouteIsRead() {
         byte[] bytes = route(NEW_ROUTE, UNICAST, 16, new byte[] {10, 86, 0, 0}, 7);
         assertThat(read(bytes))
-                .containsExactly(
-                        new RouteMessage.OfRoute(false, 7, RouteMessage.UNICAST, IpPrefix.parse("10.86.0.0/16"), TableRoute.MAIN, 0, 0, true));
+                .containsExactly(new RouteMessage.OfRoute(
+                        false, 7, RouteMessage.UNICAST, IpPrefix.parse("10.86.0.0/16"), TableRoute.MAIN, 0, 0, true));
         assertThat(read(route(NEW_ROUTE + 1, UNICAST, 16, new byte[] {10, 86, 0, 0}, 7)))
                 .extracting(RouteMessage::removed)
                 .containsExactly(true);
@@ -40,7 +40,7 @@ class NetlinkMessageTest {
     }
 
     @Test
-    void whatIsNoUnicastRouteOrMakesNoSenseIsLeftOut() {
+    void nonUnicastAndMalformedRoutesAreSkipped() {
         assertThat(read(route(NEW_ROUTE, BLACKHOLE, 8, new byte[] {10, 0, 0, 0}, 0)))
                 .isEmpty();
         assertThat(read(route(NEW_ROUTE, UNICAST, 33, new byte[] {10, 0, 0, 0}, 1)))
@@ -50,7 +50,7 @@ class NetlinkMessageTest {
 
     /** Where a list ends with an error, the rest of it is missing. */
     @Test
-    void aListThatEndsWithAnErrorIsNoShorterList() {
+    void dumpThatEndsWithAnErrorFails() {
         assertThat(last(NetlinkMessage.TYPE_DONE, 0).endsAnswer()).isTrue();
         assertThat(last(NetlinkMessage.TYPE_ERROR, 0).endsAnswer()).isTrue();
         assertThat(last(NEW_ROUTE, -LibC.ENODEV).endsAnswer()).isFalse();

@@ -21,7 +21,7 @@ class WireGuardMessagesTest {
     private static final byte[] DEVICE = join(attribute(3, key(9)), attribute(4, OWN), attribute(6, small(51820)));
 
     @Test
-    void readsTheSameAsWgPrints() {
+    void parsedStateMatchesTheWgDump() {
         byte[] near = peer(NEAR, join(small(2), hex("ca6c c6120002 0000000000000000")), allowed("0a000002", 32));
         byte[] rest = attribute(0, attribute(1, NEAR), attribute(9, allowed("fd000000000000000000000000000002", 128)));
         byte[] far = peer(FAR, join(small(10), hex("0050 00000000 20010db8000000000000000000000003 00000000")));
@@ -41,7 +41,7 @@ class WireGuardMessagesTest {
     }
 
     @Test
-    void anAnswerThatIsNotWholeIsNotBelieved() {
+    void incompleteResponseIsDiscarded() {
         assertThat(WireGuardMessages.read(List.of())).isEmpty();
         assertThat(WireGuardMessages.read(List.of(message(NetlinkMessage.DUMP_INTERRUPTED, DEVICE))))
                 .isEmpty();

@@ -20,7 +20,7 @@ class LocalAddressesTest {
     private static final Link DOWN = new Link(5, "eth1", false, false, 1500, prefixes("198.18.1.5/24"));
 
     @Test
-    void onlyWhatOthersMayReachInOrder() {
+    void onlyReachableAddressesAreListedInOrder() {
         assertThat(find(LOOPBACK, DOCKER, MESH, ETHERNET, DOWN)).containsExactly("198.18.0.5", "2001:db8:0:0:0:0:0:5");
     }
 
@@ -32,7 +32,7 @@ class LocalAddressesTest {
 
     /** Eight networks of virtual machines sort before the only address that others reach. */
     @Test
-    void whatTheMachineSendsFromComesFirstWhateverInterfaceHasIt() {
+    void sourceAddressComesFirstOnAnyInterface() {
         List<Link> links = new ArrayList<>(List.of(LOOPBACK, ETHERNET));
         for (int i = 1; i <= 8; i++) {
             links.add(link(10 + i, "vlan" + i, "vlan", 0, "10.20" + i + ".0.1/24"));
@@ -60,14 +60,14 @@ class LocalAddressesTest {
     }
 
     @Test
-    void aBridgeThatHardwareIsPluggedIntoLeadsOut() {
+    void bridgeWithAHardwarePortCountsAsAnUplink() {
         Link bridge = link(2, "br-lan", "bridge", 0, "198.18.3.1/24");
         Link port = link(3, "enp3s0", "", 2);
         assertThat(find(DOCKER, bridge, port)).containsExactly("198.18.3.1");
     }
 
     @Test
-    void temporaryAndDeprecatedAddressesHaveNoPlace() {
+    void temporaryAndDeprecatedAddressesAreExcluded() {
         List<IpPrefix> addresses = prefixes("2001:db8::5/64", "2001:db8::77/64", "2001:db8:9::5/64");
         Link ethernet = new Link(
                 2,

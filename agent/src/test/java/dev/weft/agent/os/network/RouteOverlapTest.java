@@ -13,7 +13,7 @@ class RouteOverlapTest {
             List.of(IpPrefix.parse("10.86.0.0/16"), IpPrefix.parse("fd11:2233:4455::/48"));
 
     @Test
-    void aRouteInsideOfTheRangeIsNamed() {
+    void routeInsideTheRangeIsReported() {
         assertThatThrownBy(() -> check("10.86.0.0/24", "eth0"))
                 .isInstanceOf(MachineException.class)
                 .hasMessageContaining("10.86.0.0/16")
@@ -32,7 +32,7 @@ class RouteOverlapTest {
     }
 
     @Test
-    void defaultRoutesOurOwnAndOthersAreFine() {
+    void defaultOwnAndUnrelatedRoutesAreAccepted() {
         assertThatCode(() -> {
                     check("0.0.0.0/0", "eth0");
                     check("::/0", "eth0");

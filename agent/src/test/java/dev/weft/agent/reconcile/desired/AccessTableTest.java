@@ -1,10 +1,10 @@
 package dev.weft.agent.reconcile.desired;
 
-import dev.weft.agent.routing.Topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.os.machine.Connection;
 import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -40,14 +40,14 @@ class AccessTableTest {
     }
 
     @Test
-    void withoutRulesThereIsNoTable() {
+    void tableIsAbsentWhenNoRulesRestrictTheNode() {
         assertThat(table(2, "")).isEqualTo(AccessTable.NONE);
         assertThat(table(2, "allow " + Worlds.node(1) + " to " + Worlds.node(2)))
                 .isEqualTo(AccessTable.NONE);
     }
 
     @Test
-    void whoeverMayReachTheSameSharesAChain() {
+    void sendersWithTheSameAccessShareAChain() {
         AccessTable table = table(
                 9,
                 IntStream.rangeClosed(2, 7)
@@ -61,7 +61,7 @@ class AccessTableTest {
     }
 
     @Test
-    void socketsFromBeforeTheFirstTableAreHandedOnWhileTheyStayOpen() {
+    void socketsOlderThanTheFirstTableAreCarriedOverWhileOpen() {
         InetAddress peer = Endpoint.parseAddress("10.86.1.2");
         Supplier<List<Connection>> tcp =
                 () -> List.of(new Connection(peer, 50_000, 22, true), new Connection(peer, 443, 50_002, false));
@@ -84,7 +84,7 @@ class AccessTableTest {
     }
 
     @Test
-    void aThousandRulesForHundredsOfMembersTakeNoSecond() {
+    void thousandRulesForHundredsOfMembersTakeUnderASecond() {
         String text = IntStream.range(0, RULES)
                 .mapToObj(i -> "allow " + Worlds.node(1 + i % MEMBERS) + " to " + (i % 2 == 0 ? Worlds.node(1) : "all")
                         + " port " + (1_000 + i % 40) + "\n")

@@ -1,7 +1,5 @@
 package dev.weft.agent.reconcile.desired;
 
-import dev.weft.agent.kernel.DesiredPeer;
-import dev.weft.agent.kernel.DesiredInterface;
 import static dev.weft.agent.reconcile.Worlds.config;
 import static dev.weft.agent.reconcile.Worlds.key;
 import static dev.weft.agent.reconcile.Worlds.member;
@@ -9,6 +7,8 @@ import static dev.weft.agent.reconcile.Worlds.node;
 import static dev.weft.agent.reconcile.Worlds.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.kernel.DesiredInterface;
+import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.reconcile.Worlds;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
@@ -50,7 +50,8 @@ class MeshInterfaceTest {
     @Test
     void theDeadKeepTheirPeerAndWhoseTunnelIsSilentHasNoAddresses() {
         View view = view(member(1, MemberStatus.ALIVE), member(2, MemberStatus.DEAD), member(3, MemberStatus.DEAD));
-        SortedMap<PublicKey32, DesiredPeer> peers = MeshInterface.of(view, node(1), config(1), Set.of(node(3)), Paths.NONE)
+        SortedMap<PublicKey32, DesiredPeer> peers = MeshInterface.of(
+                        view, node(1), config(1), Set.of(node(3)), Paths.NONE)
                 .peers();
         assertThat(peers).containsOnlyKeys(key(2), key(3));
         assertThat(Objects.requireNonNull(peers.get(key(2))).allowedIps()).hasSize(2);
@@ -60,9 +61,10 @@ class MeshInterfaceTest {
     }
 
     @Test
-    void whoIsBelievedDeadGoesOnAndWhoLeftHasNothing() {
+    void nodeBelievedDeadKeepsItsPeersAndOneThatLeftHasNone() {
         View dead = view(member(1, MemberStatus.DEAD), member(2, MemberStatus.ALIVE));
-        assertThat(MeshInterface.of(dead, node(1), config(1), Set.of(), Paths.NONE).peers())
+        assertThat(MeshInterface.of(dead, node(1), config(1), Set.of(), Paths.NONE)
+                        .peers())
                 .containsKey(key(2));
         View left = view(member(1, MemberStatus.LEFT), member(2, MemberStatus.ALIVE));
         DesiredInterface nothing = MeshInterface.of(left, node(1), config(1), Set.of(), Paths.NONE);

@@ -33,7 +33,7 @@ class AgentlessTunnelsTest {
     private long nowMillis = 1_000;
     private MemberStatus status = MemberStatus.DEAD;
 
-    /** The other end of a tunnel, as far as this machine's WireGuard tells of it. */
+    /** The other end of a tunnel, as this machine's WireGuard reports it. */
     private static final class Machine {
         private final int number;
         private boolean isUp = true;
@@ -110,7 +110,7 @@ class AgentlessTunnelsTest {
         machine.isUp = true;
         // WireGuard's own tries go on, and one of them gets through.
         machine.renew(nowMillis);
-        assertThat(look()).as("heard again").containsExactly(Worlds.key(2));
+        assertThat(observe()).as("heard again").containsExactly(Worlds.key(2));
         assertThat(silent()).isEmpty();
         runFor(MINUTE);
         assertThat(silent()).isEmpty();
@@ -118,9 +118,9 @@ class AgentlessTunnelsTest {
     }
 
     @Test
-    void whoHasJustDiedIsDoubtedUntilSomethingComes() {
+    void newlyDeadMemberIsDoubtedUntilTrafficArrives() {
         Machine machine = machine(2);
-        assertThat(tunnels.doubted(view())).as("before the first look").containsExactly(Worlds.key(2));
+        assertThat(tunnels.doubted(view())).as("before the first poll").containsExactly(Worlds.key(2));
         runFor(PASS_MILLIS);
         assertThat(tunnels.doubted(view())).containsExactly(Worlds.key(2));
         machine.talks = true;
@@ -131,7 +131,7 @@ class AgentlessTunnelsTest {
     }
 
     @Test
-    void aFirewallThatDropsEveryQuestionCostsOneHandshakeAndNoAddress() {
+    void firewallThatDropsEveryProbeCostsOneHandshakeAndNoAddress() {
         Machine machine = machine(2);
         machine.refusesByIcmp = false;
         for (int pass = 0; pass < 400; pass++) {
@@ -142,7 +142,7 @@ class AgentlessTunnelsTest {
     }
 
     @Test
-    void whoSendsAnythingByItselfIsHeard() {
+    void peerThatSendsUnpromptedTrafficIsNotSilent() {
         Machine machine = machine(2);
         machine.refusesByIcmp = false;
         machine.talks = true;
@@ -152,11 +152,11 @@ class AgentlessTunnelsTest {
     }
 
     @Test
-    void aPeerThatWasNotMadeAnewYetIsNotHeldForSilent() {
+    void peerNotYetRecreatedIsNotConsideredSilent() {
         Machine machine = machine(2);
         machine.isUp = false;
         for (long end = nowMillis + MINUTE; nowMillis < end; nowMillis += PASS_MILLIS) {
-            look();
+            observe();
             tunnels.questions(view(), Set.of(), nowMillis).forEach(address -> machine.ask(nowMillis));
         }
         assertThat(tunnels.toRenew(peers())).containsExactly(Worlds.key(2));
@@ -164,17 +164,17 @@ class AgentlessTunnelsTest {
     }
 
     @Test
-    void aMachineThatOnlyBeginsHandshakesDoesNotHearUs() {
+    void machineThatOnlyInitiatesHandshakesStaysSilent() {
         Machine machine = machine(2);
         machine.isUp = false;
         millisUntilSilent();
         machine.receivedBytes += PeerState.INITIATION_BYTES;
-        assertThat(look()).isEmpty();
+        assertThat(observe()).isEmpty();
         assertThat(silent()).containsExactly(2);
     }
 
     @Test
-    void hundredsOfDeadMembersAreAskedInTurn() {
+    void hundredsOfDeadMembersAreProbedInTurn() {
         IntStream.rangeClosed(2, 301).forEach(this::machine);
         machines.forEach(machine -> machine.isUp = machine.number % 2 == 0);
         for (int pass = 0; pass < 20; pass++) {
@@ -182,7 +182,7 @@ class AgentlessTunnelsTest {
                     machines.stream().mapToInt(machine -> machine.questions).sum();
             runFor(PASS_MILLIS);
             int asked = machines.stream().mapToInt(machine -> machine.questions).sum() - before;
-            assertThat(asked).isLessThanOrEqualTo(AgentlessTunnels.MAX_QUESTIONS);
+            assertThat(asked).isLessThanOrEqualTo(AgentlessTunnels.MAX_PROBES);
         }
         assertThat(silent())
                 .containsExactlyElementsOf(IntStream.rangeClosed(2, 301)
@@ -192,16 +192,16 @@ class AgentlessTunnelsTest {
     }
 
     @Test
-    void whoIsAliveOrLeftIsNoneOfThem() {
+    void memberThatComesBackAliveIsNoLongerSilent() {
         Machine machine = machine(2);
         machine.isUp = false;
         millisUntilSilent();
         status = MemberStatus.ALIVE;
-        look();
+        observe();
         assertThat(silent()).isEmpty();
         status = MemberStatus.DEAD;
-        look();
-        assertThat(silent()).as("a new verdict begins anew").isEmpty();
+        observe();
+        assertThat(silent()).as("a new verdict starts over").isEmpty();
     }
 
     private Machine machine(int number) {
@@ -222,7 +222,7 @@ class AgentlessTunnelsTest {
     private void runFor(long millis) {
         for (long end = nowMillis + millis; nowMillis < end; nowMillis += PASS_MILLIS) {
             machines.forEach(machine -> machine.pass(nowMillis));
-            look();
+            observe();
             tunnels.toRenew(peers()).forEach(key -> byKey(key).renew(nowMillis));
             for (InetAddress address : tunnels.questions(view(), Set.of(), nowMillis)) {
                 byAddress(address).ask(nowMillis);
@@ -230,9 +230,9 @@ class AgentlessTunnelsTest {
         }
     }
 
-    private List<PublicKey32> look() {
-        quiet.look(peers(), nowMillis);
-        return tunnels.look(view(), peers(), quiet, nowMillis);
+    private List<PublicKey32> observe() {
+        quiet.observe(peers(), nowMillis);
+        return tunnels.observe(view(), peers(), quiet, nowMillis);
     }
 
     private List<Integer> silent() {

@@ -1,12 +1,12 @@
 package dev.weft.agent.reconcile.tunnel;
 
-import dev.weft.agent.wireguard.HandshakeTimes;
-import dev.weft.agent.os.SteadyTime;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.os.Clock;
-import dev.weft.agent.reconcile.Worlds;
 import dev.weft.agent.kernel.DesiredPeer;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.os.SteadyTime;
+import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.wireguard.HandshakeTimes;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.MemberStatus;
@@ -48,38 +48,38 @@ class ClockSetTest {
     private final SteadyTime time = new SteadyTime(machine);
     private final HandshakeTimes handshakes = new HandshakeTimes();
     private final QuietWatch quiet = new QuietWatch();
-    private long toldSeconds = machine.epochSeconds();
+    private long reportedSeconds = machine.epochSeconds();
     private long bytes = 1_000;
 
     @ParameterizedTest
     @ValueSource(longs = {600, 86_400, -600, -86_400})
     void aLiveTunnelStaysUpAndADeadOneDown(long setSeconds) {
-        assertThat(look().hasSession(time.epochSeconds())).isTrue();
+        assertThat(observe().hasSession(time.epochSeconds())).isTrue();
         machine.setSeconds = setSeconds;
         pass(100);
-        assertThat(look().hasSession(time.epochSeconds())).isTrue();
+        assertThat(observe().hasSession(time.epochSeconds())).isTrue();
         pass(100);
-        assertThat(look().hasSession(time.epochSeconds())).as("200 s old").isFalse();
+        assertThat(observe().hasSession(time.epochSeconds())).as("200 s old").isFalse();
 
-        toldSeconds = machine.epochSeconds();
-        PeerState renewed = look();
+        reportedSeconds = machine.epochSeconds();
+        PeerState renewed = observe();
         assertThat(renewed.hasSession(time.epochSeconds())).isTrue();
-        TunnelState shown = TunnelState.of(renewed, Optional.empty(), time.epochSeconds(), time.setAheadSeconds());
+        TunnelState shown = TunnelState.of(renewed, Optional.empty(), time.epochSeconds(), time.clockOffsetSeconds());
         assertThat(shown.latestHandshake().orElseThrow().getEpochSecond())
                 .as("for people, who read the machine's clock")
-                .isEqualTo(toldSeconds);
+                .isEqualTo(reportedSeconds);
         machine.setSeconds = 0;
         pass(10);
-        assertThat(look().hasSession(time.epochSeconds())).isTrue();
+        assertThat(observe().hasSession(time.epochSeconds())).isTrue();
     }
 
     @Test
-    void anAgentThatStartsAfterTheClockWasSetBelievesThePackets() {
-        toldSeconds -= 3_600;
-        assertThat(look().hasSession(time.epochSeconds())).isFalse();
+    void agentStartedAfterAClockChangeTrustsTheTraffic() {
+        reportedSeconds -= 3_600;
+        assertThat(observe().hasSession(time.epochSeconds())).isFalse();
         bytes += PING_BYTES;
         pass(1);
-        assertThat(look().hasSession(time.epochSeconds())).isTrue();
+        assertThat(observe().hasSession(time.epochSeconds())).isTrue();
     }
 
     @Test
@@ -91,19 +91,19 @@ class ClockSetTest {
                 new TreeSet<>(),
                 List.of(Endpoint.parse("198.18.0.9:51820"), Endpoint.parse("198.18.0.2:51820")),
                 25);
-        PeerState before = look();
+        PeerState before = observe();
         machine.setSeconds = 7_200;
         pass(30);
-        assertThat(tries.next(wanted, look(), time.epochSeconds(), time.monotonicMillis()))
+        assertThat(tries.next(wanted, observe(), time.epochSeconds(), time.monotonicMillis()))
                 .isEmpty();
         assertThat(tries.next(wanted, before, machine.epochSeconds(), time.monotonicMillis()))
-                .as("which an age by the machine's clock would have led to")
+                .as("an age based on the system clock would have caused a write")
                 .isNotEmpty();
     }
 
     /** Node 2 began the session, and its clock was set back since: what it sends to renew it is not answered. */
     @Test
-    void aSessionThatIsNotRenewedInTimeIsBegunByTheOtherEnd() {
+    void overdueSessionIsRenewedByTheOtherEnd() {
         long renewedAfter = 0;
         for (long second = 0; second < 180 && renewedAfter == 0; second++) {
             if (!overdue().isEmpty()) {
@@ -117,13 +117,13 @@ class ClockSetTest {
         machine.setSeconds = -600;
         assertThat(overdue()).as("from here it would not be answered either").isEmpty();
         pass(601);
-        assertThat(time.isBehindItself()).as("until the clock has caught up").isFalse();
+        assertThat(time.isCatchingUp()).as("until the clock has caught up").isFalse();
     }
 
     @Test
     void anIdleSessionMayEnd() {
-        look();
-        quiet.look(peers(), time.monotonicMillis());
+        observe();
+        quiet.observe(peers(), time.monotonicMillis());
         pass(176);
         assertThat(overdue()).isEmpty();
     }
@@ -131,8 +131,8 @@ class ClockSetTest {
     private Set<PublicKey32> overdue() {
         View view = Worlds.view(Worlds.member(1, MemberStatus.ALIVE), Worlds.member(2, MemberStatus.ALIVE));
         SortedMap<PublicKey32, PeerState> steady =
-                handshakes.steady(peers(), time.epochSeconds(), time.setAheadSeconds());
-        quiet.look(steady, time.monotonicMillis());
+                handshakes.steady(peers(), time.epochSeconds(), time.clockOffsetSeconds());
+        quiet.observe(steady, time.monotonicMillis());
         return OverdueSessions.of(view, Worlds.key(1), steady, quiet, new IdleTunnels(), time);
     }
 
@@ -140,9 +140,9 @@ class ClockSetTest {
         machine.millis += seconds * 1_000;
     }
 
-    private PeerState look() {
+    private PeerState observe() {
         return Objects.requireNonNull(handshakes
-                .steady(peers(), time.epochSeconds(), time.setAheadSeconds())
+                .steady(peers(), time.epochSeconds(), time.clockOffsetSeconds())
                 .get(KEY));
     }
 
@@ -154,7 +154,7 @@ class ClockSetTest {
                         KEY,
                         Optional.of(Endpoint.parse("198.18.0.2:51820")),
                         new TreeSet<>(),
-                        toldSeconds,
+                        reportedSeconds,
                         bytes,
                         bytes,
                         25));

@@ -1,16 +1,15 @@
 package dev.weft.agent.reconcile.tunnel;
 
-import dev.weft.agent.wireguard.WireGuardState;
-
 import static dev.weft.agent.reconcile.Worlds.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.reconcile.Worlds;
 import dev.weft.agent.kernel.ActualInterface;
 import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.kernel.Plan;
 import dev.weft.agent.kernel.Step;
+import dev.weft.agent.reconcile.Worlds;
 import dev.weft.agent.wireguard.PeerState;
+import dev.weft.agent.wireguard.WireGuardState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.PublicKey32;
 import java.util.ArrayList;
@@ -31,13 +30,13 @@ class EndpointTriesTest {
     private final EndpointTries tries = new EndpointTries();
 
     @Test
-    void aLivingSessionIsLeftAlone() {
+    void liveSessionIsLeftAlone() {
         assertThat(next(wanted(25, A, B), present(ROAMED, Worlds.NOW_SECONDS - 180), 0))
                 .isEmpty();
     }
 
     @Test
-    void theNextIsTriedAndThenTheOneAfterThatAndTheFirstIsStuckToLongerEachRound() {
+    void endpointsAreTriedInTurnWithLongerWaitsEachRound() {
         List<Long> times = new ArrayList<>();
         List<String> tried = walk(wanted(25, A, B, C), A, 400_000, times);
         assertThat(tried.subList(0, 6)).containsExactly(B, C, A, B, C, A);
@@ -49,12 +48,12 @@ class EndpointTriesTest {
     }
 
     @Test
-    void whereAPeerHadRoamedToStaysAmongThem() {
+    void roamedEndpointStaysAmongTheCandidates() {
         assertThat(walk(wanted(25, A, B), ROAMED, 60_000, new ArrayList<>())).startsWith(A, B, ROAMED, A);
     }
 
     @Test
-    void oneEndpointThatIsThereIsNeverWrittenAgain() {
+    void soleEndpointIsNeverRewritten() {
         assertThat(walk(wanted(25, A), A, 1_000_000, new ArrayList<>())).isEmpty();
         assertThat(walk(wanted(25), ROAMED, 1_000_000, new ArrayList<>())).isEmpty();
     }
@@ -67,7 +66,11 @@ class EndpointTriesTest {
     @Test
     void aNewPeerThatIsAddedAgainGetsEachEndpointTwice() {
         DesiredPeer wanted = wanted(25, A, B);
-        tries.applied(Plan.ofPeers("wg0", List.of(new Step.AddPeer(wanted, Optional.empty()))), peers(wanted), ActualInterface.ABSENT, 0);
+        tries.applied(
+                Plan.ofPeers("wg0", List.of(new Step.AddPeer(wanted, Optional.empty()))),
+                peers(wanted),
+                ActualInterface.ABSENT,
+                0);
         List<String> tried = new ArrayList<>();
         for (int attempt = 0; attempt < 6; attempt++) {
             tried.add(tries.again(wanted, present(A, 0)).orElseThrow().toString());
@@ -78,11 +81,14 @@ class EndpointTriesTest {
     }
 
     @Test
-    void whatAFormerKeyWasReachedAtIsTriedFirstAndNotForgotten() {
+    void endpointOfAFormerKeyIsTriedFirstAndRemembered() {
         DesiredPeer wanted = wanted(25, A, B);
         Endpoint found = Endpoint.parse("203.0.113.9:4000");
         tries.applied(
-                Plan.ofPeers("wg0", List.of(new Step.AddPeer(wanted, Optional.of(found)))), peers(wanted), ActualInterface.ABSENT, 0);
+                Plan.ofPeers("wg0", List.of(new Step.AddPeer(wanted, Optional.of(found)))),
+                peers(wanted),
+                ActualInterface.ABSENT,
+                0);
         List<String> tried = new ArrayList<>();
         for (int attempt = 0; attempt < 6; attempt++) {
             tried.add(tries.again(wanted, present(found.toString(), 0))
@@ -94,9 +100,13 @@ class EndpointTriesTest {
     }
 
     @Test
-    void whatAPeerAnnouncesNowIsTriedAtOnce() {
+    void newlyAnnouncedEndpointIsTriedAtOnce() {
         DesiredPeer before = wanted(25, B, C);
-        tries.applied(Plan.ofPeers("wg0", List.of(new Step.AddPeer(before, Optional.empty()))), peers(before), ActualInterface.ABSENT, 0);
+        tries.applied(
+                Plan.ofPeers("wg0", List.of(new Step.AddPeer(before, Optional.empty()))),
+                peers(before),
+                ActualInterface.ABSENT,
+                0);
         assertThat(next(before, present(B, 0), 10)).isEmpty();
         DesiredPeer wanted = wanted(25, A, B, C);
         assertThat(next(wanted, present(B, 0), 20)).contains(Endpoint.parse(A));
@@ -112,7 +122,11 @@ class EndpointTriesTest {
     @Test
     void aSessionEndsTheTries() {
         DesiredPeer wanted = wanted(25, A, B);
-        tries.applied(Plan.ofPeers("wg0", List.of(new Step.AddPeer(wanted, Optional.empty()))), peers(wanted), ActualInterface.ABSENT, 0);
+        tries.applied(
+                Plan.ofPeers("wg0", List.of(new Step.AddPeer(wanted, Optional.empty()))),
+                peers(wanted),
+                ActualInterface.ABSENT,
+                0);
         assertThat(next(wanted, present(A, 0), 10)).isEmpty();
         TreeMap<PublicKey32, PeerState> peers = new TreeMap<>();
         peers.put(wanted.key(), present(A, Worlds.NOW_SECONDS));
@@ -121,7 +135,7 @@ class EndpointTriesTest {
         assertThat(next(wanted, present(A, STALE), 20)).contains(Endpoint.parse(B));
     }
 
-    /** A peer that never answers, looked at every second: what is written, and when. */
+    /** A peer that never answers, polled every second: what is written, and when. */
     private List<String> walk(DesiredPeer wanted, String start, long untilMillis, List<Long> times) {
         List<String> written = new ArrayList<>();
         String there = start;
@@ -152,7 +166,12 @@ class EndpointTriesTest {
         return new ActualInterface(
                 true,
                 true,
-                1420, true, new TreeSet<>(), new TreeSet<>(), new WireGuardState(Optional.empty(), 0, peers, List.of()), "");
+                1420,
+                true,
+                new TreeSet<>(),
+                new TreeSet<>(),
+                new WireGuardState(Optional.empty(), 0, peers, List.of()),
+                "");
     }
 
     private Optional<Endpoint> next(DesiredPeer wanted, PeerState present, long nowMillis) {

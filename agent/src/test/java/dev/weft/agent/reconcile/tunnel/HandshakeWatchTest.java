@@ -23,7 +23,7 @@ class HandshakeWatchTest {
         HandshakeWatch watch = new HandshakeWatch(key(1));
         watch.added(Set.of(PEER), 0);
         int attempts = 0;
-        for (long now = 0; now < 60_000; now += HandshakeWatch.LOOK_EVERY_MILLIS) {
+        for (long now = 0; now < 60_000; now += HandshakeWatch.POLL_MILLIS) {
             attempts += watch.due(peers(0, 0), now).size();
         }
         assertThat(attempts).isEqualTo(7);
@@ -55,7 +55,7 @@ class HandshakeWatchTest {
     }
 
     @Test
-    void aSessionThatWorksInOneDirectionOnlyIsBegunAnew() {
+    void oneWaySessionIsRestarted() {
         assertThat(firstAttempt(1, Map.of(), Worlds.NOW_SECONDS, HandshakeWatch.CROSSED_BYTES))
                 .isEqualTo(600);
     }
@@ -84,10 +84,10 @@ class HandshakeWatchTest {
     }
 
     @Test
-    void anAnswerThatNothingFollowsEndsTheWatchSoon() {
+    void responseWithoutFurtherTrafficEndsTheWatchSoon() {
         HandshakeWatch watch = new HandshakeWatch(key(1));
         watch.added(Set.of(PEER), 0);
-        for (long now = 100; now <= 100 + HandshakeWatch.MAY_CROSS_MILLIS; now += HandshakeWatch.LOOK_EVERY_MILLIS) {
+        for (long now = 100; now <= 100 + HandshakeWatch.MAY_CROSS_MILLIS; now += HandshakeWatch.POLL_MILLIS) {
             assertThat(watch.isEmpty()).isFalse();
             assertThat(watch.due(peers(Worlds.NOW_SECONDS, HandshakeWatch.ANSWER_BYTES), now))
                     .isEmpty();

@@ -27,7 +27,7 @@ class NestedTunnelsTest {
     private static final Service NEW = new Service(Service.MESH, 51_820, Map.of(FeatureLevel.ATTRIBUTE, "3"));
 
     @Test
-    void membersWhoseIdsLeadToOnePortGetTheNextOnesInTheOrderOfTheirIds() {
+    void membersWithCollidingPortsGetTheNextOnesInIdOrder() {
         Member first = member(2, new NodeId(1, 4_535), NEW);
         Member second = member(3, new NodeId(2, 4_535 + 4_536), NEW);
         Member third = member(4, new NodeId(3, -1), NEW);
@@ -43,7 +43,7 @@ class NestedTunnelsTest {
     }
 
     @Test
-    void tunnelsInsideEachOtherOrInsideNoneAreEnded() {
+    void mutuallyNestedOrStrandedTunnelsAreEnded() {
         Member relay = member(2, Worlds.node(2), NEW);
         Member far = member(3, Worlds.node(3), NEW);
         View view = Worlds.view(relay, far);

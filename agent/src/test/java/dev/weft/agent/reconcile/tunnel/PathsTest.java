@@ -1,13 +1,12 @@
 package dev.weft.agent.reconcile.tunnel;
 
-import dev.weft.agent.reconcile.desired.MeshInterface;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.agent.reconcile.Worlds;
 import dev.weft.agent.kernel.DesiredInterface;
 import dev.weft.agent.kernel.DesiredPeer;
 import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.reconcile.desired.MeshInterface;
 import dev.weft.agent.reconcile.desired.Paths;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
@@ -28,7 +27,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What the ways to the others mean for the interface. */
+/** How the paths to other members affect the interface. */
 class PathsTest {
     private static final Endpoint OUTSIDE = Endpoint.parse("192.0.2.1:41820");
     private static final Endpoint NEAR = Endpoint.parse("198.19.7.2:51820");
@@ -36,7 +35,7 @@ class PathsTest {
     private static final List<IpPrefix> ON_LINK = List.of(IpPrefix.parse("198.19.7.0/24"));
 
     @Test
-    void aNeighbourIsTriedOnTheOwnNetworkFirst() {
+    void neighbourIsTriedOnTheLocalNetworkFirst() {
         Paths open = new Paths(Reach.NONE, new TreeSet<>(), ON_LINK);
         assertThat(open.order(List.of(FAR, NEAR))).containsExactly(NEAR, FAR);
 
@@ -45,7 +44,7 @@ class PathsTest {
     }
 
     @Test
-    void theSameNumbersBehindAnotherNatAreNoNeighbour() {
+    void sameSubnetBehindAnotherNatIsNotANeighbour() {
         Paths behindAnother = new Paths(seenAt("192.0.2.9:41820"), new TreeSet<>(), ON_LINK);
         assertThat(behindAnother.order(List.of(OUTSIDE, NEAR))).containsExactly(OUTSIDE, NEAR);
     }
@@ -78,7 +77,7 @@ class PathsTest {
     }
 
     @Test
-    void whoIsNotThereRelaysNothingAndNobodyIsRelayedByARelayedOne() {
+    void relayMustBeAnotherMemberThatIsReachedDirectly() {
         assertThat(relayed(Map.of(Worlds.node(2), Worlds.node(9)))).isEqualTo(direct());
         assertThat(relayed(Map.of(Worlds.node(2), Worlds.node(2)))).isEqualTo(direct());
         assertThat(relayed(Map.of(Worlds.node(2), Worlds.node(3), Worlds.node(3), Worlds.node(2)))
@@ -87,20 +86,20 @@ class PathsTest {
     }
 
     @Test
-    void aPeerIsUnreachedAfterTimeForEachEndpoint() {
+    void peerIsUnreachedOnceEachEndpointHasTimedOut() {
         PathWatch watch = new PathWatch();
         SortedMap<PublicKey32, DesiredPeer> wanted = direct().peers();
         SortedMap<PublicKey32, PeerState> peers = new TreeMap<>();
         peers.put(Worlds.key(3), peer(3, Worlds.NOW_SECONDS - 180));
         peers.put(Worlds.key(2), peer(2, Worlds.NOW_SECONDS - 181));
         long limit = PathWatch.FIRST_MILLIS + PathWatch.EACH_MILLIS;
-        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, 0);
-        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, limit - 1);
+        watch.observe(wanted, peers, Set.of(), Worlds.NOW_SECONDS, 0);
+        watch.observe(wanted, peers, Set.of(), Worlds.NOW_SECONDS, limit - 1);
         assertThat(watch.unreached()).isEmpty();
-        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, limit);
+        watch.observe(wanted, peers, Set.of(), Worlds.NOW_SECONDS, limit);
         assertThat(watch.unreached()).containsExactly(Worlds.key(2));
         peers.put(Worlds.key(2), peer(2, Worlds.NOW_SECONDS));
-        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, limit + 1);
+        watch.observe(wanted, peers, Set.of(), Worlds.NOW_SECONDS, limit + 1);
         assertThat(watch.unreached()).isEmpty();
     }
 
@@ -112,10 +111,10 @@ class PathsTest {
         peers.put(Worlds.key(2), peer(2, 0));
         peers.put(Worlds.key(3), peer(3, 0));
         watch.isDead(Worlds.key(2), 1_000);
-        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, 1_000);
+        watch.observe(wanted, peers, Set.of(), Worlds.NOW_SECONDS, 1_000);
         assertThat(watch.unreached()).containsExactly(Worlds.key(2));
         peers.put(Worlds.key(2), peer(2, Worlds.NOW_SECONDS));
-        watch.look(wanted, peers, Set.of(), Worlds.NOW_SECONDS, 1_001);
+        watch.observe(wanted, peers, Set.of(), Worlds.NOW_SECONDS, 1_001);
         assertThat(watch.unreached()).as("a new session").isEmpty();
     }
 

@@ -28,45 +28,45 @@ class QuietWatchTest {
     private long handshakeSeconds = Worlds.NOW_SECONDS;
 
     @Test
-    void whoOwesAnAnswerForSomeSecondsIsQuiet() {
-        look(1_000, 1_000, 0);
-        look(1_000, 1_000 + PING, 1_500);
+    void peerWithAnOverdueReplyIsQuiet() {
+        observe(1_000, 1_000, 0);
+        observe(1_000, 1_000 + PING, 1_500);
         assertThat(quiet(2_900)).isEmpty();
-        look(1_000, 1_000 + 2 * PING, 3_000);
+        observe(1_000, 1_000 + 2 * PING, 3_000);
         assertThat(quiet(3_000)).containsExactly(Worlds.key(2));
-        look(1_000 + PING, 1_000 + 3 * PING, 4_500);
+        observe(1_000 + PING, 1_000 + 3 * PING, 4_500);
         assertThat(quiet(4_500)).as("it has answered").isEmpty();
         assertThat(quiet(60_000)).as("and nothing was sent since").isEmpty();
     }
 
     @Test
     void keepalivesAskForNoAnswer() {
-        look(1_000, 1_000, 0);
-        look(1_000, 1_000 + 2 * KEEPALIVE, 1_500);
-        look(1_000, 1_000 + 2 * KEEPALIVE, 3_000);
-        look(1_000, 1_000 + 3 * KEEPALIVE, 30_000);
+        observe(1_000, 1_000, 0);
+        observe(1_000, 1_000 + 2 * KEEPALIVE, 1_500);
+        observe(1_000, 1_000 + 2 * KEEPALIVE, 3_000);
+        observe(1_000, 1_000 + 3 * KEEPALIVE, 30_000);
         assertThat(quiet(60_000)).isEmpty();
     }
 
     @Test
-    void whoHasNoSessionOrIsGoneOrWasAddedAgainOwesNothing() {
-        look(1_000, 1_000, 0);
-        look(1_000, 1_000 + PING, 1_500);
+    void sessionlessRemovedOrReaddedPeerIsNotQuiet() {
+        observe(1_000, 1_000, 0);
+        observe(1_000, 1_000 + PING, 1_500);
         handshakeSeconds = Worlds.NOW_SECONDS - PeerState.SESSION_SECONDS - 1;
-        look(1_000, 1_000 + PING, 6_000);
+        observe(1_000, 1_000 + PING, 6_000);
         assertThat(quiet(6_000)).isEmpty();
         handshakeSeconds = Worlds.NOW_SECONDS;
-        look(0, INITIATION, 7_500);
+        observe(0, INITIATION, 7_500);
         assertThat(quiet(60_000)).isEmpty();
         peers = new TreeMap<>();
-        watch.look(peers, 61_000);
+        watch.observe(peers, 61_000);
         assertThat(quiet(61_000)).isEmpty();
     }
 
     @Test
-    void aSilentMemberThatIsAliveAndFromWhomNothingElseComesHasADeadTunnel() {
-        look(1_000, 1_000, 0);
-        look(1_000, 1_000 + PING, QuietWatch.DEAD_MILLIS);
+    void aliveMemberThatSendsNothingHasADeadTunnel() {
+        observe(1_000, 1_000, 0);
+        observe(1_000, 1_000 + PING, QuietWatch.DEAD_MILLIS);
         assertThat(dead(QuietWatch.DEAD_MILLIS, MemberStatus.ALIVE, Set.of(Worlds.node(2))))
                 .containsExactly(Worlds.key(2));
         assertThat(dead(QuietWatch.DEAD_MILLIS - 1, MemberStatus.ALIVE, Set.of(Worlds.node(2))))
@@ -78,14 +78,14 @@ class QuietWatchTest {
     }
 
     @Test
-    void whateverComesOutOfTheTunnelSaysThatItIsAliveButNotTheWishForAnother() {
-        look(1_000, 1_000, 0);
-        look(1_000 + KEEPALIVE, 1_000 + PING, QuietWatch.DEAD_MILLIS);
+    void anyTrafficButHandshakeInitiationsProvesATunnelAlive() {
+        observe(1_000, 1_000, 0);
+        observe(1_000 + KEEPALIVE, 1_000 + PING, QuietWatch.DEAD_MILLIS);
         assertThat(dead(QuietWatch.DEAD_MILLIS, MemberStatus.ALIVE, Set.of(Worlds.node(2))))
                 .as("a firewall there drops the probes, and WireGuard answers")
                 .isEmpty();
         long later = 2 * QuietWatch.DEAD_MILLIS;
-        look(1_000 + KEEPALIVE + 2 * INITIATION, 1_000 + 2 * PING, later);
+        observe(1_000 + KEEPALIVE + 2 * INITIATION, 1_000 + 2 * PING, later);
         assertThat(dead(later, MemberStatus.ALIVE, Set.of(Worlds.node(2))))
                 .as("it begins handshakes, and gets no answer of ours")
                 .containsExactly(Worlds.key(2));
@@ -93,14 +93,14 @@ class QuietWatchTest {
 
     @Test
     void aTunnelThatNeverAnsweredAProbeIsDeadOnceWireGuardItselfOwesAnAnswer() {
-        look(1_000, 1_000, 0);
-        look(1_000, 1_000 + PING, 1_500);
+        observe(1_000, 1_000, 0);
+        observe(1_000, 1_000 + PING, 1_500);
         long overdue = 1_500 + QuietWatch.OVERDUE_MILLIS;
         assertThat(dead(overdue - 1, MemberStatus.ALIVE, Set.of())).isEmpty();
         assertThat(dead(overdue, MemberStatus.ALIVE, Set.of())).containsExactly(Worlds.key(2));
         assertThat(dead(overdue, MemberStatus.SUSPECT, Set.of())).isEmpty();
 
-        look(1_000 + KEEPALIVE, 1_000 + 2 * PING, overdue);
+        observe(1_000 + KEEPALIVE, 1_000 + 2 * PING, overdue);
         assertThat(dead(2 * overdue, MemberStatus.ALIVE, Set.of()))
                 .as("a firewall there drops the probes, and WireGuard answers")
                 .isEmpty();
@@ -108,12 +108,12 @@ class QuietWatchTest {
 
     @Test
     void aPauseOfThisAgentDoesNotCountAsWaitingForAnAnswer() {
-        look(1_000, 1_000, 0);
-        look(1_000, 1_000 + 100 * PING, 60_000);
+        observe(1_000, 1_000, 0);
+        observe(1_000, 1_000 + 100 * PING, 60_000);
         assertThat(dead(60_000, MemberStatus.ALIVE, Set.of())).isEmpty();
     }
 
-    private void look(long receivedBytes, long sentBytes, long nowMillis) {
+    private void observe(long receivedBytes, long sentBytes, long nowMillis) {
         peers = new TreeMap<>();
         peers.put(
                 Worlds.key(2),
@@ -125,7 +125,7 @@ class QuietWatchTest {
                         receivedBytes,
                         sentBytes,
                         25));
-        watch.look(peers, nowMillis);
+        watch.observe(peers, nowMillis);
     }
 
     private Set<PublicKey32> quiet(long nowMillis) {

@@ -34,7 +34,11 @@ class RouterChoiceTest {
                 .map(router -> new OfferedRoute(
                         new Offer(LAN, LAN, masquerade), new EntryRef(router, 3), new EntryRef(FIRST, 4)))
                 .toList();
-        probed = choice.look(Map.of(LAN, offers), router -> router.equals(FIRST) ? first : second, route -> blocked.contains(route.router()), now);
+        probed = choice.observe(
+                Map.of(LAN, offers),
+                router -> router.equals(FIRST) ? first : second,
+                route -> blocked.contains(route.router()),
+                now);
         return choice.carriers().get(LAN);
     }
 
@@ -63,14 +67,14 @@ class RouterChoiceTest {
     }
 
     @Test
-    void aPeerThatIsMadeAnewKeepsTheRangeWhileItShakesHands() {
+    void recreatedPeerKeepsTheRangeDuringItsHandshake() {
         after(0, WORKS, WORKS);
         assertThat(after(500, Tunnel.NONE, WORKS)).isEqualTo(FIRST);
         assertThat(after(2_000, Tunnel.NONE, WORKS)).isEqualTo(SECOND);
     }
 
     @Test
-    void whenAllWereDownTheFirstToAnswerCarries() {
+    void firstRouterToAnswerTakesOverAfterAllWereDown() {
         after(0, WORKS, WORKS);
         assertThat(after(9_000, Tunnel.NONE, Tunnel.NONE)).isEqualTo(FIRST);
         assertThat(after(9_000, Tunnel.NONE, WORKS)).isEqualTo(SECOND);

@@ -34,7 +34,7 @@ class StandingTunnelsTest {
     private Predicate<InetAddress> routes = address -> true;
 
     @Test
-    void onlyALargeMeshHasTunnelsOnDemandAndItsDeadCount() {
+    void onlyLargeMeshesHaveOnDemandTunnelsAndDeadMembersCount() {
         assertThat(standing(PLAIN, 0)).isEmpty();
         assertThat(standing(LargeViews.of(1, Map.of(), LargeViews.current(member(2, MemberStatus.DEAD))), 0))
                 .isEmpty();
@@ -44,7 +44,7 @@ class StandingTunnelsTest {
     }
 
     @Test
-    void tunnelsThatWireGuardAloneMightNotBeginAreStanding() {
+    void tunnelsThatWireGuardMightNotInitiateAreStanding() {
         routes = address ->
                 !address.equals(member(6, MemberStatus.ALIVE).endpoints().get(0).address());
         Snapshot snapshot = LargeViews.of(
@@ -59,7 +59,7 @@ class StandingTunnelsTest {
     }
 
     @Test
-    void aMachineBehindANatAsksForAll() {
+    void machineBehindNatRequestsAllTunnelsStanding() {
         Reach reach =
                 new Reach(List.of(), List.of(Endpoint.parse("198.18.9.9:51821")), new TreeMap<>(), new TreeSet<>());
 
@@ -69,7 +69,7 @@ class StandingTunnelsTest {
     }
 
     @Test
-    void aMachineThatSeveralCannotReachAsksForAll() {
+    void machineThatSeveralCannotReachRequestsAllTunnelsStanding() {
         assertThat(standing(LargeViews.of(1, Map.of(2, naming(1), 3, naming(1), 4, naming(1))), 0))
                 .hasSize(OTHERS);
         assertThat(tunnels.wish()).isEqualTo(StandingWish.ALL);
@@ -97,7 +97,7 @@ class StandingTunnelsTest {
     }
 
     @Test
-    void aRestartKeepsWhatWasStated() {
+    void restartKeepsTheAnnouncedWish() {
         standing(LargeViews.of(1, Map.of(1, naming(2))), 0);
 
         assertThat(tunnels.wish()).isEqualTo(naming(2));

@@ -8,7 +8,7 @@ public final class Bodies {
     public static final int MAX_ENTRIES = 1_000;
 
     /** The maximum number of entries per upload. The coordinator verifies each signature while other machines wait. */
-    public static final int MAX_BROUGHT = 250;
+    public static final int MAX_UPLOAD_ENTRIES = 250;
 
     /** The maximum number of feeds compared or requested at a time. */
     public static final int MAX_FEEDS = 20_000;

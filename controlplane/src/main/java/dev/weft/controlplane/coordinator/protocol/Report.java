@@ -33,9 +33,9 @@ public record Report(long run, long seen, long digest, long entries, long status
     public byte[] encode() {
         return CborWriter.write(writer -> {
             writer.array(7)
-                    .bytes(eight(run))
+                    .bytes(longBytes(run))
                     .number(seen)
-                    .bytes(eight(digest))
+                    .bytes(longBytes(digest))
                     .number(entries)
                     .number(statuses)
                     .bool(leaving);
@@ -78,7 +78,7 @@ public record Report(long run, long seen, long digest, long entries, long status
         return entries;
     }
 
-    static byte[] eight(long value) {
+    static byte[] longBytes(long value) {
         return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
     }
 }

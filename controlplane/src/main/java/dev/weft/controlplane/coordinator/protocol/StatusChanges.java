@@ -15,13 +15,13 @@ import java.util.Map;
  *
  * @param window the numbers of the changes
  * @param changes each machine's new status
- * @param byPlace the same for machines identified by their {@link AuthorIndex}
+ * @param byIndex the same for machines identified by their {@link AuthorIndex}
  */
-public record StatusChanges(Window window, Map<NodeId, Heard> changes, Map<Integer, Heard> byPlace) {
+public record StatusChanges(Window window, Map<NodeId, Heard> changes, Map<Integer, Heard> byIndex) {
     public static final int BYTES_BY_ID = NodeId.BYTES + 1;
-    public static final int BYTES_BY_PLACE = 3;
+    public static final int BYTES_BY_INDEX = 3;
 
-    private static final int PLACE_BITS = 22;
+    private static final int INDEX_BITS = 22;
 
     /** A machine's liveness as seen by the coordinator. */
     public enum Heard {
@@ -56,7 +56,7 @@ public record StatusChanges(Window window, Map<NodeId, Heard> changes, Map<Integ
 
     public StatusChanges {
         changes = Collections.unmodifiableMap(new LinkedHashMap<>(changes));
-        byPlace = Collections.unmodifiableMap(new LinkedHashMap<>(byPlace));
+        byIndex = Collections.unmodifiableMap(new LinkedHashMap<>(byIndex));
     }
 
     /** No change. */
@@ -68,9 +68,9 @@ public record StatusChanges(Window window, Map<NodeId, Heard> changes, Map<Integ
         ByteBuffer ids = ByteBuffer.allocate(changes.size() * BYTES_BY_ID);
         changes.forEach(
                 (node, heard) -> ids.putLong(node.high()).putLong(node.low()).put(heard.code));
-        ByteBuffer places = ByteBuffer.allocate(byPlace.size() * BYTES_BY_PLACE);
-        byPlace.forEach((place, heard) -> {
-            int packed = heard.code << PLACE_BITS | place;
+        ByteBuffer places = ByteBuffer.allocate(byIndex.size() * BYTES_BY_INDEX);
+        byIndex.forEach((place, heard) -> {
+            int packed = heard.code << INDEX_BITS | place;
             places.put((byte) (packed >> 16)).putShort((short) packed);
         });
         writer.array(3);
@@ -84,7 +84,7 @@ public record StatusChanges(Window window, Map<NodeId, Heard> changes, Map<Integ
         ByteBuffer ids = ByteBuffer.wrap(reader.bytes(0, Datagram.MAX_PLAIN_BYTES));
         ByteBuffer places = ByteBuffer.wrap(reader.bytes(0, Datagram.MAX_PLAIN_BYTES));
         reader.end();
-        if (ids.remaining() % BYTES_BY_ID != 0 || places.remaining() % BYTES_BY_PLACE != 0) {
+        if (ids.remaining() % BYTES_BY_ID != 0 || places.remaining() % BYTES_BY_INDEX != 0) {
             throw new MalformedException("statuses cut off");
         }
         Map<NodeId, Heard> changes = new LinkedHashMap<>();
@@ -92,11 +92,11 @@ public record StatusChanges(Window window, Map<NodeId, Heard> changes, Map<Integ
             NodeId node = new NodeId(ids.getLong(), ids.getLong());
             changes.put(node, Heard.of(ids.get()));
         }
-        Map<Integer, Heard> byPlace = new LinkedHashMap<>();
+        Map<Integer, Heard> byIndex = new LinkedHashMap<>();
         while (places.hasRemaining()) {
             int packed = Byte.toUnsignedInt(places.get()) << 16 | Short.toUnsignedInt(places.getShort());
-            byPlace.put(packed & (1 << PLACE_BITS) - 1, Heard.of(packed >> PLACE_BITS));
+            byIndex.put(packed & (1 << INDEX_BITS) - 1, Heard.of(packed >> INDEX_BITS));
         }
-        return new StatusChanges(window, changes, byPlace);
+        return new StatusChanges(window, changes, byIndex);
     }
 }

@@ -79,7 +79,7 @@ public record Update(
 
     public byte[] encode() {
         return CborWriter.write(writer -> {
-            writer.array(7).number(answers).number(notice.code).bytes(Report.eight(digest));
+            writer.array(7).number(answers).number(notice.code).bytes(Report.longBytes(digest));
             writer.number(own);
             log.write(writer);
             statuses.write(writer);

@@ -62,10 +62,10 @@ final class CoordinatorFolder implements AutoCloseable {
      *
      * @throws StoreException if no network is given on first use, or a different one is given later
      */
-    static NetworkId network(Path folder, Optional<NetworkId> told) {
+    static NetworkId network(Path folder, Optional<NetworkId> configured) {
         Path file = folder.resolve("network");
         if (Files.notExists(file)) {
-            NetworkId network = told.orElseThrow(() -> new StoreException("nothing in " + folder
+            NetworkId network = configured.orElseThrow(() -> new StoreException("nothing in " + folder
                     + " says which network this coordinator is for: name it once with --network ID"
                     + " ('weft status --json' on a member shows it)"));
             SecretFiles.makeFolder(folder);
@@ -73,8 +73,8 @@ final class CoordinatorFolder implements AutoCloseable {
             return network;
         }
         NetworkId known = read(file);
-        if (told.isPresent() && !told.get().equals(known)) {
-            throw new StoreException(folder + " belongs to network " + known + ", not to " + told.get()
+        if (configured.isPresent() && !configured.get().equals(known)) {
+            throw new StoreException(folder + " belongs to network " + known + ", not to " + configured.get()
                     + ": name another folder with --state-dir");
         }
         return known;

@@ -121,10 +121,11 @@ public final class CoordinatorService implements AutoCloseable {
     }
 
     static StoreException cannotListen(String protocol, InetSocketAddress listen, IOException e) {
-        String way = e instanceof BindException
+        String remedy = e instanceof BindException
                 ? ": another program is using it (see: ss -lnp), or the address is not this machine's"
                 : "";
-        return new StoreException("cannot listen on " + protocol + " " + listen + way + " (" + e.getMessage() + ")", e);
+        return new StoreException(
+                "cannot listen on " + protocol + " " + listen + remedy + " (" + e.getMessage() + ")", e);
     }
 
     /**

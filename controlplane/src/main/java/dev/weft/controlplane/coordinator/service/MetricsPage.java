@@ -45,7 +45,7 @@ final class MetricsPage {
         page.gauge(
                 "weft_coordinator_can_store",
                 "1 when entries can be stored.",
-                core.trouble().isEmpty() ? 1 : 0);
+                core.storeFailure().isEmpty() ? 1 : 0);
         Map<Family, Map<String, Long>> counters = new LinkedHashMap<>();
         core.effects().counters().forEach((name, value) -> {
             int dot = name.indexOf('.');

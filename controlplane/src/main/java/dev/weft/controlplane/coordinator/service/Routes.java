@@ -93,8 +93,10 @@ final class Routes {
     }
 
     private Reply health() {
-        String trouble = core.trouble();
-        return Reply.pretty(trouble.isEmpty() ? 200 : 503, new Health(trouble.isEmpty() ? "ok" : "failing", trouble));
+        String storeFailure = core.storeFailure();
+        return Reply.pretty(
+                storeFailure.isEmpty() ? 200 : 503,
+                new Health(storeFailure.isEmpty() ? "ok" : "failing", storeFailure));
     }
 
     private static Wanted feedOf(Map<String, String> parameters) throws RefusedException {

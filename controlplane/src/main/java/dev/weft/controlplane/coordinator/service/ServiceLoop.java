@@ -138,7 +138,7 @@ final class ServiceLoop implements AutoCloseable {
         } else {
             selector.selectNow();
         }
-        core.look(SystemTime.now());
+        core.checkForStall(SystemTime.now());
         receive(null);
         for (SelectionKey key : selector.selectedKeys()) {
             if (key.attachment() instanceof AddressSockets.Bound bound) {
@@ -146,7 +146,7 @@ final class ServiceLoop implements AutoCloseable {
             }
         }
         selector.selectedKeys().clear();
-        addresses.tend(SystemTime.now().millis());
+        addresses.maintain(SystemTime.now().millis());
         Runnable request;
         for (int done = 0; done < MAX_REQUESTS_PER_TURN && (request = requests.poll()) != null; done++) {
             request.run();
@@ -181,13 +181,13 @@ final class ServiceLoop implements AutoCloseable {
     /** Stores before sending, so that anything a machine has been told survives a crash of this process. */
     private void carryOut() {
         Effects.Step step = core.effects().take();
-        String trouble = stores.write(step, SystemTime.now().millis());
-        if (!trouble.equals(core.trouble())) {
+        String storeFailure = stores.write(step, SystemTime.now().millis());
+        if (!storeFailure.equals(core.storeFailure())) {
             LOG.atWarn()
-                    .setMessage(trouble.isEmpty() ? "store.well-again" : "store.troubled")
-                    .addKeyValue("reason", trouble)
+                    .setMessage(storeFailure.isEmpty() ? "store.well-again" : "store.troubled")
+                    .addKeyValue("reason", storeFailure)
                     .log();
-            core.setTrouble(trouble);
+            core.setStoreFailure(storeFailure);
         }
         for (Effects.Send send : step.sends()) {
             try {

@@ -24,8 +24,8 @@ final class Stores implements AutoCloseable {
     private final List<Entry> entries = new ArrayList<>();
     private final Map<NodeId, Pruning> prunings = new LinkedHashMap<>();
     private final Map<NodeId, Saved> machines = new LinkedHashMap<>();
-    private String trouble = "";
-    private long lookAt;
+    private String failure = "";
+    private long checkAt;
 
     Stores(FeedStore ledger, RegistrationStore registrations) {
         this.ledger = ledger;
@@ -41,15 +41,15 @@ final class Stores implements AutoCloseable {
         entries.addAll(step.entries());
         step.prunings().forEach(pruning -> prunings.put(pruning.author(), pruning));
         machines.putAll(step.registrations());
-        boolean isDue = now >= lookAt;
-        if ((step.isToBeStored() && trouble.isEmpty()) || isDue) {
-            lookAt = now + RETRY_MILLIS;
-            trouble = flush();
-            if (trouble.isEmpty() && isDue) {
-                trouble = ledger.tend();
+        boolean isDue = now >= checkAt;
+        if ((step.isToBeStored() && failure.isEmpty()) || isDue) {
+            checkAt = now + RETRY_MILLIS;
+            failure = flush();
+            if (failure.isEmpty() && isDue) {
+                failure = ledger.maintain();
             }
         }
-        return trouble;
+        return failure;
     }
 
     private String flush() {

@@ -113,7 +113,7 @@ final class AdmissionCodec {
         if (end.isExact()) {
             ByteBuffer older = ByteBuffer.allocate(Long.BYTES * end.older().size());
             end.older().forEach(older::putLong);
-            writer.bytes(EventCodec.eight(end.hash())).number(end.first()).bytes(older.array());
+            writer.bytes(EventCodec.longBytes(end.hash())).number(end.first()).bytes(older.array());
         }
         if (isPart) {
             writer.number(revoked.part()).number(revoked.parts());

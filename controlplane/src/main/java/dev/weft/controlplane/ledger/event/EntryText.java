@@ -74,7 +74,7 @@ public final class EntryText {
             }
             case TERMS_MET -> {
                 TermsMet met = (TermsMet) event;
-                yield "accepted " + names.apply(met.guest()) + " for the invite " + Invite.nameOf(met.inviteKey())
+                yield "accepted " + names.apply(met.invitee()) + " for the invite " + Invite.nameOf(met.inviteKey())
                         + inPlaceOf(met.replaces());
             }
             case FORGOTTEN -> ForgettingCodec.describe((Event.Forgotten) event);
@@ -97,7 +97,7 @@ public final class EntryText {
     }
 
     private String suspected(Suspected suspected) {
-        String time = suspected.tellsOfPing() ? " for " + suspected.unansweredMillis() + " ms" : "";
+        String time = suspected.hasPingTime() ? " for " + suspected.unansweredMillis() + " ms" : "";
         return "could not reach " + names.apply(suspected.target().node()) + " (" + evidence(suspected.evidence())
                 + time + ")";
     }

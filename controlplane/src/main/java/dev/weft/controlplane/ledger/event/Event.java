@@ -122,25 +122,25 @@ public sealed interface Event {
      * @param target the suspected incarnation
      * @param evidence what was seen
      * @param unansweredMillis how long before this entry the first unanswered ping was sent, at most
-     *     {@link #MAX_UNANSWERED_MILLIS}; {@link #NOT_TOLD} if the entry omits it
+     *     {@link #MAX_UNANSWERED_MILLIS}; {@link #NOT_REPORTED} if the entry omits it
      */
     record Suspected(Incarnation target, Evidence evidence, long unansweredMillis) implements Accusation {
-        public static final long NOT_TOLD = -1;
+        public static final long NOT_REPORTED = -1;
         public static final long MAX_UNANSWERED_MILLIS = 3_600_000;
 
         public Suspected {
-            if (unansweredMillis < NOT_TOLD || unansweredMillis > MAX_UNANSWERED_MILLIS) {
+            if (unansweredMillis < NOT_REPORTED || unansweredMillis > MAX_UNANSWERED_MILLIS) {
                 throw new IllegalArgumentException(unansweredMillis + " ms without an answer");
             }
         }
 
         /** A suspicion without the time of the ping. */
         public Suspected(Incarnation target, Evidence evidence) {
-            this(target, evidence, NOT_TOLD);
+            this(target, evidence, NOT_REPORTED);
         }
 
-        public boolean tellsOfPing() {
-            return unansweredMillis != NOT_TOLD;
+        public boolean hasPingTime() {
+            return unansweredMillis != NOT_REPORTED;
         }
 
         @Override
@@ -339,10 +339,10 @@ public sealed interface Event {
     /**
      * Names the machine for which an invite's terms hold. Counts if its author is an owner.
      *
-     * @param replaces the revoked member whose place the guest takes, if any
+     * @param replaces the revoked member whose place the invitee takes, if any
      */
     record TermsMet(
-            PublicKey32 inviteKey, NodeId guest, @Nullable NodeId replaces) implements Decision {
+            PublicKey32 inviteKey, NodeId invitee, @Nullable NodeId replaces) implements Decision {
         @Override
         public EventType type() {
             return EventType.TERMS_MET;

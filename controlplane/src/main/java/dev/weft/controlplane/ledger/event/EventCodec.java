@@ -81,13 +81,13 @@ public final class EventCodec {
             case FORGOTTEN -> ForgettingCodec.encode(writer, (Event.Forgotten) event);
             case ADDRESSES_KEPT -> ForgettingCodec.encode(writer, (Event.AddressesKept) event);
             case STATED -> FactCodec.encode(writer, (Event.Stated) event);
-            case UNKNOWN -> throw new IllegalArgumentException("an unknown event has no body of ours");
+            case UNKNOWN -> throw new IllegalArgumentException("an unknown event cannot be encoded");
         }
     }
 
     private static void encodeAccessRules(CborWriter writer, AccessRules rules) {
         writer.array(5)
-                .bytes(eight(rules.digest()))
+                .bytes(longBytes(rules.digest()))
                 .number(rules.part())
                 .number(rules.parts())
                 .number(rules.trialMillis())
@@ -160,7 +160,7 @@ public final class EventCodec {
         return rules;
     }
 
-    static byte[] eight(long hash) {
+    static byte[] longBytes(long hash) {
         return ByteBuffer.allocate(Long.BYTES).putLong(hash).array();
     }
 

@@ -44,7 +44,7 @@ final class GovernanceCodec {
             TermsMet met = (TermsMet) event;
             writer.array(3)
                     .bytes(met.inviteKey().toBytes())
-                    .bytes(met.guest().toBytes())
+                    .bytes(met.invitee().toBytes())
                     .bytes(bytes(met.replaces()));
         }
         writer.end();

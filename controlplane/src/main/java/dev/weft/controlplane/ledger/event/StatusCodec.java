@@ -68,10 +68,10 @@ final class StatusCodec {
     }
 
     static void encodeSuspected(CborWriter writer, Suspected suspected) {
-        writer.array(suspected.tellsOfPing() ? 3 : 2);
+        writer.array(suspected.hasPingTime() ? 3 : 2);
         encodeIncarnation(writer, suspected.target());
         writer.bool(suspected.evidence() == Evidence.REFUSED);
-        if (suspected.tellsOfPing()) {
+        if (suspected.hasPingTime()) {
             writer.number(suspected.unansweredMillis());
         }
         writer.end();
@@ -81,7 +81,7 @@ final class StatusCodec {
         int size = reader.array(2, 3);
         Incarnation target = decodeIncarnation(reader);
         Evidence evidence = reader.bool() ? Evidence.REFUSED : Evidence.SILENT;
-        long unanswered = size == 2 ? Suspected.NOT_TOLD : reader.number(0, Suspected.MAX_UNANSWERED_MILLIS);
+        long unanswered = size == 2 ? Suspected.NOT_REPORTED : reader.number(0, Suspected.MAX_UNANSWERED_MILLIS);
         reader.end();
         return new Suspected(target, evidence, unanswered);
     }
@@ -132,7 +132,7 @@ final class StatusCodec {
         writer.array(3)
                 .bytes(target.node().toBytes())
                 .number(target.sequence())
-                .bytes(EventCodec.eight(target.shortHash()))
+                .bytes(EventCodec.longBytes(target.shortHash()))
                 .end();
     }
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes the explanation of one node. */
 final class Explainer {
     /** How many recent incarnations are always reported. The last accused one before them is reported too. */
-    static final int TOLD_LIVES = 3;
+    static final int REPORTED_LIVES = 3;
 
     private final LedgerCopy ledger;
     private final Member member;
@@ -52,43 +52,43 @@ final class Explainer {
         this.text = new EntryText(node -> node.equals(member.id()) ? "it" : ledger.nameOf(node));
         this.times = EntryTimes.of(ledger.entries());
         this.incarnationHistory = IncarnationHistory.of(ledger, member.id(), times);
-        this.asides = new ArrayDeque<>(incarnationHistory.contradictionsThatAreNoLives());
+        this.asides = new ArrayDeque<>(incarnationHistory.otherContradictions());
     }
 
     Explanation explain() {
         List<IncarnationRecord> all = incarnationHistory.lives();
         inviteOf(all.get(0)).ifPresent(issued -> add(issued, EventCodec.decode(issued)));
         int leftOut = incarnationHistory.voidEntries();
-        int firstTold = incarnationHistory.firstTold(TOLD_LIVES);
+        int firstReported = incarnationHistory.firstReported(REPORTED_LIVES);
         for (int i = 0; i < all.size(); i++) {
             IncarnationRecord incarnationRecord = all.get(i);
-            tellAsides(incarnationRecord.beginning().sequence());
+            reportAsides(incarnationRecord.beginning().sequence());
             // The incarnation after the accused one shows how the node responded.
-            boolean told = i == 0
-                    || i == firstTold
-                    || i == firstTold + 1
-                    || i >= all.size() - TOLD_LIVES
+            boolean isReported = i == 0
+                    || i == firstReported
+                    || i == firstReported + 1
+                    || i >= all.size() - REPORTED_LIVES
                     || !incarnationHistory
                             .contradiction(incarnationRecord.beginning())
                             .isEmpty();
-            if (told) {
-                tellBeginning(incarnationRecord, incarnationHistory.before(i));
+            if (isReported) {
+                reportBeginning(incarnationRecord, incarnationHistory.before(i));
             }
-            if (i >= firstTold && told) {
-                tellFirstProbe(incarnationRecord);
-                incarnationRecord.told().forEach(charge -> tell(incarnationRecord, charge));
-                leftOut += incarnationRecord.untold();
+            if (i >= firstReported && isReported) {
+                reportFirstProbe(incarnationRecord);
+                incarnationRecord.reported().forEach(charge -> report(incarnationRecord, charge));
+                leftOut += incarnationRecord.unreported();
             } else {
-                leftOut += incarnationRecord.told().size() + incarnationRecord.untold() + (told ? 0 : 1);
+                leftOut += incarnationRecord.reported().size() + incarnationRecord.unreported() + (isReported ? 0 : 1);
             }
         }
-        tellAsides(Long.MAX_VALUE);
+        reportAsides(Long.MAX_VALUE);
         addCause();
         return new Explanation(member, List.copyOf(lines), leftOut, incarnationHistory.wholeSince(Gaps.of(ledger)));
     }
 
     /** Reports both sides of a contradiction, even if they do not begin an incarnation. */
-    private void tellAsides(long before) {
+    private void reportAsides(long before) {
         while (!asides.isEmpty() && asides.getFirst().sequence() < before) {
             Entry entry = asides.removeFirst();
             String sentence = "it " + text.of(EventCodec.decode(entry)) + incarnationHistory.contradiction(entry);
@@ -109,7 +109,7 @@ final class Explainer {
                 .findFirst();
     }
 
-    private void tellBeginning(IncarnationRecord incarnationRecord, @Nullable IncarnationRecord before) {
+    private void reportBeginning(IncarnationRecord incarnationRecord, @Nullable IncarnationRecord before) {
         Entry entry = incarnationRecord.beginning();
         if (before == null || !(incarnationRecord.event() instanceof Announced announced)) {
             add(entry, "it " + text.of(incarnationRecord.event()) + incarnationHistory.contradiction(entry), List.of());
@@ -155,8 +155,8 @@ final class Explainer {
     }
 
     /** Reports the earliest unanswered ping that the accusers mention. */
-    private void tellFirstProbe(IncarnationRecord incarnationRecord) {
-        incarnationRecord.told().stream()
+    private void reportFirstProbe(IncarnationRecord incarnationRecord) {
+        incarnationRecord.reported().stream()
                 .filter(charge -> probedAt(charge) != null)
                 .min(Comparator.comparing(
                         charge -> Optional.ofNullable(probedAt(charge)).orElse(Instant.MAX)))
@@ -179,12 +179,12 @@ final class Explainer {
     }
 
     private @Nullable Instant probedAt(Charge charge) {
-        return charge.accusation() instanceof Suspected suspected && suspected.tellsOfPing()
+        return charge.accusation() instanceof Suspected suspected && suspected.hasPingTime()
                 ? times.at(charge.entry()).minusMillis(suspected.unansweredMillis())
                 : null;
     }
 
-    private void tell(IncarnationRecord incarnationRecord, Charge charge) {
+    private void report(IncarnationRecord incarnationRecord, Charge charge) {
         String sentence = subject(charge.accuser()) + " " + text.of(charge.accusation());
         if (charge.accusation() instanceof Dead dead) {
             String hearsay = incarnationRecord.counts(charge)
@@ -199,14 +199,14 @@ final class Explainer {
 
     /** Ensures that the chain includes the entry that caused the state, whatever its kind; a revocation comes last. */
     private void addCause() {
-        boolean told = lines.stream().anyMatch(line -> line.entry().equals(member.cause()));
-        if (told && member.status() != MemberStatus.REVOKED) {
+        boolean isReported = lines.stream().anyMatch(line -> line.entry().equals(member.cause()));
+        if (isReported && member.status() != MemberStatus.REVOKED) {
             return;
         }
         ledger.entries().stream()
                 .filter(entry -> entry.ref().equals(member.cause()))
                 .findFirst()
-                .ifPresent(told ? this::addTooManyForks : entry -> add(entry, EventCodec.decode(entry)));
+                .ifPresent(isReported ? this::addTooManyForks : entry -> add(entry, EventCodec.decode(entry)));
     }
 
     private void addTooManyForks(Entry first) {

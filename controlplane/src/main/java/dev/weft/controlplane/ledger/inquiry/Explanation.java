@@ -71,7 +71,7 @@ public record Explanation(
                     String what = cause.sequence() > 1
                             ? new EntryText(ledger::nameOf).of(EventCodec.decode(cause)) + ", entry "
                                     + cause.ref().shortText()
-                            : isOutByItself(ledger, cause)
+                            : isExpelledForForking(ledger, cause)
                                     ? "has contradicted itself too often"
                                     : "joined earlier and took its last use, entry "
                                             + cause.ref().shortText();
@@ -85,7 +85,7 @@ public record Explanation(
      * Whether a node's first entry is the cause because that node forked, rather than because it took an invite's last
      * use.
      */
-    private static boolean isOutByItself(LedgerCopy ledger, Entry first) {
+    private static boolean isExpelledForForking(LedgerCopy ledger, Entry first) {
         return ledger.view()
                 .member(first.author())
                 .filter(member -> member.status() != MemberStatus.REVOKED

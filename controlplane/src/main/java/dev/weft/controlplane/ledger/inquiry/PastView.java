@@ -48,7 +48,7 @@ public record PastView(
         }
         Map<NodeId, Instant> ends = ends(ledger, time);
         Map<Boolean, List<Member>> byKnown = view.members().stream()
-                .collect(Collectors.partitioningBy(member -> isForGood(member.status())
+                .collect(Collectors.partitioningBy(member -> isPermanent(member.status())
                         || ends.getOrDefault(member.id(), Instant.MAX).isAfter(over)));
         List<Member> known = byKnown.getOrDefault(true, List.of());
         List<Member> unknown = byKnown.getOrDefault(false, List.of());
@@ -58,7 +58,7 @@ public record PastView(
                 gaps.over().orElse(over));
     }
 
-    private static boolean isForGood(MemberStatus status) {
+    private static boolean isPermanent(MemberStatus status) {
         return status == MemberStatus.LEFT || status == MemberStatus.REVOKED;
     }
 

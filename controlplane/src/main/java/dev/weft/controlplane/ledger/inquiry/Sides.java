@@ -89,7 +89,7 @@ final class Sides {
                     && !accusation.target().node().equals(entry.author())) {
                 Life target =
                         new Life(accusation.target().node(), accusation.target().sequence());
-                long missed = event instanceof Suspected suspected && suspected.tellsOfPing()
+                long missed = event instanceof Suspected suspected && suspected.hasPingTime()
                         ? written - suspected.unansweredMillis()
                         : written;
                 boolean refused = event instanceof Suspected suspected && suspected.evidence() == Evidence.REFUSED;

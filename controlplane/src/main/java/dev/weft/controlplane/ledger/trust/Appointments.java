@@ -153,10 +153,10 @@ final class Appointments {
 
     /** The fate of an owner or former owner. An exact cut keeps its key from undoing anything by contradictions. */
     Fate fate(NodeId node) {
-        return fates.computeIfAbsent(node, this::workOutFate);
+        return fates.computeIfAbsent(node, this::computeFate);
     }
 
-    private Fate workOutFate(NodeId node) {
+    private Fate computeFate(NodeId node) {
         Fate revoked = cuts.getOrDefault(node, Fate.MEMBER);
         return revoked.cut() > 1 && !revoked.end().isExact() && held.isContradicted(node, revoked.cut())
                 ? new Fate(1, revoked.visible(), held.feeds().first(node).orElse(null))

@@ -35,13 +35,13 @@ final class InviteUses {
         this.tombstones = tombstones;
     }
 
-    /** Forgotten guests have spent their uses for good. */
+    /** Forgotten invitees have spent their uses for good. */
     private int usesLeft(Invite invite) {
         return Math.max(0, invite.uses() - tombstones.usesOf(invite));
     }
 
-    /** Whether a guest of the invite with this mark is held. */
-    boolean hasGuests(Set<Long> invites) {
+    /** Whether an invitee of the invite with this mark is held. */
+    boolean hasInvitees(Set<Long> invites) {
         return lines.keySet().stream()
                 .anyMatch(invite -> invites.contains(ForgettingCodec.inviteOf(invite.inviteKey())));
     }
@@ -124,7 +124,7 @@ final class InviteUses {
     }
 
     /** Called when the set of void nodes may have changed. */
-    void forgetWhoCounts() {
+    void invalidateLastUses() {
         lines.values().forEach(line -> line.isLastKnown = false);
     }
 
@@ -144,10 +144,10 @@ final class InviteUses {
         return (line == null ? 0 : line.admissions.size()) >= usesLeft(invite);
     }
 
-    /** The admission that took the invite's last use, if the already recorded {@code guest} comes after it. */
-    Optional<Entry> before(NodeId guest, Invite invite, Predicate<NodeId> takesUse) {
+    /** The admission that took the invite's last use, if the already recorded invitee comes after it. */
+    Optional<Entry> before(NodeId invitee, Invite invite, Predicate<NodeId> takesUse) {
         Line line = lines.get(invite);
-        Claim claim = line == null || !line.isOverfull() ? null : line.claims.get(guest);
+        Claim claim = line == null || !line.isOverfull() ? null : line.claims.get(invitee);
         return claim == null ? Optional.empty() : before(claim, invite, takesUse);
     }
 

@@ -44,7 +44,7 @@ public final class Tombstones {
     /** A cache, by the mark of the invite. */
     private final Map<Long, Spent> spent = new HashMap<>();
 
-    /** @param last the latest entry that forgot one of the invite's guests */
+    /** @param last the latest entry that forgot an invitee of this invite */
     record Spent(int uses, Optional<Entry> last) {}
 
     /** One list, with three numbers for each member: the halves of its id, and its invite. */
@@ -162,23 +162,23 @@ public final class Tombstones {
                 : spent.computeIfAbsent(ForgettingCodec.inviteOf(invite.inviteKey()), this::count);
     }
 
-    /** Called when no guest of the invite is held any more. */
+    /** Called when no invitee of the invite is held any more. */
     void closed(Invite invite) {
         spent.remove(ForgettingCodec.inviteOf(invite.inviteKey()));
     }
 
     private Spent count(long invite) {
-        Set<NodeId> guests = new HashSet<>();
+        Set<NodeId> invitees = new HashSet<>();
         Entry last = null;
         for (Batch batch : batches.values()) {
             for (int at = 0; at < batch.rows.length; at += Batch.WIDTH) {
                 if (batch.rows[at + 2] == invite) {
-                    guests.add(batch.nodeAt(at));
+                    invitees.add(batch.nodeAt(at));
                     last = batch.entry;
                 }
             }
         }
-        return new Spent(guests.size(), Optional.ofNullable(last));
+        return new Spent(invitees.size(), Optional.ofNullable(last));
     }
 
     public boolean isEmpty() {

@@ -164,7 +164,7 @@ public final class Trust {
     public Trust supposing(Map<NodeId, Cut> cuts) {
         Trust then = new Trust(this, cuts);
         then.settle();
-        inviteUses.forgetWhoCounts();
+        inviteUses.invalidateLastUses();
         return then;
     }
 
@@ -207,7 +207,7 @@ public final class Trust {
     }
 
     /** The nodes that joined with an invite that has this key, void or not, ordered by id. */
-    public List<NodeId> guests(PublicKey32 inviteKey) {
+    public List<NodeId> invitees(PublicKey32 inviteKey) {
         return tree.values().stream()
                 .filter(node ->
                         node.invite() != null && node.invite().inviteKey().equals(inviteKey))
@@ -302,7 +302,7 @@ public final class Trust {
             tombstones.add(entry);
             active = true;
             return list.members().stream().anyMatch(gone -> tree.containsKey(gone.node()))
-                    || inviteUses.hasGuests(
+                    || inviteUses.hasInvitees(
                             list.members().stream().map(Event.Gone::invite).collect(Collectors.toSet()));
         }
         boolean changes = Tombstones.isAbout(entry)
@@ -390,12 +390,12 @@ public final class Trust {
     }
 
     /** If the admission took its invite's last use, all valid admissions with that invite; otherwise empty. */
-    public List<Entry> guestsUpTo(Entry admission, Invite invite) {
+    public List<Entry> inviteesUpTo(Entry admission, Invite invite) {
         return inviteUses.upTo(admission, invite, takesUse(invite, fates));
     }
 
     private Predicate<NodeId> takesUse(Invite invite, Map<NodeId, Fate> above) {
-        return guest -> voidBelow(guest, invite, above).isEmpty();
+        return invitee -> voidBelow(invitee, invite, above).isEmpty();
     }
 
     /**
@@ -408,7 +408,7 @@ public final class Trust {
         appointments = ownership.settle(supposed);
         settleTombstones();
         Map<NodeId, Fate> settled = new HashMap<>();
-        inviteUses.forgetWhoCounts();
+        inviteUses.invalidateLastUses();
         for (NodeId node : admittedTwice.keySet()) {
             if (!appointments.wasAppointed(node)) {
                 settled.put(node, Fate.cutAt(Cut.at(0), feeds.first(node).orElse(null)));
@@ -580,7 +580,7 @@ public final class Trust {
      *
      * @param appointments see {@link Rights#isAppointedBy}
      */
-    public boolean wouldThrowOut(NodeId node, Entry entry, Event event, List<Entry> appointments) {
+    public boolean wouldExpel(NodeId node, Entry entry, Event event, List<Entry> appointments) {
         if (!counts(entry, fates)) {
             return false;
         }

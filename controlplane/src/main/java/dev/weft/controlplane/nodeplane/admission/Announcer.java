@@ -44,7 +44,7 @@ public final class Announcer {
     private final EndpointChangeBackoff places = new EndpointChangeBackoff();
     private @Nullable LocalFacts facts;
     private long repeatAt = Long.MAX_VALUE;
-    private long placesAt = Long.MAX_VALUE;
+    private long endpointChangeAt = Long.MAX_VALUE;
     private long refuteAt = Long.MAX_VALUE;
     private long lastAt = Long.MIN_VALUE / 2;
 
@@ -83,21 +83,21 @@ public final class Announcer {
         }
         lastAt = clock.millis();
         repeatAt = Long.MAX_VALUE;
-        placesAt = Long.MAX_VALUE;
+        endpointChangeAt = Long.MAX_VALUE;
         Announced now = Announced.of(current);
-        if (announced().filter(before -> !isAtSamePlaces(before, now)).isPresent()) {
+        if (announced().filter(before -> !hasSameEndpoints(before, now)).isPresent()) {
             places.announced(clock.millis());
         }
         intake.publish(now);
     }
 
     public void announceIfChanged() {
-        placesAt = Long.MAX_VALUE;
+        endpointChangeAt = Long.MAX_VALUE;
         if (isAnnounced()) {
             return;
         }
-        if (clock.millis() < places.nextAt() && isOnlyElsewhere()) {
-            placesAt = places.nextAt();
+        if (clock.millis() < places.nextAt() && onlyEndpointsChanged()) {
+            endpointChangeAt = places.nextAt();
             outbox.count("announcements.delayed");
             return;
         }
@@ -135,7 +135,7 @@ public final class Announcer {
                     accusation,
                     "entry",
                     refutation.ref().shortText());
-            gossip.insistOn(refutation, clock.millis());
+            gossip.startRepeating(refutation, clock.millis());
         });
     }
 
@@ -145,7 +145,7 @@ public final class Announcer {
     }
 
     public long nextWakeMillis() {
-        return Math.min(placesAt, Math.min(repeatAt, refuteAt));
+        return Math.min(endpointChangeAt, Math.min(repeatAt, refuteAt));
     }
 
     public void wake(long now) {
@@ -153,7 +153,7 @@ public final class Announcer {
             refuteAt = Long.MAX_VALUE;
             refuteIfAccused();
         }
-        if (now >= repeatAt || now >= placesAt) {
+        if (now >= repeatAt || now >= endpointChangeAt) {
             repeatAt = now >= repeatAt ? Long.MAX_VALUE : repeatAt;
             announceIfChanged();
         }
@@ -170,13 +170,14 @@ public final class Announcer {
     }
 
     /** Whether only this node's endpoints have changed. */
-    private boolean isOnlyElsewhere() {
+    private boolean onlyEndpointsChanged() {
         return announced()
-                .filter(before -> facts != null && withPlacesOf(before, facts).equals(Announced.of(facts)))
+                .filter(before ->
+                        facts != null && withEndpointsOf(before, facts).equals(Announced.of(facts)))
                 .isPresent();
     }
 
-    private static Announced withPlacesOf(Announced announced, LocalFacts places) {
+    private static Announced withEndpointsOf(Announced announced, LocalFacts places) {
         return new Announced(
                 announced.name(),
                 announced.wireguardKey(),
@@ -185,7 +186,7 @@ public final class Announcer {
                 announced.services());
     }
 
-    private static boolean isAtSamePlaces(Announced one, Announced other) {
+    private static boolean hasSameEndpoints(Announced one, Announced other) {
         return one.endpoints().equals(other.endpoints())
                 && one.controlEndpoints().equals(other.controlEndpoints());
     }

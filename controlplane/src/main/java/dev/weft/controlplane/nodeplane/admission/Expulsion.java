@@ -62,7 +62,7 @@ public final class Expulsion {
     public String text() {
         return cause().map(entry -> (entry.kind() == EventCodec.FORGOTTEN
                                 ? "this node was absent for too long, or its invite was used up, and was removed by "
-                                : ledger.guestsUpTo(entry).isEmpty()
+                                : ledger.inviteesUpTo(entry).isEmpty()
                                         ? "this node was revoked by "
                                         : "this node is no longer a member: its invite, or that of whoever invited it, was used up by others"
                                                 + " who joined earlier, the last being ")

@@ -43,7 +43,7 @@ public final class ExpulsionProof {
                 .forEach(forks -> parts.add(
                         Stream.concat(Stream.of(overruling), forks.stream()).toList()));
         appointments(overruling, ledger).ifPresent(parts::add);
-        parts.addAll(GossipQueue.pack(ledger.guestsUpTo(overruling), BUDGET_BYTES));
+        parts.addAll(GossipQueue.pack(ledger.inviteesUpTo(overruling), BUDGET_BYTES));
         return parts.isEmpty()
                 ? List.of(overruling)
                 : parts.get((int) Math.floorMod(wallMillis / PART_MILLIS, (long) parts.size()));

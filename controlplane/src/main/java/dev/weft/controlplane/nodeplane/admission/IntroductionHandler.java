@@ -178,7 +178,7 @@ public final class IntroductionHandler {
         reachability.introducedFrom(node, from);
         long theirHead = introduction.headSequence();
         long held = ledger.feeds().headSequence(node);
-        tellHead(admission, from);
+        sendHead(admission, from);
         if (held > theirHead && isDue(node, packetsAt, PACKETS_PERIOD_MILLIS)) {
             sync.answer(new Want(0, List.of(new Range(node, theirHead, held))), MAX_ANSWER_PACKETS)
                     .forEach(packet -> transmitter.reply(node, from, packet));
@@ -193,12 +193,12 @@ public final class IntroductionHandler {
      * Includes the last entry itself, since a starting node waits indefinitely for entries that it knows exist. A node
      * that has written only its admission gets the entries it needs instead.
      */
-    private void tellHead(Entry admission, InetSocketAddress to) {
+    private void sendHead(Entry admission, InetSocketAddress to) {
         NodeId node = admission.author();
         long held = ledger.feeds().headSequence(node);
         List<Entry> head = head(node);
-        List<Entry> told = head.contains(admission) ? NewcomerEntries.of(admission, ledger) : head;
-        transmitter.reply(node, to, Packet.of(new Introduced(held, ledger.digest()), told));
+        List<Entry> toSend = head.contains(admission) ? NewcomerEntries.of(admission, ledger) : head;
+        transmitter.reply(node, to, Packet.of(new Introduced(held, ledger.digest()), toSend));
     }
 
     private List<Entry> head(NodeId node) {
@@ -213,7 +213,7 @@ public final class IntroductionHandler {
     }
 
     /** Tells an expelled node that is still sending why it gets no responses. */
-    public void tellOverruled(NodeId node, InetSocketAddress to, Entry overruling) {
+    public void notifyOverruled(NodeId node, InetSocketAddress to, Entry overruling) {
         if (answersTo(node)) {
             Optional<Entry> admission = ledger.feeds().first(node);
             transmitter.reply(node, to, Packet.of(new Refused("revoked"), grounds(overruling, admission)));

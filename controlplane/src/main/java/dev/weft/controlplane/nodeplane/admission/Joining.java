@@ -53,7 +53,7 @@ public final class Joining {
     private Backoff gaps;
     private long strangersAt;
     /** Whether {@link #nextWakeMillis} has skipped checks. */
-    private boolean passesOver;
+    private boolean hasSkippedChecks;
 
     private boolean isNewcomer;
     private String note = "";
@@ -106,9 +106,9 @@ public final class Joining {
     }
 
     public long nextWakeMillis() {
-        passOver(clock.millis());
-        passesOver = isSettled() && strangersAt > nextAt;
-        return Math.min(passesOver ? lookFrom(strangersAt) : nextAt, askAgainAt);
+        skipIdleChecks(clock.millis());
+        hasSkippedChecks = isSettled() && strangersAt > nextAt;
+        return Math.min(hasSkippedChecks ? firstCheckFrom(strangersAt) : nextAt, askAgainAt);
     }
 
     /**
@@ -124,19 +124,19 @@ public final class Joining {
     }
 
     /** Skips checks that would have had nothing to do; later checks keep their schedule. */
-    private void passOver(long now) {
-        if (passesOver && now > nextAt) {
-            nextAt = lookFrom(now);
+    private void skipIdleChecks(long now) {
+        if (hasSkippedChecks && now > nextAt) {
+            nextAt = firstCheckFrom(now);
         }
     }
 
     /** The time of the first check at or after {@code millis}. */
-    private long lookFrom(long millis) {
+    private long firstCheckFrom(long millis) {
         return nextAt - Math.floorDiv(nextAt - millis, gaps.peek()) * gaps.peek();
     }
 
     public void wake(long now) {
-        passOver(now);
+        skipIdleChecks(now);
         if (refuser != null && now >= askAgainAt) {
             askAgainAt = Long.MAX_VALUE;
             transmitter.introduceNow(refuser, now);
@@ -221,10 +221,10 @@ public final class Joining {
     /** Lists the addresses and ports tried, which the user needs to open a firewall. */
     private String tried() {
         List<Endpoint> endpoints = contacts.stream()
-                .flatMap(contact -> transmitter.placesOf(contact, clock.millis()).stream())
+                .flatMap(contact -> transmitter.destinationsOf(contact, clock.millis()).stream())
                 .map(Endpoint::of)
                 .toList();
-        String places = endpoints.stream()
+        String endpointList = endpoints.stream()
                 .map(Endpoint::toString)
                 .distinct()
                 .sorted()
@@ -234,8 +234,9 @@ public final class Joining {
                 ? ". These addresses are private: from another network, join again with a token of 'weft invite"
                         + " --endpoint HOST', where HOST is the public address of that machine's NAT"
                 : "";
-        return places.isEmpty()
+        return endpointList.isEmpty()
                 ? ""
-                : " (tried UDP " + places + "): that machine may be off, or a firewall may block the port" + behindNat;
+                : " (tried UDP " + endpointList + "): that machine may be off, or a firewall may block the port"
+                        + behindNat;
     }
 }

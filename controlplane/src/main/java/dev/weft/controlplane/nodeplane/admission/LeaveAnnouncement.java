@@ -28,7 +28,7 @@ public final class LeaveAnnouncement {
     private final GossipRounds gossip;
     private final RandomGenerator random;
     private long nextAt = Long.MAX_VALUE;
-    private long overAt = Long.MAX_VALUE;
+    private long endsAt = Long.MAX_VALUE;
 
     /**
      * Creates the announcement for one node.
@@ -51,24 +51,24 @@ public final class LeaveAnnouncement {
     }
 
     public void begin(long now, long stayMillis) {
-        overAt = now + stayMillis;
-        tell(now);
+        endsAt = now + stayMillis;
+        sendLeave(now);
     }
 
     public boolean isOver() {
-        return overAt == Long.MAX_VALUE;
+        return endsAt == Long.MAX_VALUE;
     }
 
     public long nextWakeMillis() {
-        return Math.min(nextAt, overAt);
+        return Math.min(nextAt, endsAt);
     }
 
     public void wake(long now) {
-        if (now >= overAt) {
-            overAt = Long.MAX_VALUE;
+        if (now >= endsAt) {
+            endsAt = Long.MAX_VALUE;
             nextAt = Long.MAX_VALUE;
         } else if (now >= nextAt) {
-            tell(now);
+            sendLeave(now);
         }
     }
 
@@ -76,9 +76,9 @@ public final class LeaveAnnouncement {
      * Includes members considered dead, and the token's contacts: this node may have been cut off, or never have
      * learned of others.
      */
-    private void tell(long now) {
+    private void sendLeave(long now) {
         nextAt = now + PERIOD_MILLIS;
-        List<NodeId> peers = members.somePeers(contacts, GossipRounds.MAX_TOLD, random);
-        ledger.feeds().head(self).ifPresent(left -> gossip.sayFarewell(left, peers, now));
+        List<NodeId> peers = members.somePeers(contacts, GossipRounds.MAX_BROADCAST_PEERS, random);
+        ledger.feeds().head(self).ifPresent(left -> gossip.sendLeave(left, peers, now));
     }
 }

@@ -103,7 +103,7 @@ public final class OwnerDecisions {
         intake.publish(new RecoveryKey(key));
     }
 
-    /** Revokes the member to be replaced, and returns the token. {@link #carryOutTerms} does the rest. */
+    /** Revokes the member to be replaced, and returns the token. {@link #applyTerms} does the rest. */
     public String invite(Duration validity, Role role, @Nullable NodeId replaces) {
         requireOwner(replaces == null ? "invite an owner" : "replace a member");
         InviteRequest request = new InviteRequest(validity, 1, role != Role.MEMBER);
@@ -127,15 +127,15 @@ public final class OwnerDecisions {
      * Appoints or installs those who have joined with this node's invites. The decision names the machine, because
      * whoever finds a used token can sign an admission that seems to be earlier.
      */
-    public void carryOutTerms() {
+    public void applyTerms() {
         if (openTerms().isEmpty() || !ledger.view().owners().contains(self)) {
             return;
         }
         for (InviteTerms terms : List.copyOf(openTerms().values())) {
-            Optional<NodeRecord> guest = guestOf(terms);
+            Optional<NodeRecord> invitee = inviteeOf(terms);
             // Publishing calls this again, so the terms must be closed first.
-            if (guest.isPresent() && openTerms().remove(terms.inviteKey()) != null) {
-                NodeId node = guest.get().id();
+            if (invitee.isPresent() && openTerms().remove(terms.inviteKey()) != null) {
+                NodeId node = invitee.get().id();
                 intake.publish(new TermsMet(terms.inviteKey(), node, terms.replaces()));
                 if (terms.owner() && ledger.overruledBy(node).isEmpty()) {
                     intake.publish(new RoleSet(node, Role.OWNER, ledger.rights().nextVersion(node), List.of()));
@@ -144,7 +144,7 @@ public final class OwnerDecisions {
         }
     }
 
-    private Optional<NodeRecord> guestOf(InviteTerms terms) {
+    private Optional<NodeRecord> inviteeOf(InviteTerms terms) {
         return ledger.records().stream()
                 .filter(record -> record.invite() != null
                         && record.invite().inviterId().equals(self)

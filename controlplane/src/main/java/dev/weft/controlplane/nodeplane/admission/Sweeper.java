@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
 public final class Sweeper {
     static final long PERIOD_MILLIS = 10_000;
 
-    /** A longer gap between two looks means that this machine was suspended. */
+    /** A longer gap between two checks means that this machine was suspended. */
     private static final long MAX_GAP_MILLIS = 3 * PERIOD_MILLIS;
 
     /** A permanent member that died this long before an ephemeral one is no sign of the same partition. */
@@ -59,7 +59,7 @@ public final class Sweeper {
     /** Holds only members. */
     private Map<Incarnation, Long> absentSince = Map.of();
 
-    private long lookedAt;
+    private long checkedAt;
     private long nextAt = Long.MAX_VALUE;
 
     public Sweeper(
@@ -81,7 +81,7 @@ public final class Sweeper {
         this.outbox = outbox;
     }
 
-    /** Plans a look. A network without ephemeral members never needs one. */
+    /** Schedules a check. A network without ephemeral members never needs one. */
     public void ledgerChanged() {
         if (!ledger.rights().wasOwner(self)) {
             return;
@@ -106,8 +106,8 @@ public final class Sweeper {
         if (now < nextAt) {
             return;
         }
-        Map<Incarnation, Long> before = now - lookedAt > MAX_GAP_MILLIS ? Map.of() : absentSince;
-        lookedAt = now;
+        Map<Incarnation, Long> before = now - checkedAt > MAX_GAP_MILLIS ? Map.of() : absentSince;
+        checkedAt = now;
         absentSince = new HashMap<>();
         nextAt = now + PERIOD_MILLIS;
         if (members.isSynced() && isJudge() && intake.hasRoom()) {

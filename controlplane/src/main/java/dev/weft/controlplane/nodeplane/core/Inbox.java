@@ -64,7 +64,7 @@ final class Inbox {
     private static final int MAX_BACKLOG = 256;
 
     /** More than an answer to a sync; one member must not crowd out the others. */
-    private static final int MAX_BACKLOG_OF_ONE = 128;
+    private static final int MAX_BACKLOG_PER_SENDER = 128;
 
     private static final Set<Message.Kind> PROBE_KINDS = EnumSet.of(
             Message.Kind.PING,
@@ -238,7 +238,7 @@ final class Inbox {
         if (overruling.isPresent()) {
             drop(DropReason.REVOKED_SENDER);
             hear.run();
-            introductionHandler.tellOverruled(opened.sender(), from, overruling.get());
+            introductionHandler.notifyOverruled(opened.sender(), from, overruling.get());
             return true;
         }
         return false;
@@ -267,12 +267,12 @@ final class Inbox {
     }
 
     private boolean hasRoomFor(NodeId sender) {
-        return backlog.size() < MAX_BACKLOG_OF_ONE
+        return backlog.size() < MAX_BACKLOG_PER_SENDER
                 || (backlog.size() < MAX_BACKLOG
                         && backlog.stream()
                                         .filter(waiting -> waiting.sender.equals(sender))
                                         .count()
-                                < MAX_BACKLOG_OF_ONE);
+                                < MAX_BACKLOG_PER_SENDER);
     }
 
     private void work(Waiting waiting) {
@@ -313,7 +313,7 @@ final class Inbox {
         try {
             Message message = PacketCodec.decode(plaintext).message();
             if (message instanceof Stale stale) {
-                outdo(stale);
+                supersedeSession(stale);
             } else if (isMember
                     && message instanceof Refused refused
                     && refused.reason().equals(Verdict.UNKNOWN_INVITER.word())) {
@@ -324,19 +324,19 @@ final class Inbox {
         }
     }
 
-    private void outdo(Stale stale) {
+    private void supersedeSession(Stale stale) {
         outbox.count("sessions.stale");
-        sealed.outdo(stale.session(), ledger.feeds().headSequence(sealed.self()));
+        sealed.supersedeSession(stale.session(), ledger.feeds().headSequence(sealed.self()));
     }
 
     private void handle(NodeId sender, InetSocketAddress from, Message message) {
         long millis = clock.millis();
         outbox.count("received." + message.kind().word());
-        if (isSated(message)) {
-            transmitter.peerIsSated();
+        if (isInSync(message)) {
+            transmitter.peerIsInSync();
             answers.isEqual();
         }
-        if (isSated(message) || endsSync(message)) {
+        if (isInSync(message) || endsSync(message)) {
             answers.holdsAllOf(sender);
         }
         switch (message.kind()) {
@@ -356,7 +356,7 @@ final class Inbox {
             }
             case NACK -> {
                 Nack nack = (Nack) message;
-                detector.triedInVain(nack.target(), nack.probeId());
+                detector.nacked(nack.target(), nack.probeId());
             }
             case BUCKETS -> dialogue.answer(sender, from, (Buckets) message);
             case HEADS -> dialogue.answer(sender, from, (Heads) message);
@@ -370,7 +370,7 @@ final class Inbox {
             case RELAY_ANSWER -> reachability.answered(sender, (RelayAnswer) message);
             case TUNNELS_REQUEST -> reachability.surveyed(sender);
             case TUNNELS -> reachability.answered(sender, (Tunnels) message);
-            case STALE -> outdo((Stale) message);
+            case STALE -> supersedeSession((Stale) message);
         }
     }
 
@@ -385,7 +385,7 @@ final class Inbox {
     }
 
     /** Whether the sender holds exactly the same entries as this node. */
-    private boolean isSated(Message message) {
+    private boolean isInSync(Message message) {
         long own = ledger.digest();
         return (message instanceof Gossip gossip && gossip.digest() == own)
                 || (message instanceof Ping ping && ping.digest() == own)

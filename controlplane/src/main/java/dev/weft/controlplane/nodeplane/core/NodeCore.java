@@ -215,7 +215,7 @@ public final class NodeCore {
                 new IntroductionHandler(self, clock, ledger, sealed, intake, sync, transmitter, reachability, outbox),
                 dialogue,
                 detector,
-                new Entrance(),
+                new IntroductionAnswers(),
                 outbox,
                 random);
         this.cloneWarning = new CloneWarning(clock, outbox);
@@ -276,7 +276,7 @@ public final class NodeCore {
             return;
         }
         if (standing() == Standing.LEFT) {
-            sayThatItHadLeft();
+            republishLeave();
             return;
         }
         List<NodeId> peers = peersToAsk();
@@ -451,7 +451,7 @@ public final class NodeCore {
         }
         Map<Entry, Verdict> refused = intake.takeFound(plan.entries());
         if (!refused.isEmpty()) {
-            throw new IllegalStateException("a recovery that was tried is refused: " + refused);
+            throw new IllegalStateException("a recovery that passed its trial run was refused: " + refused);
         }
         return ledger.view();
     }
@@ -467,7 +467,7 @@ public final class NodeCore {
     }
 
     /** Publishes the leave again, so that this run's session is newer than the previous run's. */
-    private void sayThatItHadLeft() {
+    private void republishLeave() {
         phase = Phase.LEAVING;
         sealed.startSession(ownHead() + 1);
         intake.publish(new Left());
@@ -574,7 +574,7 @@ public final class NodeCore {
     private void begin() {
         startup = null;
         if (standing() == Standing.LEFT) {
-            sayThatItHadLeft();
+            republishLeave();
             return;
         }
         phase = Phase.RUNNING;
@@ -598,7 +598,7 @@ public final class NodeCore {
         recoverySpread.running(clock.millis());
         sweeper.ledgerChanged();
         if (members.isSynced()) {
-            ownerDecisions.carryOutTerms();
+            ownerDecisions.applyTerms();
         }
     }
 
@@ -647,11 +647,11 @@ public final class NodeCore {
             about.forEach(node -> detector.review(node, clock.millis()));
             if (phase == Phase.RUNNING && standing() == Standing.LEFT) {
                 // A clone has left, or this machine did before it was restored from an old copy.
-                sayThatItHadLeft();
+                republishLeave();
             } else if (phase == Phase.RUNNING) {
                 announcer.refuteIfAccused();
                 if (detector.isStrained(clock.millis())) {
-                    gossip.stopInsisting();
+                    gossip.stopRepeating();
                 }
                 govern();
             }
@@ -688,7 +688,7 @@ public final class NodeCore {
     }
 
     /** Handles members' responses to this node's introductions. */
-    private final class Entrance implements Inbox.Answers {
+    private final class IntroductionAnswers implements Inbox.Answers {
         @Override
         public void isEqual() {
             gossip.peerIsEqual();
@@ -702,10 +702,10 @@ public final class NodeCore {
         @Override
         public void introduced(NodeId sender, InetSocketAddress from, Introduced introduced) {
             if (startup != null && phase == Phase.RECOVERING) {
-                startup.told(sender, introduced.headSequence(), clock.millis());
+                startup.reported(sender, introduced.headSequence(), clock.millis());
                 recoverOwnFeed();
             }
-            transmitter.isWelcome(clock.millis());
+            transmitter.welcomed(clock.millis());
             if (phase == Phase.RUNNING && introduced.digest() != ledger.digest() && joining.asksAtOnce()) {
                 dialogue.startJoined(sender, from, introduced.digest());
             } else {

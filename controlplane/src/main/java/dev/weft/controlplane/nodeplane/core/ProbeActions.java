@@ -113,7 +113,7 @@ final class ProbeActions implements DetectorActions {
     private long unansweredMillis(NodeId target) {
         FirstPing first = firstPings.get(target);
         return first == null
-                ? Suspected.NOT_TOLD
+                ? Suspected.NOT_REPORTED
                 : Math.min(Suspected.MAX_UNANSWERED_MILLIS, clock.millis() - first.sentAt());
     }
 

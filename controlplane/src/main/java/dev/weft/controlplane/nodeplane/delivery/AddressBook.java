@@ -50,7 +50,7 @@ public final class AddressBook {
     public boolean heardFrom(NodeId peer, InetSocketAddress address, long now) {
         Heard last = heard.get(peer);
         boolean inside = isInside(address);
-        if (inside && isBesideTheWay(peer, address)) {
+        if (inside && isIpv6TunnelProbe(peer, address)) {
             return false;
         }
         if (inside && last != null && !isInside(last.address) && now - last.at < OUTSIDE_MILLIS) {
@@ -61,10 +61,10 @@ public final class AddressBook {
     }
 
     /** Whether the datagram only tests that IPv6 also works inside the tunnel. */
-    private boolean isBesideTheWay(NodeId peer, InetSocketAddress address) {
+    private boolean isIpv6TunnelProbe(NodeId peer, InetSocketAddress address) {
         return address.getAddress() instanceof Inet6Address
                 && tunnels.to(peer)
-                        .filter(way -> way.getAddress() instanceof Inet4Address)
+                        .filter(candidate -> candidate.getAddress() instanceof Inet4Address)
                         .isPresent();
     }
 

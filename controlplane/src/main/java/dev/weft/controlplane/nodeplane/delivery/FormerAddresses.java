@@ -21,9 +21,9 @@ import java.util.function.Predicate;
  */
 final class FormerAddresses {
     /** Addresses tried per attempt, in rotation. */
-    static final int AT_ONE_TIME = 2;
+    static final int ADDRESSES_PER_ATTEMPT = 2;
 
-    static final int MAX_PLACES = 16;
+    static final int MAX_ADDRESSES = 16;
 
     /** How many of a feed's newest entries are searched. */
     private static final int MAX_ENTRIES = 256;
@@ -35,12 +35,12 @@ final class FormerAddresses {
 
     private static final class Known {
         final long headSequence;
-        final List<InetSocketAddress> places;
+        final List<InetSocketAddress> addresses;
         int turn;
 
-        Known(long headSequence, List<InetSocketAddress> places) {
+        Known(long headSequence, List<InetSocketAddress> addresses) {
             this.headSequence = headSequence;
-            this.places = places;
+            this.addresses = addresses;
         }
     }
 
@@ -51,10 +51,10 @@ final class FormerAddresses {
     /** The next addresses to try, excluding those that are tried anyway. */
     List<InetSocketAddress> next(NodeId peer, Collection<InetSocketAddress> tried) {
         Known all = knownOf(peer);
-        List<InetSocketAddress> left = new ArrayList<>(all.places);
+        List<InetSocketAddress> left = new ArrayList<>(all.addresses);
         left.removeAll(tried);
         List<InetSocketAddress> chosen = new ArrayList<>();
-        for (int i = 0; i < Math.min(AT_ONE_TIME, left.size()); i++) {
+        for (int i = 0; i < Math.min(ADDRESSES_PER_ATTEMPT, left.size()); i++) {
             chosen.add(left.get(Math.floorMod(all.turn++, left.size())));
         }
         return chosen;
@@ -66,23 +66,23 @@ final class FormerAddresses {
         if (before != null && before.headSequence == head) {
             return before;
         }
-        Known now = new Known(head, placesOf(peer, head));
+        Known now = new Known(head, addressesOf(peer, head));
         known.put(peer, now);
         return now;
     }
 
-    private List<InetSocketAddress> placesOf(NodeId peer, long head) {
-        Set<InetSocketAddress> places = new LinkedHashSet<>();
-        directory.endpointsOf(peer).stream().map(Endpoint::toSocketAddress).forEach(places::add);
+    private List<InetSocketAddress> addressesOf(NodeId peer, long head) {
+        Set<InetSocketAddress> addresses = new LinkedHashSet<>();
+        directory.endpointsOf(peer).stream().map(Endpoint::toSocketAddress).forEach(addresses::add);
         List<Entry> newest = directory.ledger().feeds().range(peer, Math.max(1, head - MAX_ENTRIES), head);
-        for (int i = newest.size() - 1; i >= 0 && places.size() < MAX_PLACES; i--) {
+        for (int i = newest.size() - 1; i >= 0 && addresses.size() < MAX_ADDRESSES; i--) {
             if (EventCodec.decode(newest.get(i)) instanceof Announced announced) {
                 announced.controlEndpoints().stream()
                         .map(Endpoint::toSocketAddress)
-                        .forEach(places::add);
+                        .forEach(addresses::add);
             }
         }
-        return places.stream().limit(MAX_PLACES).toList();
+        return addresses.stream().limit(MAX_ADDRESSES).toList();
     }
 
     void retain(Predicate<NodeId> isKnown) {

@@ -25,7 +25,7 @@ public final class GossipQueue {
     private static final int FRAME_BYTES = 3;
 
     /** Added to each entry's send count when a peer already holds everything. */
-    private static final int SATED = 2;
+    private static final int IN_SYNC_CREDIT = 2;
 
     /** How often a routine entry rides on other packets. */
     private static final int ROUTINE_SENDS = 1;
@@ -92,11 +92,11 @@ public final class GossipQueue {
     /**
      * Queues another node's entry.
      *
-     * @param told whether its author has sent it to all members, so that only those that missed it need it
+     * @param wasBroadcast whether its author has sent it to all members, so that only those that missed it need it
      */
-    public void add(Entry entry, boolean told) {
+    public void add(Entry entry, boolean wasBroadcast) {
         boolean isRoutine = isRoutine(entry);
-        urgent |= !told && !isRoutine;
+        urgent |= !wasBroadcast && !isRoutine;
         put(entry, isRoutine);
     }
 
@@ -136,8 +136,8 @@ public final class GossipQueue {
     }
 
     /** A peer holds everything that is held here. */
-    void peerIsSated() {
-        items.values().forEach(item -> item.sent += SATED);
+    void peerIsInSync() {
+        items.values().forEach(item -> item.sent += IN_SYNC_CREDIT);
     }
 
     /** Drops the entries whose count has reached the limit, through sends or feedback. */

@@ -53,7 +53,7 @@ public final class Transmitter {
     private final SealedDatagrams sealed;
     private final AddressBook addresses;
     private final PeerDirectory directory;
-    private final FormerAddresses formerPlaces;
+    private final FormerAddresses formerAddresses;
     private final GossipQueue news;
     private final Outbox outbox;
     private final RandomGenerator random;
@@ -83,7 +83,7 @@ public final class Transmitter {
         this.sealed = sealed;
         this.addresses = addresses;
         this.directory = directory;
-        this.formerPlaces = new FormerAddresses(directory);
+        this.formerAddresses = new FormerAddresses(directory);
         this.news = news;
         this.outbox = outbox;
         this.random = random;
@@ -207,7 +207,7 @@ public final class Transmitter {
                     || directory.controlKeyOf(peer).isPresent();
             sealed.retain(isHeld);
             addresses.retain(isHeld);
-            formerPlaces.retain(isHeld);
+            formerAddresses.retain(isHeld);
             introducedAt.retain(isHeld);
         }
     }
@@ -255,9 +255,9 @@ public final class Transmitter {
 
     /** Introduces this node to an unresponsive peer at its {@link FormerAddresses former addresses}. */
     public void seek(NodeId peer, long now) {
-        List<InetSocketAddress> places = formerPlaces.next(peer, addresses.addressesOf(peer, now));
-        if (!places.isEmpty()) {
-            introduceAt(peer, places);
+        List<InetSocketAddress> destinations = formerAddresses.next(peer, addresses.addressesOf(peer, now));
+        if (!destinations.isEmpty()) {
+            introduceAt(peer, destinations);
         }
     }
 
@@ -267,10 +267,10 @@ public final class Transmitter {
     }
 
     /** Introduces this node at the given addresses. */
-    public void introduceAt(NodeId peer, List<InetSocketAddress> places) {
+    public void introduceAt(NodeId peer, List<InetSocketAddress> destinations) {
         ledger.feeds().range(self, 1, 1).forEach(own -> {
             long head = ledger.feeds().headSequence(self);
-            introduce(peer, places, new Introduction(own.wire(), head));
+            introduce(peer, destinations, new Introduction(own.wire(), head));
         });
     }
 
@@ -329,13 +329,13 @@ public final class Transmitter {
     }
 
     /** A peer holds everything that is held here, so gossip to it is useless, and perhaps to others too. */
-    public void peerIsSated() {
+    public void peerIsInSync() {
         isKnown = true;
-        news.peerIsSated();
+        news.peerIsInSync();
     }
 
     /** A member has answered the introduction. */
-    public void isWelcome(long now) {
+    public void welcomed(long now) {
         welcomeUntil = now + WELCOME_MILLIS;
     }
 
@@ -351,7 +351,7 @@ public final class Transmitter {
     }
 
     /** The addresses currently used for a peer. */
-    public List<InetSocketAddress> placesOf(NodeId peer, long now) {
+    public List<InetSocketAddress> destinationsOf(NodeId peer, long now) {
         return addresses.addressesOf(peer, now);
     }
 }

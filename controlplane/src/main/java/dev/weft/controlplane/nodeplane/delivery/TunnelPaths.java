@@ -88,8 +88,8 @@ public final class TunnelPaths {
 
     /** Like {@link #to}, but always over IPv6. */
     public Optional<InetSocketAddress> toByIpv6(NodeId peer) {
-        return to(peer).flatMap(place ->
-                ledger.view().member(peer).map(member -> new InetSocketAddress(member.meshIp6(), place.getPort())));
+        return to(peer).flatMap(target ->
+                ledger.view().member(peer).map(member -> new InetSocketAddress(member.meshIp6(), target.getPort())));
     }
 
     private static InetAddress address(Member member) {

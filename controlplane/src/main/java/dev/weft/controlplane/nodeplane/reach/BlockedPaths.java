@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  */
 public final class BlockedPaths {
     private static final int MAX_AT_ONCE = 16;
-    private static final long LOOK_MILLIS = 1_000;
+    private static final long CHECK_INTERVAL_MILLIS = 1_000;
 
     /** In a large mesh each member is checked less often, so that an idle node sends few introductions. */
     private static final long SPREAD_MILLIS = 1_000;
@@ -27,7 +27,7 @@ public final class BlockedPaths {
     private final Predicate<NodeId> isExpected;
     private final Consumer<NodeId> ask;
     private final Map<NodeId, State> states = new HashMap<>();
-    private long lookAt = Long.MAX_VALUE;
+    private long checkAt = Long.MAX_VALUE;
 
     /**
      * How often a path is checked.
@@ -118,15 +118,15 @@ public final class BlockedPaths {
 
     void stop() {
         states.clear();
-        lookAt = Long.MAX_VALUE;
+        checkAt = Long.MAX_VALUE;
     }
 
     long nextWakeMillis() {
-        return lookAt;
+        return checkAt;
     }
 
     void wake(long now) {
-        if (now < lookAt) {
+        if (now < checkAt) {
             return;
         }
         int sent = 0;
@@ -148,6 +148,6 @@ public final class BlockedPaths {
     private void plan(long now) {
         long next =
                 states.values().stream().mapToLong(state -> state.nextAt).min().orElse(Long.MAX_VALUE);
-        lookAt = next == Long.MAX_VALUE ? next : Math.max(next, now + LOOK_MILLIS);
+        checkAt = next == Long.MAX_VALUE ? next : Math.max(next, now + CHECK_INTERVAL_MILLIS);
     }
 }

@@ -48,7 +48,8 @@ public final class Firewalls {
                 tunnels,
                 IPV6,
                 this::answersByIpv4,
-                peer -> tunnels.toByIpv6(peer).ifPresent(place -> transmitter.introduceAt(peer, List.of(place))));
+                peer -> tunnels.toByIpv6(peer)
+                        .ifPresent(ipv6Address -> transmitter.introduceAt(peer, List.of(ipv6Address))));
     }
 
     private boolean isAlive(NodeId peer) {

@@ -66,7 +66,7 @@ public final class ObservedEndpoints {
     }
 
     /** A member says where it sees this node. */
-    void told(NodeId reporter, Sighted sighted) {
+    void reported(NodeId reporter, Sighted sighted) {
         sighted.wireguard().forEach(endpoint -> vote(reporter, endpoint, wireguard4, wireguard6));
         sighted.control().forEach(endpoint -> vote(reporter, endpoint, control4, control6));
     }
@@ -99,10 +99,10 @@ public final class ObservedEndpoints {
     /**
      * This machine's own addresses have changed, so earlier reports are obsolete.
      *
-     * @param places its previous endpoints
+     * @param previous its previous endpoints
      */
-    void moved(Set<Endpoint> places) {
-        former = Set.copyOf(places);
+    void moved(Set<Endpoint> previous) {
+        former = Set.copyOf(previous);
         formerUntil = clock.millis() + FORMER_MILLIS;
         all.forEach(PortSightings::forgetVotes);
         electAt = Long.MAX_VALUE;

@@ -60,7 +60,7 @@ final class PacketSizes {
     private final RandomGenerator random;
     private final Map<NodeId, State> states = new TreeMap<>();
     private final SortedMap<NodeId, Integer> limits = new TreeMap<>();
-    private long lookAt = Long.MAX_VALUE;
+    private long checkAt = Long.MAX_VALUE;
 
     /** Where a tunnel runs, to an endpoint or through a relay, and the largest packet that is sent that way. */
     private record Path(
@@ -74,7 +74,7 @@ final class PacketSizes {
         private long nextAt;
         private int round;
         private int largestAnswered;
-        private OptionalInt passing = OptionalInt.empty();
+        private OptionalInt largestDelivered = OptionalInt.empty();
 
         private State(Path path, long nextAt) {
             this.path = path;
@@ -95,12 +95,12 @@ final class PacketSizes {
     }
 
     /** The largest packet that got through in the last check that was answered. */
-    OptionalInt passing(NodeId peer) {
+    OptionalInt largestDelivered(NodeId peer) {
         State state = states.get(peer);
-        return state == null ? OptionalInt.empty() : state.passing;
+        return state == null ? OptionalInt.empty() : state.largestDelivered;
     }
 
-    /** Begins anew with each tunnel whose path has changed. */
+    /** Restarts the measurement of each tunnel whose path has changed. */
     void pathsChanged(Map<NodeId, NodeId> relays, long now) {
         int mtu = tunnels.path().mtu();
         Map<NodeId, Path> paths = new HashMap<>();
@@ -127,18 +127,18 @@ final class PacketSizes {
     }
 
     long nextWakeMillis() {
-        return lookAt;
+        return checkAt;
     }
 
     void stop() {
         states.clear();
         limits.clear();
-        lookAt = Long.MAX_VALUE;
+        checkAt = Long.MAX_VALUE;
     }
 
     /** @param answers whether small probes get through to a peer */
     void wake(Predicate<NodeId> answers, long now) {
-        if (now < lookAt) {
+        if (now < checkAt) {
             return;
         }
         int checked = 0;
@@ -175,12 +175,12 @@ final class PacketSizes {
 
     private void conclude(NodeId peer, State state, long now) {
         if (state.largestAnswered > 0) {
-            state.passing = OptionalInt.of(state.largestAnswered);
+            state.largestDelivered = OptionalInt.of(state.largestAnswered);
             if (state.largestAnswered < state.path.fullBytes()) {
                 limits.put(peer, state.largestAnswered);
             }
         }
-        boolean isKnown = state.passing.isPresent();
+        boolean isKnown = state.largestDelivered.isPresent();
         long period = tunnels.mayLapse(peer) ? LAPSING_PERIOD_MILLIS : PERIOD_MILLIS;
         state.nextAt = now + (isKnown ? Math.max(period, states.size() * SPREAD_MILLIS) : SPREAD_MILLIS);
         state.sent.clear();
@@ -202,6 +202,6 @@ final class PacketSizes {
     private void plan(long now) {
         long next =
                 states.values().stream().mapToLong(state -> state.nextAt).min().orElse(Long.MAX_VALUE);
-        lookAt = next == Long.MAX_VALUE ? next : Math.max(next, now + TunnelProbes.LOOK_MILLIS);
+        checkAt = next == Long.MAX_VALUE ? next : Math.max(next, now + TunnelProbes.CHECK_INTERVAL_MILLIS);
     }
 }

@@ -45,19 +45,19 @@ public final class Reachability {
     private Set<Endpoint> announced = Set.of();
 
     /** The announced endpoints, without those observed by peers. */
-    private Set<Endpoint> ownPlaces = Set.of();
+    private Set<Endpoint> ownEndpoints = Set.of();
 
     /** The members whose tunnel was last reported as silent. */
-    private SortedSet<NodeId> toldSilent = new TreeSet<>();
+    private SortedSet<NodeId> reportedSilent = new TreeSet<>();
 
     /** The members last reported as responding only over IPv4. */
-    private SortedSet<NodeId> toldIpv4Only = new TreeSet<>();
+    private SortedSet<NodeId> reportedIpv4Only = new TreeSet<>();
 
     /** The relays that the tunnels' probes went through. */
     private Map<NodeId, NodeId> probedRelays = Map.of();
 
     /** The packet limits that were last reported. */
-    private SortedMap<NodeId, Integer> toldLimits = new TreeMap<>();
+    private SortedMap<NodeId, Integer> reportedLimits = new TreeMap<>();
 
     private boolean running;
 
@@ -89,9 +89,9 @@ public final class Reachability {
                 observed.wireguard(),
                 observed.control(),
                 relays.chosen(),
-                toldSilent,
-                toldIpv4Only,
-                toldLimits,
+                reportedSilent,
+                reportedIpv4Only,
+                reportedLimits,
                 observed.sightings());
     }
 
@@ -104,10 +104,10 @@ public final class Reachability {
         return firewalls.closedPorts();
     }
 
-    /** See {@link TunnelSurvey#look}. */
+    /** See {@link TunnelSurvey#poll}. */
     public Map<NodeId, TunnelReport> survey(NodeId self, Moment at) {
         clock.set(at);
-        return running ? survey.look(self, clock.millis()) : Map.of();
+        return running ? survey.poll(self, clock.millis()) : Map.of();
     }
 
     /** A member wants to know how this node reaches the others. */
@@ -133,8 +133,8 @@ public final class Reachability {
         relays.stop();
         probes.stop();
         firewalls.stop();
-        toldSilent = new TreeSet<>();
-        toldIpv4Only = new TreeSet<>();
+        reportedSilent = new TreeSet<>();
+        reportedIpv4Only = new TreeSet<>();
     }
 
     /** Takes the data plane's current paths to the peers. */
@@ -145,7 +145,7 @@ public final class Reachability {
             firewalls.tunnelsChanged(clock.millis());
             review();
             path.quiet().forEach(peer -> probes.soon(peer, clock.millis()));
-            tellProbed();
+            reportProbeResults();
         }
     }
 
@@ -170,10 +170,10 @@ public final class Reachability {
         }
         observed.wireguard().forEach(own::remove);
         observed.control().forEach(own::remove);
-        if (!announced.isEmpty() && !own.equals(ownPlaces)) {
+        if (!announced.isEmpty() && !own.equals(ownEndpoints)) {
             observed.moved(announced);
         }
-        ownPlaces = own;
+        ownEndpoints = own;
         // A machine may briefly have no address at all; keep the previous ones.
         announced = all.isEmpty() ? announced : all;
     }
@@ -193,7 +193,7 @@ public final class Reachability {
 
     public void sighted(NodeId sender, Sighted sighted) {
         List<Endpoint> before = observed.sightings();
-        observed.told(sender, sighted);
+        observed.reported(sender, sighted);
         if (!before.equals(observed.sightings())) {
             outbox.viewChanged();
         }
@@ -214,7 +214,7 @@ public final class Reachability {
     /** Handles an ack, which may belong to a tunnel probe. */
     public void acknowledged(NodeId sender, long probeId) {
         probes.answered(sender, probeId, clock.millis());
-        tellProbed();
+        reportProbeResults();
     }
 
     public long nextWakeMillis() {
@@ -242,23 +242,23 @@ public final class Reachability {
         if (tunnels.reliesOn(firewalls.closedPorts())) {
             probeTunnels();
         }
-        tellProbed();
+        reportProbeResults();
     }
 
-    private void tellProbed() {
-        if (!probes.sizes().limits().equals(toldLimits)) {
-            toldLimits = new TreeMap<>(probes.sizes().limits());
-            outbox.log("packets.limited", "bytes", toldLimits.toString());
+    private void reportProbeResults() {
+        if (!probes.sizes().limits().equals(reportedLimits)) {
+            reportedLimits = new TreeMap<>(probes.sizes().limits());
+            outbox.log("packets.limited", "bytes", reportedLimits.toString());
             outbox.viewChanged();
         }
-        if (!probes.silent().equals(toldSilent)) {
-            toldSilent = new TreeSet<>(probes.silent());
-            outbox.log("tunnels.silent", "members", toldSilent.toString());
+        if (!probes.silent().equals(reportedSilent)) {
+            reportedSilent = new TreeSet<>(probes.silent());
+            outbox.log("tunnels.silent", "members", reportedSilent.toString());
             outbox.viewChanged();
         }
-        if (!firewalls.ipv4Only().equals(toldIpv4Only)) {
-            toldIpv4Only = firewalls.ipv4Only();
-            outbox.log("ipv6.silent", "members", toldIpv4Only.toString());
+        if (!firewalls.ipv4Only().equals(reportedIpv4Only)) {
+            reportedIpv4Only = firewalls.ipv4Only();
+            outbox.log("ipv6.silent", "members", reportedIpv4Only.toString());
             outbox.viewChanged();
         }
     }
@@ -275,7 +275,7 @@ public final class Reachability {
             tunnels.relayed(relays.chosen().keySet());
             probedRelays.forEach((peer, before) -> {
                 if (!before.equals(relays.chosen().getOrDefault(peer, before))) {
-                    probes.anew(peer, clock.millis());
+                    probes.restart(peer, clock.millis());
                 }
             });
             probedRelays = relays.chosen();

@@ -42,7 +42,7 @@ public final class RelayChoice {
     public static final long LEASE_MILLIS = 20_000;
 
     /** Retry interval for finding a relay to a member whose agent is down, if the first round found none. */
-    static final long ASK_FOR_DEAD_EVERY_MILLIS = 30_000;
+    static final long DEAD_PEER_RETRY_MILLIS = 30_000;
 
     /** Maximum members for which a relay is sought. */
     static final int MAX_UNREACHED = 128;
@@ -187,7 +187,7 @@ public final class RelayChoice {
             List<NodeId> candidates =
                     candidates(peer, search).stream().filter(members::isPresent).toList();
             boolean isUrgent = members.isPresent(peer) || search.asked < candidates.size();
-            search.nextAskAt = now + (isUrgent ? ANSWER_MILLIS : ASK_FOR_DEAD_EVERY_MILLIS);
+            search.nextAskAt = now + (isUrgent ? ANSWER_MILLIS : DEAD_PEER_RETRY_MILLIS);
             if (candidates.isEmpty()) {
                 return;
             }

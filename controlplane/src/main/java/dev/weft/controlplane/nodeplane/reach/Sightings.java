@@ -34,13 +34,13 @@ public final class Sightings {
      */
     static final long REPEAT_MILLIS = 60_000;
 
-    static final int TELLERS = 16;
+    static final int REPORTERS = 16;
 
     /** Maximum reports sent at once; the rest follow a moment later. */
-    static final int MAX_TOLD_AT_ONCE = 16;
+    static final int MAX_REPORTS_AT_ONCE = 16;
 
     /** Maximum nodes whose last report is remembered. */
-    static final int MAX_TOLD = 1_024;
+    static final int MAX_REMEMBERED = 1_024;
 
     private final CoreClock clock;
     private final Ledger ledger;
@@ -48,14 +48,14 @@ public final class Sightings {
     private final AddressBook addresses;
     private final TunnelPaths tunnels;
     private final Transmitter transmitter;
-    private final LruMap<NodeId, Told> told = new LruMap<>(MAX_TOLD);
+    private final LruMap<NodeId, SentReport> sentReports = new LruMap<>(MAX_REMEMBERED);
 
     /** The peers that were told that an announced endpoint works. */
-    private final LruMap<NodeId, Confirmed> confirmed = new LruMap<>(MAX_TOLD);
+    private final LruMap<NodeId, Confirmed> confirmed = new LruMap<>(MAX_REMEMBERED);
 
-    private long lookAt = Long.MAX_VALUE;
+    private long checkAt = Long.MAX_VALUE;
 
-    private record Told(Sighted sighted, long at) {}
+    private record SentReport(Sighted sighted, long at) {}
 
     /** @param announced changes when the peer's agent restarts, and so has forgotten all reports */
     private record Confirmed(Endpoint seen, List<Endpoint> announced) {}
@@ -77,48 +77,48 @@ public final class Sightings {
 
     /** Called when a peer may have been seen at a new address. */
     void changed() {
-        lookAt = Math.min(lookAt, clock.millis() + SETTLE_MILLIS);
+        checkAt = Math.min(checkAt, clock.millis() + SETTLE_MILLIS);
     }
 
     long nextWakeMillis() {
-        return lookAt;
+        return checkAt;
     }
 
     void stop() {
-        lookAt = Long.MAX_VALUE;
+        checkAt = Long.MAX_VALUE;
     }
 
     void wake(long now) {
-        if (now < lookAt) {
+        if (now < checkAt) {
             return;
         }
-        lookAt = Long.MAX_VALUE;
+        checkAt = Long.MAX_VALUE;
         DataPath path = tunnels.path();
-        long repeat = REPEAT_MILLIS * Math.max(1, members.present().size() / TELLERS);
+        long repeat = REPEAT_MILLIS * Math.max(1, members.present().size() / REPORTERS);
         int sent = 0;
         for (NodeId peer : members.present()) {
             Optional<Sighted> sighted = ledger.record(peer)
                     .flatMap(NodeRecord::announced)
-                    .map(announced -> look(announced, path.sessions().get(peer), addresses.heardOutside(peer, now)));
+                    .map(announced -> observe(announced, path.sessions().get(peer), addresses.heardOutside(peer, now)));
             Optional<Confirmed> news = unconfirmed(peer, path.sessions().get(peer));
-            if (news.isPresent() && sent < MAX_TOLD_AT_ONCE) {
+            if (news.isPresent() && sent < MAX_REPORTS_AT_ONCE) {
                 sent++;
                 confirmed.put(peer, news.get());
                 transmitter.send(peer, new Sighted(List.of(news.get().seen()), List.of()), now);
             } else if (news.isPresent()) {
-                lookAt = now + CHANGED_MILLIS;
+                checkAt = now + CHANGED_MILLIS;
             }
             if (sighted.isEmpty() || isNothing(sighted.get())) {
-                told.remove(peer);
+                sentReports.remove(peer);
                 continue;
             }
-            lookAt = now + CHANGED_MILLIS;
-            Told last = told.get(peer);
+            checkAt = now + CHANGED_MILLIS;
+            SentReport last = sentReports.get(peer);
             boolean isDue =
                     last == null || now - last.at >= (last.sighted.equals(sighted.get()) ? repeat : CHANGED_MILLIS);
-            if (isDue && sent < MAX_TOLD_AT_ONCE) {
+            if (isDue && sent < MAX_REPORTS_AT_ONCE) {
                 sent++;
-                told.put(peer, new Told(sighted.get(), now));
+                sentReports.put(peer, new SentReport(sighted.get(), now));
                 transmitter.send(peer, sighted.get(), now);
             }
         }
@@ -143,7 +143,7 @@ public final class Sightings {
                 && endpoint.port() != endpoints.get(endpoints.size() - 1).port();
     }
 
-    private static Sighted look(Announced announced, @Nullable Endpoint wireguard, Optional<Endpoint> control) {
+    private static Sighted observe(Announced announced, @Nullable Endpoint wireguard, Optional<Endpoint> control) {
         return new Sighted(
                 Optional.ofNullable(wireguard)
                         .filter(endpoint -> !announced.endpoints().contains(endpoint))

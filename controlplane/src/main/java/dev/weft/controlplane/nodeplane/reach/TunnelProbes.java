@@ -48,7 +48,7 @@ public final class TunnelProbes {
     static final int MAX_AT_ONCE = 16;
 
     /** How often to check for probes that are due. */
-    public static final long LOOK_MILLIS = 250;
+    public static final long CHECK_INTERVAL_MILLIS = 250;
 
     private static final int MAX_COUNTED = 1_000;
     private static final long NEVER = Long.MAX_VALUE;
@@ -61,7 +61,7 @@ public final class TunnelProbes {
     private final Map<NodeId, State> states = new HashMap<>();
     private final SortedSet<NodeId> silent = new TreeSet<>();
     private final PacketSizes sizes;
-    private long lookAt = Long.MAX_VALUE;
+    private long checkAt = Long.MAX_VALUE;
 
     /** The probe state of one tunnel. */
     private static final class State {
@@ -101,8 +101,8 @@ public final class TunnelProbes {
     /** The probe results by peer. */
     Map<NodeId, TunnelProbe> results() {
         Map<NodeId, TunnelProbe> results = new TreeMap<>();
-        states.forEach((peer, state) ->
-                results.put(peer, new TunnelProbe(state.roundTripMillis, state.unanswered, sizes.passing(peer))));
+        states.forEach((peer, state) -> results.put(
+                peer, new TunnelProbe(state.roundTripMillis, state.unanswered, sizes.largestDelivered(peer))));
         return results;
     }
 
@@ -129,12 +129,12 @@ public final class TunnelProbes {
     }
 
     /** The tunnel takes another path, about which the unanswered probes say nothing. */
-    void anew(NodeId peer, long now) {
+    void restart(NodeId peer, long now) {
         State state = states.get(peer);
         if (state != null) {
             state.probeId = 0;
             state.unanswered = 0;
-            state.nextAt = now + LOOK_MILLIS;
+            state.nextAt = now + CHECK_INTERVAL_MILLIS;
             silent.remove(peer);
             plan(now);
         }
@@ -165,7 +165,7 @@ public final class TunnelProbes {
         State state = states.get(peer);
         if (state != null && state.probeId == 0 && now - state.sentAt >= MIN_GAP_MILLIS) {
             state.nextAt = Math.min(state.nextAt, now);
-            lookAt = Math.min(lookAt, now);
+            checkAt = Math.min(checkAt, now);
         }
     }
 
@@ -214,14 +214,14 @@ public final class TunnelProbes {
     }
 
     long nextWakeMillis() {
-        return Math.min(lookAt, sizes.nextWakeMillis());
+        return Math.min(checkAt, sizes.nextWakeMillis());
     }
 
     void stop() {
         sizes.stop();
         states.clear();
         silent.clear();
-        lookAt = Long.MAX_VALUE;
+        checkAt = Long.MAX_VALUE;
     }
 
     void wake(long now) {
@@ -230,7 +230,7 @@ public final class TunnelProbes {
                         && isAnswered(peer)
                         && roundTripMillis(peer).isPresent(),
                 now);
-        if (now < lookAt) {
+        if (now < checkAt) {
             return;
         }
         int sent = 0;
@@ -277,6 +277,6 @@ public final class TunnelProbes {
     private void plan(long now) {
         long next =
                 states.values().stream().mapToLong(state -> state.nextAt).min().orElse(Long.MAX_VALUE);
-        lookAt = next == Long.MAX_VALUE ? next : Math.max(next, now + LOOK_MILLIS);
+        checkAt = next == Long.MAX_VALUE ? next : Math.max(next, now + CHECK_INTERVAL_MILLIS);
     }
 }

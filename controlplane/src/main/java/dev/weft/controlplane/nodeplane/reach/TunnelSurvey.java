@@ -54,7 +54,7 @@ public final class TunnelSurvey {
 
     /** One member's last report, and the number of requests since. */
     private record Answer(
-            long askedAt, int unanswered, @Nullable Tunnels told, long toldAt) {
+            long askedAt, int unanswered, @Nullable Tunnels summary, long receivedAt) {
         private static final Answer NONE = new Answer(Long.MIN_VALUE / 2, 0, null, Long.MIN_VALUE / 2);
 
         boolean isDue(long now) {
@@ -76,7 +76,7 @@ public final class TunnelSurvey {
     }
 
     /** Returns the current reports, including this node's, and requests new ones. */
-    Map<NodeId, TunnelReport> look(NodeId self, long now) {
+    Map<NodeId, TunnelReport> poll(NodeId self, long now) {
         Map<Integer, NodeId> byPrefix = byPrefix(self);
         Map<NodeId, TunnelReport> reports = new HashMap<>();
         reports.put(self, report(own(), byPrefix));
@@ -88,9 +88,9 @@ public final class TunnelSurvey {
                 .forEach(peer -> ask(peer, now));
         for (NodeId peer : members.present()) {
             Answer answer = answerOf(peer);
-            Tunnels told = answer.told();
-            if (told != null && now - answer.toldAt() < KEPT_MILLIS) {
-                reports.put(peer, report(told, byPrefix));
+            Tunnels summary = answer.summary();
+            if (summary != null && now - answer.receivedAt() < KEPT_MILLIS) {
+                reports.put(peer, report(summary, byPrefix));
             }
         }
         return reports;
@@ -103,7 +103,7 @@ public final class TunnelSurvey {
 
     private void ask(NodeId peer, long now) {
         Answer last = answerOf(peer);
-        answers.put(peer, new Answer(now, last.unanswered() + 1, last.told(), last.toldAt()));
+        answers.put(peer, new Answer(now, last.unanswered() + 1, last.summary(), last.receivedAt()));
         // No piggybacked entries: an agent that does not support the request would drop them too.
         transmitter.send(peer, Packet.of(new TunnelsRequest(), List.of()), now);
     }
@@ -112,10 +112,10 @@ public final class TunnelSurvey {
         transmitter.send(sender, Packet.of(own(), List.of()), now);
     }
 
-    void answered(NodeId sender, Tunnels told, long now) {
+    void answered(NodeId sender, Tunnels summary, long now) {
         Answer last = answerOf(sender);
         if (now - last.askedAt() < KEPT_MILLIS) {
-            answers.put(sender, new Answer(last.askedAt(), 0, told, now));
+            answers.put(sender, new Answer(last.askedAt(), 0, summary, now));
         }
     }
 
@@ -149,15 +149,15 @@ public final class TunnelSurvey {
         });
         relayed.forEach(
                 (peer, relay) -> group(groups, new Others(State.RELAYED, Tunnels.prefix(relay), List.of()), peer));
-        return told(usual, groups);
+        return summary(usual, groups);
     }
 
-    private static void group(Map<Others, List<Integer>> groups, Others way, NodeId peer) {
-        groups.computeIfAbsent(way, key -> new ArrayList<>()).add(Tunnels.prefix(peer));
+    private static void group(Map<Others, List<Integer>> groups, Others category, NodeId peer) {
+        groups.computeIfAbsent(category, key -> new ArrayList<>()).add(Tunnels.prefix(peer));
     }
 
     /** If not all peers fit, the omitted ones are reported as unknown. */
-    private static Tunnels told(State usual, Map<Others, List<Integer>> groups) {
+    private static Tunnels summary(State usual, Map<Others, List<Integer>> groups) {
         int room = Tunnels.MAX_NAMED;
         boolean isWhole = groups.size() <= Tunnels.MAX_GROUPS;
         List<Others> others = new ArrayList<>();
@@ -184,10 +184,10 @@ public final class TunnelSurvey {
         return all;
     }
 
-    private static TunnelReport report(Tunnels told, Map<Integer, NodeId> byPrefix) {
+    private static TunnelReport report(Tunnels summary, Map<Integer, NodeId> byPrefix) {
         SortedMap<NodeId, State> others = new TreeMap<>();
         SortedMap<NodeId, NodeId> relayed = new TreeMap<>();
-        for (Others group : told.others()) {
+        for (Others group : summary.others()) {
             NodeId relay = byPrefix.get(group.relay());
             for (int prefix : group.members()) {
                 NodeId member = byPrefix.get(prefix);
@@ -198,6 +198,6 @@ public final class TunnelSurvey {
                 }
             }
         }
-        return new TunnelReport(told.usual(), others, relayed);
+        return new TunnelReport(summary.usual(), others, relayed);
     }
 }

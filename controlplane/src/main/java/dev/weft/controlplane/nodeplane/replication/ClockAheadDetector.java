@@ -21,7 +21,7 @@ public final class ClockAheadDetector {
     public static final long PERIOD_MILLIS = 60_000;
 
     /** The clock of a machine that has just started is often set a moment later. */
-    private static final int MIN_LOOKS = 2;
+    private static final int MIN_CHECKS = 2;
 
     private final CoreClock clock;
     private final Ledger ledger;
@@ -29,7 +29,7 @@ public final class ClockAheadDetector {
     private final EntryIntake intake;
     private final Outbox outbox;
     private long nextAt = Long.MAX_VALUE;
-    private int looks;
+    private int checks;
 
     public ClockAheadDetector(CoreClock clock, Ledger ledger, OwnFeed ownFeed, EntryIntake intake, Outbox outbox) {
         this.clock = clock;
@@ -59,9 +59,9 @@ public final class ClockAheadDetector {
         long wallMillis = clock.wallMillis();
         long ahead = ownFeed.aheadMillis(wallMillis);
         boolean isWrong = ahead - ledger.times().aheadMillis(ownFeed.self()) > MIN_AHEAD_MILLIS;
-        looks = isWrong && isConfirmed(wallMillis) ? looks + 1 : 0;
-        if (looks >= MIN_LOOKS) {
-            looks = 0;
+        checks = isWrong && isConfirmed(wallMillis) ? checks + 1 : 0;
+        if (checks >= MIN_CHECKS) {
+            checks = 0;
             outbox.log("clock.was-ahead", "seconds", ahead / 1_000);
             intake.publish(new ClockWasAhead(ahead));
         }

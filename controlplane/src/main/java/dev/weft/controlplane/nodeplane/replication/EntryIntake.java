@@ -57,7 +57,7 @@ public final class EntryIntake {
         void missing(NodeId author, long sequence, NodeId sender, InetSocketAddress from);
 
         /** The sender has sent an entry. */
-        void came(NodeId author, long sequence, NodeId sender);
+        void arrived(NodeId author, long sequence, NodeId sender);
     }
 
     /** Is notified of the effects of entries. */
@@ -223,7 +223,7 @@ public final class EntryIntake {
                 ledger.record(entry.author()).flatMap(NodeRecord::announced).isPresent();
         Verdict verdict = ledger.offer(entry);
         if (sender != null) {
-            needs.came(entry.author(), entry.sequence(), sender);
+            needs.arrived(entry.author(), entry.sequence(), sender);
         }
         outbox.count("entries." + verdict.word());
         if (verdict == Verdict.DUPLICATE) {

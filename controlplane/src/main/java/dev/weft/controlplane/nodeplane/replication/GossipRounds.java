@@ -30,7 +30,7 @@ public final class GossipRounds {
     private static final long GAP_MILLIS = 20;
 
     /** Maximum members that get this node's entry directly; in a larger mesh it spreads through rounds. */
-    public static final int MAX_TOLD = 256;
+    public static final int MAX_BROADCAST_PEERS = 256;
 
     /**
      * In a large mesh, rounds only repair what a broadcast has lost. That is worth it for a rare verdict, but in a
@@ -41,15 +41,15 @@ public final class GossipRounds {
     private static final long ROUND_EARNED_MILLIS = 3_000;
 
     /** A large broadcast lets probes pass between its parts. */
-    private static final int TOLD_PER_STEP = 64;
+    private static final int PEERS_PER_STEP = 64;
 
     /** The announcement that begins a run also costs a key agreement for each peer. */
-    private static final int FIRST_TOLD_PER_STEP = 4;
+    private static final int FIRST_PEERS_PER_STEP = 4;
 
-    private static final int MAX_UNTOLD = 128;
+    private static final int MAX_PENDING_SHARES = 128;
 
     /** The space left in a packet after the message. */
-    private static final int TOLD_BYTES = SealedDatagrams.MAX_PACKET_BYTES - 48;
+    private static final int BROADCAST_BYTES = SealedDatagrams.MAX_PACKET_BYTES - 48;
 
     private final CoreConfig config;
     private final ActiveRole activeRole;
@@ -60,7 +60,7 @@ public final class GossipRounds {
     private final RandomGenerator random;
     private final RepeatSchedule<Entry> repeatSchedule = new RepeatSchedule<>();
     private final GrowthComparison growthComparison = new GrowthComparison();
-    private final Queue<Share> untold = new ArrayDeque<>();
+    private final Queue<Share> pendingShares = new ArrayDeque<>();
 
     /** A part of a broadcast. */
     private record Share(Entry entry, List<NodeId> peers, long dueAt) {}
@@ -105,41 +105,41 @@ public final class GossipRounds {
                 return;
             }
         }
-        boolean urgent = news.takeUrgency() || members.present().size() > MAX_TOLD;
+        boolean urgent = news.takeUrgency() || members.present().size() > MAX_BROADCAST_PEERS;
         long at = urgent ? Math.max(now, lastAt + GAP_MILLIS) : now + config.gossipPeriodMillis();
         nextAt = Math.min(nextAt, at);
     }
 
     private void broadcast(Entry own, long now) {
-        List<NodeId> peers = somePeers(MAX_TOLD);
-        if (!news.isFrugal() || untold.size() >= MAX_UNTOLD) {
-            tell(own, peers, now);
+        List<NodeId> peers = somePeers(MAX_BROADCAST_PEERS);
+        if (!news.isFrugal() || pendingShares.size() >= MAX_PENDING_SHARES) {
+            sendOwn(own, peers, now);
             return;
         }
-        int toldPerStep = hasKeys || own.kind() != EventCodec.ANNOUNCED ? TOLD_PER_STEP : FIRST_TOLD_PER_STEP;
+        int peersPerStep = hasKeys || own.kind() != EventCodec.ANNOUNCED ? PEERS_PER_STEP : FIRST_PEERS_PER_STEP;
         hasKeys = true;
-        for (int from = 0; from < peers.size(); from += toldPerStep) {
-            untold.add(new Share(own, peers.subList(from, Math.min(peers.size(), from + toldPerStep)), now));
+        for (int from = 0; from < peers.size(); from += peersPerStep) {
+            pendingShares.add(new Share(own, peers.subList(from, Math.min(peers.size(), from + peersPerStep)), now));
         }
     }
 
-    private void tellNext(long now) {
-        Share share = untold.poll();
+    private void sendNextShare(long now) {
+        Share share = pendingShares.poll();
         if (share != null) {
-            tell(share.entry, share.peers, now);
+            sendOwn(share.entry, share.peers, now);
         }
     }
 
     /** Called when the number of members may have changed. */
     public void membersChanged() {
         int present = members.present().size();
-        news.setFrugal(present + members.dead().size() >= MeshSize.SMALL && present <= MAX_TOLD);
+        news.setFrugal(present + members.dead().size() >= MeshSize.SMALL && present <= MAX_BROADCAST_PEERS);
     }
 
     public void stop() {
         pause();
         repeatSchedule.stop();
-        untold.clear();
+        pendingShares.clear();
     }
 
     /** Stops unsolicited gossip until there are new entries. */
@@ -154,25 +154,25 @@ public final class GossipRounds {
     }
 
     public long nextWakeMillis() {
-        Share share = untold.peek();
+        Share share = pendingShares.peek();
         return share != null
                 ? share.dueAt
                 : Math.min(nextAt, Math.min(repeatSchedule.nextWakeMillis(), growthComparison.nextWakeMillis()));
     }
 
     /** Schedules quick repeats of an entry that this node has just written and sent. */
-    public void insistOn(Entry own, long now) {
+    public void startRepeating(Entry own, long now) {
         repeatSchedule.on(own, now);
     }
 
     /** Where refutations are no longer rare, repeating each to all members would be most of the load. */
-    public void stopInsisting() {
+    public void stopRepeating() {
         repeatSchedule.stop();
     }
 
     public void wake(long now) {
         repeatSchedule.due(now).ifPresent(own -> broadcast(own, now));
-        tellNext(now);
+        sendNextShare(now);
         boolean compares = growthComparison.isDue(now);
         if (now < nextAt) {
             if (compares) {
@@ -203,17 +203,17 @@ public final class GossipRounds {
     }
 
     /** Sends this node's final entry, and keeps gossiping it until it reaches the send limit. */
-    public void sayFarewell(Entry left, List<NodeId> peers, long now) {
+    public void sendLeave(Entry left, List<NodeId> peers, long now) {
         news.add(left, true);
-        tell(left, peers, now);
+        sendOwn(left, peers, now);
         soon(now);
     }
 
     /** Sends one of this node's entries along with its predecessor, without which a peer could not accept it. */
-    private void tell(Entry own, List<NodeId> peers, long now) {
+    private void sendOwn(Entry own, List<NodeId> peers, long now) {
         List<Entry> tail = new ArrayList<>(ledger.feeds().before(own).stream().toList());
         tail.add(own);
-        List<List<Entry>> packets = GossipQueue.pack(tail, TOLD_BYTES);
+        List<List<Entry>> packets = GossipQueue.pack(tail, BROADCAST_BYTES);
         for (NodeId peer : peers) {
             for (List<Entry> entries : packets) {
                 transmitter.send(peer, Packet.of(new Gossip(ledger.digest()), entries), now);

@@ -89,7 +89,7 @@ public final class Pull {
     private static final class Target {
         long upTo;
 
-        /** The digest of the helper's feed up to there; 0 if it has not told. */
+        /** The digest of the helper's feed up to there; 0 if it has not reported one. */
         long digest;
 
         /**
@@ -105,7 +105,7 @@ public final class Pull {
         long last;
 
         /** Whether an entry from before the checkpoint has come since the request. */
-        boolean keptCame;
+        boolean keptEntryArrived;
 
         /**
          * Whether its feed has forked. The missing part may then begin anywhere, so the search reaches further and
@@ -286,7 +286,7 @@ public final class Pull {
                 target.back = 0;
                 target.position = target.seen == 0 ? target.position : target.seen;
             }
-            if (!target.isSparse && target.asked && target.keptCame) {
+            if (!target.isSparse && target.asked && target.keptEntryArrived) {
                 target.isSparse = true;
                 target.fruitless = 0;
             }
@@ -348,17 +348,17 @@ public final class Pull {
     }
 
     private boolean isDone(NodeId author, Target target) {
-        return (!target.forked && feeds.rank(author) >= target.upTo && !gathers(author, target))
+        return (!target.forked && feeds.rank(author) >= target.upTo && !lacksKeptEntries(author, target))
                 || ((target.isSparse || target.isForkOld) && stateOf(author) == target.digest);
     }
 
     /** Whether the next request continues a sweep, because the missing entries cannot be named. */
     private boolean sweeps(NodeId author, Target target) {
-        return target.isForkOld || gathers(author, target);
+        return target.isForkOld || lacksKeptEntries(author, target);
     }
 
     /** Whether the feed is here up to its end, but still lacks entries that its checkpoint keeps. */
-    private boolean gathers(NodeId author, Target target) {
+    private boolean lacksKeptEntries(NodeId author, Target target) {
         return target.isSparse
                 && target.digest != 0
                 && feeds.rank(author) == target.upTo
@@ -367,14 +367,14 @@ public final class Pull {
     }
 
     /** Records that an entry of the author arrived from the peer. */
-    void came(NodeId author, long sequence, NodeId peer) {
+    void arrived(NodeId author, long sequence, NodeId peer) {
         Helper helper = helperOf.get(author);
         Target target = helper == null ? null : helper.targets.get(author);
         if (target != null && helper != null && helper.peer.equals(peer)) {
             target.seen = Math.max(target.seen, sequence);
             if (sequence > 1 && sequence != feeds.base(author)) {
                 target.last = sequence;
-                target.keptCame |= sequence < feeds.base(author);
+                target.keptEntryArrived |= sequence < feeds.base(author);
             }
         }
     }
@@ -419,7 +419,7 @@ public final class Pull {
                     target.after = sweeps(author, target) ? target.sweptTo : start(author, target);
                     target.seen = 0;
                     target.last = 0;
-                    target.keptCame = false;
+                    target.keptEntryArrived = false;
                     ranges.add(new Range(author, target.after, target.upTo));
                 }
             });

@@ -13,26 +13,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RepeatSchedule<T> {
     /** The delays, counted from the first send. */
-    public static final List<Long> AGAIN_MILLIS = List.of(100L, 200L, 300L, 500L, 700L);
+    public static final List<Long> REPEAT_DELAYS_MILLIS = List.of(100L, 200L, 300L, 500L, 700L);
 
     private @Nullable T subject;
-    private long toldAt;
-    private int next = AGAIN_MILLIS.size();
+    private long sentAt;
+    private int next = REPEAT_DELAYS_MILLIS.size();
 
     /** Starts the schedule for an item that was just sent, replacing the previous item. */
-    void on(T told, long now) {
-        subject = told;
-        toldAt = now;
+    void on(T value, long now) {
+        subject = value;
+        sentAt = now;
         next = 0;
     }
 
     void stop() {
         subject = null;
-        next = AGAIN_MILLIS.size();
+        next = REPEAT_DELAYS_MILLIS.size();
     }
 
     long nextWakeMillis() {
-        return next < AGAIN_MILLIS.size() ? toldAt + AGAIN_MILLIS.get(next) : Long.MAX_VALUE;
+        return next < REPEAT_DELAYS_MILLIS.size() ? sentAt + REPEAT_DELAYS_MILLIS.get(next) : Long.MAX_VALUE;
     }
 
     /** The item to send now, if any; overdue repeats are merged into one. */

@@ -39,7 +39,7 @@ public final class Startup {
     private final long proofMillis;
     private final int needed;
     private final Set<NodeId> answered = new HashSet<>();
-    private long highestTold;
+    private long highestReported;
     private long highestProven;
     private long provenAt;
     private long askAgainAt;
@@ -61,10 +61,10 @@ public final class Startup {
         this.askAgainAt = now;
     }
 
-    public void told(NodeId peer, long headSequence, long now) {
+    public void reported(NodeId peer, long headSequence, long now) {
         answered.add(peer);
         deadline = Math.min(deadline, now + OTHERS_MILLIS);
-        highestTold = Math.max(highestTold, headSequence);
+        highestReported = Math.max(highestReported, headSequence);
     }
 
     /** Records that a validly signed entry of this node's feed was seen. */
@@ -83,7 +83,7 @@ public final class Startup {
         if (proving) {
             return false;
         }
-        patient = highestTold > ownHead && !forked;
+        patient = highestReported > ownHead && !forked;
         if (patient) {
             return now >= patientDeadline;
         }

@@ -175,8 +175,8 @@ public final class SyncDialogue implements EntryIntake.Needs {
 
     /** Called for every entry received, whatever message carried it. */
     @Override
-    public void came(NodeId author, long sequence, NodeId sender) {
-        pull.came(author, sequence, sender);
+    public void arrived(NodeId author, long sequence, NodeId sender) {
+        pull.arrived(author, sequence, sender);
     }
 
     private void offered(NodeId peer, InetSocketAddress from, List<Head> missing) {

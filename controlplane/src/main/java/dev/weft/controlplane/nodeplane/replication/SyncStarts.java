@@ -31,7 +31,7 @@ public final class SyncStarts {
     static final int MAX_DOUBLINGS = 3;
 
     /** A node that has just joined divides the usual wait for gossip by this. */
-    static final int NEWCOMERS_HASTE = 3;
+    static final int NEWCOMER_SPEEDUP = 3;
 
     static final long NEWCOMER_MILLIS = 1_000;
 
@@ -101,7 +101,7 @@ public final class SyncStarts {
         }
         differsSince = Math.min(differsSince, now);
         Peer state = peer(peer);
-        long stillness = now < newcomerUntil ? config.syncQuietMillis() / NEWCOMERS_HASTE : config.syncQuietMillis();
+        long stillness = now < newcomerUntil ? config.syncQuietMillis() / NEWCOMER_SPEEDUP : config.syncQuietMillis();
         boolean quiet = state.returned
                 || now - lastChangeAt >= (isPatient ? PATIENT_STILL_MILLIS : stillness)
                 || now - differsSince >= (isPatient ? PATIENT_DIFFERS_MILLIS : 2 * stillness);
@@ -164,6 +164,6 @@ public final class SyncStarts {
     }
 
     private Peer peer(NodeId peer) {
-        return peers.getOrMake(peer, node -> new Peer());
+        return peers.getOrCreate(peer, node -> new Peer());
     }
 }

@@ -29,7 +29,7 @@ public final class LruMap<K, V> {
         shrink();
     }
 
-    public V getOrMake(K key, Function<K, V> make) {
+    public V getOrCreate(K key, Function<K, V> make) {
         V known = values.get(key);
         if (known != null) {
             return known;

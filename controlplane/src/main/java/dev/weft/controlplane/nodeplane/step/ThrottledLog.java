@@ -2,13 +2,13 @@ package dev.weft.controlplane.nodeplane.step;
 
 /** Limits a recurring event to one log line a minute: a rejected node retries every second for as long as it runs. */
 public final class ThrottledLog {
-    public static final long TOLD_AGAIN_MILLIS = 60_000;
+    public static final long REPEAT_INTERVAL_MILLIS = 60_000;
 
     /** Maximum events whose last log time is tracked. */
     private static final int MAX_REMEMBERED = 256;
 
     private final CoreClock clock;
-    private final LruMap<String, Long> toldAt = new LruMap<>(MAX_REMEMBERED);
+    private final LruMap<String, Long> loggedAt = new LruMap<>(MAX_REMEMBERED);
 
     public ThrottledLog(CoreClock clock) {
         this.clock = clock;
@@ -16,11 +16,11 @@ public final class ThrottledLog {
 
     /** Whether the event should be logged now. */
     public boolean isDue(String what) {
-        Long last = toldAt.get(what);
-        if (last != null && clock.millis() - last < TOLD_AGAIN_MILLIS) {
+        Long last = loggedAt.get(what);
+        if (last != null && clock.millis() - last < REPEAT_INTERVAL_MILLIS) {
             return false;
         }
-        toldAt.put(what, clock.millis());
+        loggedAt.put(what, clock.millis());
         return true;
     }
 }

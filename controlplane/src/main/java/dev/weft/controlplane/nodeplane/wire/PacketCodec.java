@@ -70,14 +70,14 @@ public final class PacketCodec {
 
     private static void encodeMessage(CborWriter writer, Message message) {
         switch (message.kind()) {
-            case GOSSIP -> start(writer, message, 1).bytes(eight(((Gossip) message).digest()));
+            case GOSSIP -> start(writer, message, 1).bytes(fixed64(((Gossip) message).digest()));
             case PING -> {
                 Ping ping = (Ping) message;
-                start(writer, ping, 2).number(ping.probeId()).bytes(eight(ping.digest()));
+                start(writer, ping, 2).number(ping.probeId()).bytes(fixed64(ping.digest()));
             }
             case ACK -> {
                 Ack ack = (Ack) message;
-                start(writer, ack, 2).number(ack.probeId()).bytes(eight(ack.digest()));
+                start(writer, ack, 2).number(ack.probeId()).bytes(fixed64(ack.digest()));
             }
             case PING_REQUEST -> {
                 PingRequest request = (PingRequest) message;
@@ -120,11 +120,11 @@ public final class PacketCodec {
                         .number(sync.question())
                         .number(sync.number())
                         .number(sync.of())
-                        .bytes(eight(sync.digest()));
+                        .bytes(fixed64(sync.digest()));
             }
             case INTRODUCED -> {
                 Introduced introduced = (Introduced) message;
-                start(writer, introduced, 2).number(introduced.headSequence()).bytes(eight(introduced.digest()));
+                start(writer, introduced, 2).number(introduced.headSequence()).bytes(fixed64(introduced.digest()));
             }
             case STALE -> start(writer, message, 1).number(((Stale) message).session());
             case SIGHTED -> {
@@ -152,9 +152,9 @@ public final class PacketCodec {
         Message.Kind kind = Message.Kind.of(type)
                 .orElseThrow(() -> new MalformedException("message of type " + type + " with " + size + " fields"));
         Message message = switch (kind) {
-            case GOSSIP -> new Gossip(eight(reader));
-            case PING -> new Ping(id(reader), eight(reader));
-            case ACK -> new Ack(id(reader), eight(reader));
+            case GOSSIP -> new Gossip(fixed64(reader));
+            case PING -> new Ping(id(reader), fixed64(reader));
+            case ACK -> new Ack(id(reader), fixed64(reader));
             case PING_REQUEST -> new PingRequest(id(reader), node(reader));
             case RELAYED_ACK -> new RelayedAck(id(reader), node(reader));
             case NACK -> new Nack(id(reader), node(reader));
@@ -163,7 +163,7 @@ public final class PacketCodec {
             case HAVE -> new Have(decodeHeads(reader, Heads.MAX_HEADS));
             case WANT -> new Want(id(reader), decodeRanges(reader));
             case SYNC_ENTRIES -> decodeSyncEntries(reader);
-            case INTRODUCED -> new Introduced(id(reader), eight(reader));
+            case INTRODUCED -> new Introduced(id(reader), fixed64(reader));
             case STALE -> new Stale(id(reader));
             case SIGHTED -> new Sighted(Contact.decodeEndpoints(reader, 1), Contact.decodeEndpoints(reader, 1));
             case RELAY_REQUEST -> new RelayRequest(node(reader));
@@ -186,7 +186,7 @@ public final class PacketCodec {
             writer.array(3)
                     .bytes(head.author().toBytes())
                     .number(head.sequence())
-                    .bytes(eight(head.digest()))
+                    .bytes(fixed64(head.digest()))
                     .end();
         }
         writer.end();
@@ -197,7 +197,7 @@ public final class PacketCodec {
         List<Head> heads = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
             reader.array(3);
-            heads.add(new Head(node(reader), id(reader), eight(reader)));
+            heads.add(new Head(node(reader), id(reader), fixed64(reader)));
             reader.end();
         }
         reader.end();
@@ -253,7 +253,7 @@ public final class PacketCodec {
         long question = id(reader);
         int number = (int) reader.number(1, SyncEntries.MAX_PACKETS);
         int of = (int) reader.number(number, SyncEntries.MAX_PACKETS);
-        return new SyncEntries(question, number, of, eight(reader));
+        return new SyncEntries(question, number, of, fixed64(reader));
     }
 
     private static NodeId node(CborReader reader) throws MalformedException {
@@ -264,11 +264,11 @@ public final class PacketCodec {
         return reader.number(0, Long.MAX_VALUE);
     }
 
-    private static byte[] eight(long value) {
+    private static byte[] fixed64(long value) {
         return ByteBuffer.allocate(8).putLong(value).array();
     }
 
-    private static long eight(CborReader reader) throws MalformedException {
+    private static long fixed64(CborReader reader) throws MalformedException {
         return ByteBuffer.wrap(reader.bytes(8)).getLong();
     }
 }

@@ -137,7 +137,7 @@ public final class SealedDatagrams {
      * The claim is trusted only up to a bound based on this node's feed length, so that no peer can exhaust the session
      * numbers.
      */
-    public void outdo(long known, long ownHead) {
+    public void supersedeSession(long known, long ownHead) {
         if (hasSession() && known >= session && known <= ownHead + MAX_LEAP) {
             startSession(Math.max(ownHead, known) + 1);
         }
@@ -312,7 +312,7 @@ public final class SealedDatagrams {
         return plaintext == null ? Opened.dropped(DropReason.NOT_OPENED) : new Opened(sender, plaintext, null);
     }
 
-    /** Drops the sessions with all other peers, which would otherwise take the places of new ones for ever. */
+    /** Drops the sessions with all other peers, which would otherwise take the places of new ones forever. */
     public void retain(Predicate<NodeId> isKnown) {
         incoming.keySet().removeIf(isKnown.negate());
         outgoing.retain(isKnown);

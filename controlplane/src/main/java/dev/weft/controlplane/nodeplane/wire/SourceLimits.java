@@ -35,13 +35,13 @@ public final class SourceLimits {
         if (member != null) {
             return member.take(now);
         }
-        TokenBucket stranger =
-                strangers.getOrMake(from.getAddress(), host -> new TokenBucket(STRANGER_PER_SECOND, STRANGER_AT_ONCE));
+        TokenBucket stranger = strangers.getOrCreate(
+                from.getAddress(), host -> new TokenBucket(STRANGER_PER_SECOND, STRANGER_AT_ONCE));
         return stranger.take(now) && allStrangers.take(now);
     }
 
     /** Records that a member's datagram from this address was opened. */
     public void isMember(InetSocketAddress from) {
-        members.getOrMake(from, source -> new TokenBucket(MEMBER_PER_SECOND, MEMBER_AT_ONCE));
+        members.getOrCreate(from, source -> new TokenBucket(MEMBER_PER_SECOND, MEMBER_AT_ONCE));
     }
 }

@@ -43,7 +43,7 @@ final class TunnelsCodec {
             int relay = (int) reader.number(0, MAX_PREFIX);
             ByteBuffer bytes = ByteBuffer.wrap(reader.bytes(Integer.BYTES, Tunnels.MAX_NAMED * Integer.BYTES));
             if (bytes.remaining() % Integer.BYTES != 0) {
-                throw new MalformedException("half an id");
+                throw new MalformedException("truncated id");
             }
             List<Integer> members = new ArrayList<>();
             while (bytes.hasRemaining()) {

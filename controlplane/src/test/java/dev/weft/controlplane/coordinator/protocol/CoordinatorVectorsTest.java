@@ -101,13 +101,13 @@ class CoordinatorVectorsTest {
     }
 
     @Test
-    void datagramsLookAsTheyDid() throws IOException {
+    void datagramsMatchTheStoredVectors() throws IOException {
         Vectors written = vectors();
         assertThat(FILE.keptBeside(written)).isEqualTo(written);
     }
 
     @Test
-    void whatIsKeptIsOpenedAndRead() throws IOException, MalformedException {
+    void storedVectorsAreDecryptedAndDecoded() throws IOException, MalformedException {
         Vectors kept = FILE.read();
         assertThat(kept.datagrams()).hasSize(4);
         for (Vector vector : kept.datagrams()) {

@@ -36,7 +36,7 @@ class DatagramTest {
         return plain;
     }
 
-    /** Whatever a ledger takes travels in one datagram, beside the largest numbers. */
+    /** Any entry that a ledger accepts fits into one datagram, even with the largest header values. */
     @Test
     void theLargestEntryFits() throws MalformedException {
         byte[] entry = new byte[LedgerLimits.MAX_ENTRY_BYTES];
@@ -57,7 +57,7 @@ class DatagramTest {
     }
 
     @Test
-    void asManyStatusesAsAreSentAtATimeFit() throws MalformedException {
+    void fullBatchOfStatusesFitsIntoADatagram() throws MalformedException {
         Map<NodeId, Heard> changes = new LinkedHashMap<>();
         while (changes.size() < Update.BUDGET_BYTES / StatusChanges.BYTES_BY_ID) {
             changes.put(new NodeId(random.nextLong(), random.nextLong()), Heard.SUSPECT);
@@ -70,20 +70,20 @@ class DatagramTest {
     }
 
     @Test
-    void moreStatusesFitWhereMachinesAreNamedByTheirPlaces() throws MalformedException {
+    void statusesByIndexFitIntoADatagramInLargerBatches() throws MalformedException {
         Map<Integer, Heard> changes = new LinkedHashMap<>();
-        while (changes.size() < Update.BUDGET_BYTES / StatusChanges.BYTES_BY_PLACE) {
+        while (changes.size() < Update.BUDGET_BYTES / StatusChanges.BYTES_BY_INDEX) {
             changes.put(LedgerLimits.MAX_MEMBERS - changes.size(), Heard.DEAD);
         }
         Window window = new Window(MOST, MOST, MOST);
         Update update = new Update(
                 MOST, Notice.NONE, -1, MOST, window, new StatusChanges(window, Map.of(), changes), List.of());
-        assertThat(Update.decode(send(Kind.UPDATE, update.encode())).statuses().byPlace())
+        assertThat(Update.decode(send(Kind.UPDATE, update.encode())).statuses().byIndex())
                 .isEqualTo(changes);
     }
 
     @Test
-    void whatIsAlteredAnywhereIsNotOpened() throws MalformedException {
+    void alteredDatagramDoesNotDecrypt() throws MalformedException {
         byte[] wire = Datagram.seal(crypto, session.key(), Kind.REPORT, NODE, 1, 2, new byte[20])
                 .encode();
         for (int i = 1; i < wire.length; i++) {
@@ -96,7 +96,7 @@ class DatagramTest {
     }
 
     @Test
-    void nonsenseIsRefusedAndNothingElseHappens() {
+    void garbageCausesOnlyMalformedExceptions() {
         byte[] whole = new Report(1, 2, 3, 4, 5, false, List.of(new byte[] {1, 2, 3})).encode();
         for (int i = 0; i < 20_000; i++) {
             byte[] bytes = Arrays.copyOf(whole, random.nextInt(whole.length + 3));

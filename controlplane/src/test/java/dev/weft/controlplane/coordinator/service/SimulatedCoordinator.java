@@ -71,11 +71,11 @@ public final class SimulatedCoordinator {
     }
 
     public void fillDisk(boolean full) {
-        core.setTrouble(full ? "the disk is full" : "");
+        core.setStoreFailure(full ? "the disk is full" : "");
     }
 
-    public void look(Moment now) {
-        core.look(now);
+    public void checkForStall(Moment now) {
+        core.checkForStall(now);
     }
 
     public void receive(byte[] datagram, InetSocketAddress from, Moment now) {

@@ -48,7 +48,7 @@ class StoresTest {
         }
 
         @Override
-        public String tend() {
+        public String maintain() {
             return "";
         }
 
@@ -59,7 +59,7 @@ class StoresTest {
     }
 
     @Test
-    void whatAFullDiskDoesNotTakeIsWrittenOnceThereIsRoom() {
+    void writeThatFailedOnAFullDiskIsRetried() {
         NodeId node = new NodeId(1, 2);
         Entry entry = new Author(new BouncyCastleCrypto(), new Random(1)).found("home", Ipv4Range.DEFAULT);
         SmallDisk disk = new SmallDisk();
@@ -85,7 +85,7 @@ class StoresTest {
     }
 
     @Test
-    void aFileOfSomethingElseIsRefusedAndLeftAlone() throws IOException {
+    void foreignFileIsRefusedAndLeftAlone() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("registrations.db"), "these are notes, and no database at all".repeat(99));
         assertThatThrownBy(() -> RegistrationStore.open(file))

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When people are told that an entry was written whose author's clock had been ahead. */
+/** The time that users are shown for an entry whose author's clock was ahead. */
 class EntryTimesTest extends LedgerStory {
     private static final long YEARS = Duration.ofDays(1_500).toMillis();
     private static final long DAY = Duration.ofDays(1).toMillis();
@@ -29,14 +29,14 @@ class EntryTimesTest extends LedgerStory {
     }
 
     @Test
-    void whatIsWrittenSinceIsDatedByTheClockThatIsRight() {
+    void entriesAfterAClockCorrectionGetTheCorrectDate() {
         runAheadAndComeBack();
         take(anna.at(Author.START_MILLIS + 3 * DAY + YEARS).announce("back"));
         assertThat(member(anna).since()).isEqualTo(BACK.plusMillis(DAY));
     }
 
     @Test
-    void whatWasWrittenInTheFutureIsNoLongerThere() {
+    void entriesDatedInTheFutureAreRedated() {
         runAheadAndComeBack();
         assertThat(member(anna).since()).isEqualTo(BACK.minusMillis(DAY));
         assertThat(ledger.times().at(anna.feed.get(1)))
@@ -44,9 +44,9 @@ class EntryTimesTest extends LedgerStory {
                 .isBefore(Instant.ofEpochMilli(LATER));
     }
 
-    /** What a member says against another one is shown with that one. */
+    /** An accusation's time is shown with the accused member. */
     @Test
-    void accusationsAreDatedAnewToo() {
+    void accusationsAreRedatedToo() {
         foundWithTwoMembers();
         take(anna.at(Author.START_MILLIS + DAY + YEARS).suspect(life(boris)));
         assertThat(member(boris).since()).isAfter(BACK);
@@ -55,17 +55,18 @@ class EntryTimesTest extends LedgerStory {
     }
 
     @Test
-    void theSameHoldsAfterACheckpointAndForWhoReadsAllAnew() {
+    void clockCorrectionSurvivesACheckpointAndAReplay() {
         runAheadAndComeBack();
         assertThat(Checkpoints.parts(ledger, anna.id, BACK.toEpochMilli()))
                 .containsExactly(new Checkpoint(List.of(3L, 4L)));
         take(anna.write(new Checkpoint(List.of(3L))));
-        Ledger anew = Replay.ofHeld(network, CRYPTO, founder.id, ledger.feeds().entries());
-        assertThat(anew.view()).isEqualTo(ledger.view());
+        Ledger replayed =
+                Replay.ofHeld(network, CRYPTO, founder.id, ledger.feeds().entries());
+        assertThat(replayed.view()).isEqualTo(ledger.view());
     }
 
     @Test
-    void aTimeBeforeAllTimesIsNone() {
+    void correctedTimeIsClampedToTheEpoch() {
         foundWithTwoMembers();
         Entry said = take(anna.write(new ClockWasAhead(ClockWasAhead.MAX_MILLIS)));
         assertThat(ledger.times().at(said)).isEqualTo(Instant.EPOCH);

@@ -37,7 +37,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every event is read back from its bytes; bytes that are none make an unknown event, and never an error. */
+/** Every event is read back from its bytes; invalid bytes yield an unknown event, never an error. */
 @Tag("slow")
 class EventCodecTest {
     private static final long SEED = 23;
@@ -105,7 +105,7 @@ class EventCodecTest {
     }
 
     @Test
-    void aBodyCutOffOrWithMoreBehindItIsUnknown() {
+    void truncatedOrExtendedBodyIsUnknown() {
         for (Event event : events()) {
             byte[] body = EventCodec.encode(event);
             for (int length = 0; length < body.length; length++) {
@@ -149,7 +149,7 @@ class EventCodecTest {
         assertUnknown(EventCodec.LEFT, new byte[0]);
     }
 
-    /** What a parser lets through and no writer can write again. */
+    /** The parser accepts this text, but no writer can reproduce it. */
     @Test
     void aTextWithHalfACharacterIsUnknown() {
         byte[] body = EventCodec.encode(new Announced(

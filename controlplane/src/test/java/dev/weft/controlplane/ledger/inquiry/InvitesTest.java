@@ -49,13 +49,13 @@ class InvitesTest extends LedgerStory {
     }
 
     @Test
-    void timeEndsIt() {
+    void inviteExpires() {
         assertThat(list(Instant.ofEpochMilli(LATER)).get(0).state()).isEqualTo(State.OPEN);
         assertThat(list(Instant.ofEpochMilli(LATER + 1)).get(0).state()).isEqualTo(State.EXPIRED);
     }
 
     @Test
-    void useEndsIt() {
+    void lastUseEndsTheInvite() {
         PrivateKey32 key = PrivateKey32.random(random);
         Invite once = founder.invite(network, key, false, LATER, 1);
         take(founder.write(new InviteIssued(once)), anna.join(once, key));
@@ -67,7 +67,7 @@ class InvitesTest extends LedgerStory {
     }
 
     @Test
-    void aWithdrawalEndsItAndWhoJoinedStays() {
+    void withdrawalEndsTheInviteAndKeepsItsInvitees() {
         take(anna.join(invite, inviteKey));
         take(founder.write(new InviteWithdrawn(invite.inviteKey(), 1, 1, List.of(anna.id))));
         assertThat(only().state()).isEqualTo(State.WITHDRAWN);
@@ -75,7 +75,7 @@ class InvitesTest extends LedgerStory {
     }
 
     @Test
-    void whatNoAdminIssuedIsVoidAndWhatOthersCopiedIsNotListedTwice() {
+    void nonAdminsInviteIsVoidAndCopiesAreListedOnce() {
         take(anna.join(invite, inviteKey));
         Invite forged = anna.invite(network, PrivateKey32.random(random), false, LATER, 1);
         take(anna.write(new InviteIssued(forged)), anna.write(new InviteIssued(invite)));
@@ -84,7 +84,7 @@ class InvitesTest extends LedgerStory {
     }
 
     @Test
-    void whatARevokedAdminIssuedAfterTheCutIsNoInviteAnyMore() {
+    void inviteIssuedAfterTheCutIsNotListed() {
         PrivateKey32 key = PrivateKey32.random(random);
         Invite forAdmins = founder.invite(network, key, true, LATER, 1);
         take(founder.write(new InviteIssued(forAdmins)), anna.join(forAdmins, key));

@@ -101,7 +101,7 @@ class LedgerEntriesTest extends LedgerStory {
         Ledger trusting = new Ledger(network, NonVerifyingCrypto.CRYPTO, founder.id);
         assertThat(trusting.offer(genesis)).isEqualTo(Verdict.ACCEPTED);
         Entry last = genesis;
-        // Of these nothing can be let go.
+        // None of these can be released.
         Event revocation = new Event.Revoked(anna.id, 1);
         for (int i = 1; i <= LedgerLimits.MAX_ENTRIES_PER_AUTHOR; i++) {
             Event event = i % 1_000 == 1 ? new Event.Checkpoint(List.of()) : revocation;
@@ -124,12 +124,12 @@ class LedgerEntriesTest extends LedgerStory {
         foundWithTwoMembers();
         var view = ledger.view();
         long digest = ledger.digest();
-        unknownKindlessRefusals();
+        offerEntriesThatAreRefused();
         assertThat(ledger.view()).isEqualTo(view);
         assertThat(ledger.digest()).isEqualTo(digest);
     }
 
-    private void unknownKindlessRefusals() {
+    private void offerEntriesThatAreRefused() {
         Author stranger = new Author(CRYPTO, random);
         for (Verdict verdict : List.of(
                 ledger.offer(stranger.announce("x")),

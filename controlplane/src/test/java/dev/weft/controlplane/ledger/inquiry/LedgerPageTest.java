@@ -56,7 +56,7 @@ class LedgerPageTest extends LedgerStory {
     }
 
     @Test
-    void authorAndKindNarrow() {
+    void pageIsFilteredByAuthorAndKind() {
         foundWithTwoMembers();
         assertThat(refs(LedgerPage.of(copy(), query(anna.id, null, 9))))
                 .containsExactly(anna.feed.get(0).ref(), anna.feed.get(1).ref());
@@ -69,7 +69,7 @@ class LedgerPageTest extends LedgerStory {
     }
 
     @Test
-    void theNewestOnesOnly() {
+    void pageCanHoldOnlyTheNewestEntries() {
         foundWithTwoMembers();
         Entry last = take(boris.at(Author.START_MILLIS + 5_000).suspect(life(anna)));
         LedgerPage page = LedgerPage.of(copy(), new Query(null, null, null, null, true, 1));
@@ -100,7 +100,7 @@ class LedgerPageTest extends LedgerStory {
     }
 
     @Test
-    void theViewAsItWas() {
+    void pastViewShowsTheStatusAtThatTime() {
         foundWithTwoMembers();
         Entry own = take(boris.at(Author.START_MILLIS + 5_000).suspect(life(anna)));
         Entry verdict = take(boris.at(Author.START_MILLIS + 6_000).declareDead(life(anna), own));
@@ -122,7 +122,7 @@ class LedgerPageTest extends LedgerStory {
     }
 
     @Test
-    void beforeTheFoundingNobodyWasThere() {
+    void viewBeforeTheFoundingIsEmpty() {
         foundWithTwoMembers();
         assertThat(PastView.at(copy(), Instant.EPOCH).view().members()).isEmpty();
         assertThat(PastView.at(copy(), Instant.MAX).view()).isEqualTo(ledger.view());

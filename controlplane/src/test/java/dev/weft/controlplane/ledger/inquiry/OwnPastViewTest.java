@@ -99,7 +99,7 @@ class OwnPastViewTest extends LedgerStory {
     }
 
     @Test
-    void withThreeSidesANodeSeesOnlyItself() {
+    void nodeSeesOnlyItselfInAThreeWayPartition() {
         loses(founder, anna, 6);
         loses(anna, boris, 6);
         loses(boris, founder, 6);

@@ -22,9 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What is told of a time whose entries are not all held any more: nothing that is not true, and that some are missing.
- */
+/** The view of a partly pruned past: it shows nothing untrue, and says that entries are missing. */
 @Tag("slow")
 class PastViewTest extends LedgerStory {
     private static final long DAY = 24 * 3_600_000L;
@@ -57,7 +55,7 @@ class PastViewTest extends LedgerStory {
         return verdict;
     }
 
-    /** The ledger of one who has joined now, and gets what counts. */
+    /** The ledger of a newcomer, which gets only the entries that count. */
     private Ledger newcomer() {
         List<Entry> sent = new ArrayList<>();
         ledger.feeds().authors().forEach(author -> sent.addAll(ledger.feeds().after(author, 0, 10_000)));
@@ -75,7 +73,7 @@ class PastViewTest extends LedgerStory {
     }
 
     @Test
-    void whoWasDeadIsNotShownAliveWhenThatIsForgotten() {
+    void prunedDeathIsNotShownAsAlive() {
         foundWithTwoMembers();
         dieAndReturn();
         Entry verdict = dieAndReturn();
@@ -83,7 +81,7 @@ class PastViewTest extends LedgerStory {
         checkpoint(anna);
         Instant whole = time(checkpoint(founder));
         assertThat(PastView.at(copy(ledger), time(verdict)).wholeSince())
-                .as("what is let go is held for a while")
+                .as("released entries are held for a while")
                 .isNull();
         Ledger newcomer = newcomer();
         prune();
@@ -110,7 +108,7 @@ class PastViewTest extends LedgerStory {
     }
 
     @Test
-    void beforeTheFirstMissingEntryAllIsKnown() {
+    void pastIsCompleteBeforeTheFirstMissingEntry() {
         foundWithTwoMembers();
         Instant before = time(founder.head());
         dieAndReturn();
@@ -120,10 +118,10 @@ class PastViewTest extends LedgerStory {
                 .isNull();
     }
 
-    /** Of those that are shown all is as one shows it who has never dropped anything. */
+    /** Every member that is shown matches the view of a ledger that has never pruned. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void whatIsToldIsTrue(long seed) {
+    void prunedPastViewAgreesWithTheFullHistory(long seed) {
         Random dice = new Random(seed);
         foundWithTwoMembers();
         Ledger all = new Ledger(network, CRYPTO, founder.id);

@@ -22,43 +22,43 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** More come with an invite than it is for. */
+/** More machines join with an invite than it has uses. */
 class InviteUsesTest extends LedgerStory {
     private final Invite forOne = founder.invite(network, inviteKey, true, LATER, 1);
 
-    private Author guest(long afterMillis) {
-        Author guest = new Author(CRYPTO, random);
-        guest.at(Author.START_MILLIS + afterMillis).join(forOne, inviteKey);
-        return guest;
+    private Author invitee(long afterMillis) {
+        Author invitee = new Author(CRYPTO, random);
+        invitee.at(Author.START_MILLIS + afterMillis).join(forOne, inviteKey);
+        return invitee;
     }
 
     @Test
-    void whoComesAfterTheLastUseIsNotTaken() {
-        Author first = guest(10);
+    void inviteeAfterTheLastUseIsRefused() {
+        Author first = invitee(10);
         take(genesis, first.head());
-        Author second = guest(20);
+        Author second = invitee(20);
         assertThat(ledger.offer(second.head())).isEqualTo(Verdict.INVITE_USED_UP);
         assertThat(ledger.usedUpBefore(second.head())).contains(first.head());
         assertThat(ledger.feeds().authors()).containsExactlyInAnyOrder(founder.id, first.id);
     }
 
     @Test
-    void whoIsOneTooManyCountsForNothingNorDoesWhatItSaidNorWhomItInvited() {
+    void surplusInviteeIsVoidWithItsEntriesAndInvitees() {
         take(genesis, founder.announce("founder"));
-        Author late = guest(20);
+        Author late = invitee(20);
         take(late.head(), late.announce("late"), late.suspect(life(founder)));
         PrivateKey32 key = PrivateKey32.random(random);
         Author friend = new Author(CRYPTO, random);
         take(friend.join(late.invite(network, key, false, LATER, 1), key));
         assertThat(status(founder)).isEqualTo(MemberStatus.SUSPECT);
 
-        Author early = guest(10);
+        Author early = invitee(10);
         take(early.head());
         assertThat(status(founder)).isEqualTo(MemberStatus.ALIVE);
         assertThat(ledger.records()).extracting(NodeRecord::id).containsExactlyInAnyOrder(founder.id, early.id);
         assertThat(ledger.overruledBy(late.id)).contains(early.head());
         assertThat(ledger.overruledBy(friend.id)).contains(early.head());
-        assertThat(ledger.guestsUpTo(early.head())).containsExactly(early.head());
+        assertThat(ledger.inviteesUpTo(early.head())).containsExactly(early.head());
         assertThat(ledger.offer(late.announce("later"))).isEqualTo(Verdict.AUTHOR_REVOKED);
 
         LedgerCopy copy =
@@ -68,10 +68,10 @@ class InviteUsesTest extends LedgerStory {
     }
 
     @Test
-    void whoWasOneTooManyCountsOnceSomebodyBeforeItDoesNot() {
+    void surplusInviteeCountsOnceAnEarlierOneIsVoid() {
         take(genesis);
-        Author late = guest(20);
-        Author early = guest(10);
+        Author late = invitee(20);
+        Author early = invitee(10);
         take(late.head(), early.head());
         assertThat(ledger.record(late.id)).isEmpty();
         take(founder.write(new InviteWithdrawn(forOne.inviteKey(), 1, 1, List.of(late.id))));
@@ -84,11 +84,11 @@ class InviteUsesTest extends LedgerStory {
         Invite forThree = founder.invite(network, inviteKey, true, LATER, 3);
         List<Entry> all = new ArrayList<>(List.of(genesis));
         for (int i = 0; i < 3 * InviteUses.MAX_SURPLUS; i++) {
-            Author guest = new Author(CRYPTO, random);
-            all.add(guest.at(Author.START_MILLIS + i / 2).join(forThree, inviteKey));
-            all.add(guest.announce("guest " + i));
+            Author invitee = new Author(CRYPTO, random);
+            all.add(invitee.at(Author.START_MILLIS + i / 2).join(forThree, inviteKey));
+            all.add(invitee.announce("invitee " + i));
             PrivateKey32 key = PrivateKey32.random(random);
-            all.add(new Author(CRYPTO, random).join(guest.invite(network, key, false, LATER, 1), key));
+            all.add(new Author(CRYPTO, random).join(invitee.invite(network, key, false, LATER, 1), key));
         }
         View view = Replay.view(network, CRYPTO, founder.id, all);
         assertThat(view.members()).hasSize(1 + 2 * 3);
@@ -99,33 +99,34 @@ class InviteUsesTest extends LedgerStory {
     }
 
     @Test
-    void ofThoseWhoAreTooManyFewAreHeld() {
+    void heldSurplusInviteesAreBounded() {
         take(genesis);
-        List<Author> guests = new ArrayList<>();
+        List<Author> invitees = new ArrayList<>();
         int tooMany = 5;
         for (int i = 0; i < 1 + InviteUses.MAX_SURPLUS + tooMany; i++) {
-            Author guest = guest(1_000 - i);
-            take(guest.head());
-            guests.add(guest);
+            Author invitee = invitee(1_000 - i);
+            take(invitee.head());
+            invitees.add(invitee);
         }
-        List<Author> forgotten = guests.subList(0, tooMany);
+        List<Author> forgotten = invitees.subList(0, tooMany);
         assertThat(ledger.takeForgotten())
-                .containsExactlyElementsOf(
-                        forgotten.stream().map(guest -> Pruning.all(guest.id)).toList());
-        assertThat(guests)
-                .allSatisfy(
-                        guest -> assertThat(ledger.feeds().holds(guest.head())).isEqualTo(!forgotten.contains(guest)));
-        assertThat(ledger.offer(guests.get(0).head())).isEqualTo(Verdict.INVITE_USED_UP);
+                .containsExactlyElementsOf(forgotten.stream()
+                        .map(invitee -> Pruning.all(invitee.id))
+                        .toList());
+        assertThat(invitees)
+                .allSatisfy(invitee ->
+                        assertThat(ledger.feeds().holds(invitee.head())).isEqualTo(!forgotten.contains(invitee)));
+        assertThat(ledger.offer(invitees.get(0).head())).isEqualTo(Verdict.INVITE_USED_UP);
     }
 
     @Test
-    void aNodeNeverForgetsThatItIsOneTooManyItself() {
-        Author self = guest(2_000);
+    void surplusNodeNeverForgetsItsOwnAdmission() {
+        Author self = invitee(2_000);
         Ledger own = new Ledger(network, CRYPTO, self.id);
         List.of(self.head(), genesis)
                 .forEach(entry -> assertThat(own.offer(entry)).isEqualTo(Verdict.ACCEPTED));
         for (int i = 0; i < 3 * InviteUses.MAX_SURPLUS; i++) {
-            assertThat(own.offer(guest(1_000 - i).head())).isEqualTo(Verdict.ACCEPTED);
+            assertThat(own.offer(invitee(1_000 - i).head())).isEqualTo(Verdict.ACCEPTED);
             assertThat(own.overruledBy(self.id)).isPresent();
         }
     }

@@ -83,7 +83,7 @@ class TrustTest extends LedgerStory {
     }
 
     @Test
-    void nobodyElseRevokes() {
+    void nonAncestorCannotRevoke() {
         grow();
         revoke(carl, anna, 1);
         revoke(carl, dora, 1);
@@ -95,7 +95,7 @@ class TrustTest extends LedgerStory {
     }
 
     @Test
-    void whatComesAfterTheCutCountsForNothing() {
+    void entriesAfterTheCutAreVoid() {
         grow();
         long cut = carl.feed.size();
         Entry later = carl.announce("carl-2");
@@ -110,7 +110,7 @@ class TrustTest extends LedgerStory {
     }
 
     @Test
-    void whoWasInvitedAfterTheCutIsOutAndWhoWasInvitedBeforeStays() {
+    void inviteesAfterTheCutAreVoidAndEarlierOnesStay() {
         grow();
         long cut = carl.feed.size();
         Invite stolen = invite(carl, true);
@@ -128,15 +128,15 @@ class TrustTest extends LedgerStory {
     }
 
     @Test
-    void anInviteThatWasNeverToldOfIsNoWayInAfterItsAuthorWasRevoked() {
+    void unpublishedInviteIsVoidOnceItsIssuerIsRevoked() {
         grow();
         PrivateKey32 secret = PrivateKey32.random(random);
-        Invite untold = carl.invite(network, secret, false, LATER, 3);
+        Invite unpublished = carl.invite(network, secret, false, LATER, 3);
         Author early = new Author(CRYPTO, random);
-        add(early.join(untold, secret));
+        add(early.join(unpublished, secret));
         revoke(founder, carl, carl.feed.size());
         assertThat(ledger.view().member(early.id)).isEmpty();
-        assertThat(ledger.offer(new Author(CRYPTO, random).join(untold, secret)))
+        assertThat(ledger.offer(new Author(CRYPTO, random).join(unpublished, secret)))
                 .isEqualTo(Verdict.INVITER_REVOKED);
         assertReplaysInAnyOrder();
     }
@@ -198,7 +198,7 @@ class TrustTest extends LedgerStory {
     }
 
     @Test
-    void whoForksTooOftenIsOut() {
+    void tooManyForksExpelTheAuthor() {
         grow();
         for (int i = 0; i < 9; i++) {
             Entry last = dora.feed.remove(dora.feed.size() - 1);
@@ -213,7 +213,7 @@ class TrustTest extends LedgerStory {
     }
 
     @Test
-    void whoIsShownTheEntryThatThrowsItOutNeedsNotHoldWhatComesBeforeIt() {
+    void nodeRecognisesItsRevocationWithoutThePrecedingEntries() {
         grow();
         // Its admission, its announcement, and as number 3 the invite for emil.
         assertThat(carl.feed).hasSize(3);
@@ -231,7 +231,7 @@ class TrustTest extends LedgerStory {
     }
 
     @Test
-    void whatThrowsOutAnotherIsNoRevocation() {
+    void entryThatDoesNotExpelTheNodeIsNotItsRevocation() {
         grow();
         assertThat(isRevocationOf(ledger, emil.id, founder.write(new Revoked(carl.id, 3))))
                 .isFalse();
@@ -252,7 +252,7 @@ class TrustTest extends LedgerStory {
     }
 
     @Test
-    void whoIsCutOffItselfThrowsOutNobody() {
+    void revocationBeyondItsAuthorsCutExpelsNobody() {
         grow();
         long cut = carl.feed.size();
         revoke(founder, carl, cut);
@@ -261,7 +261,7 @@ class TrustTest extends LedgerStory {
     }
 
     @Test
-    void whoIsInNoViewAnyMoreIsExplained() {
+    void voidMemberIsStillExplained() {
         grow();
         take(founder.write(new Revoked(anna.id, 2)));
         assertThat(ledger.view().member(emil.id)).isEmpty();

@@ -90,23 +90,23 @@ class JoiningTest {
                 .contains("firewall");
     }
 
-    /** It knows of the founder, and nobody's address; whoever had answered fell silent before it told more. */
+    /** It knows the founder but no address; the member that answered fell silent before it sent more. */
     @Test
-    void whoHasGotOnlyTheGenesisGoesOn() {
+    void nodeWithOnlyTheGenesisKeepsIntroducingItself() {
         clock.set(new Moment(0, Author.START_MILLIS));
         joining.start();
         joining.wake(0);
         ledger.offer(genesis);
         assertThat(ledger.isFounded()).isTrue();
         assertThat(introductionsUntil(3_000)).hasSizeGreaterThan(2);
-        transmitter.peerIsSated();
+        transmitter.peerIsInSync();
         outbox.take();
         assertThat(introductionsUntil(10_000)).isEmpty();
     }
 
-    /** All that it knows may come from one that keeps the others from it. */
+    /** All that it knows may come from a member that hides the others from it. */
     @Test
-    void aContactThatIsNoMemberHereIsTriedNowAndThen() {
+    void contactUnknownToTheLedgerIsRetriedPeriodically() {
         hasJoined();
         assertThat(introductionsUntil(3 * Joining.STRANGERS_MILLIS)).hasSize(2);
         admitContact();
@@ -114,7 +114,7 @@ class JoiningTest {
     }
 
     @Test
-    void whoIsAloneSeeksItsContactsAgain() {
+    void isolatedNodeRetriesItsContacts() {
         hasJoined();
         admitContact();
         ledger.offer(contact.suspect(Author.lifeOf(genesis)));
@@ -132,7 +132,7 @@ class JoiningTest {
     }
 
     @Test
-    void nothingIsWokenForItUntilSomebodyIsToBeSought() {
+    void joiningSleepsUntilAContactMustBeRetried() {
         hasJoined();
         admitContact();
         assertThat(joining.nextWakeMillis()).isGreaterThan(Joining.STRANGERS_MILLIS - 1_000);
@@ -142,7 +142,7 @@ class JoiningTest {
         ledger.offer(self.suspect(lifeOfContact()));
         ledger.offer(self.declareDead(lifeOfContact(), self.head()));
         members.changed();
-        // As if it had looked every second until then.
+        // As if it had checked every second until then.
         assertThat(introductionsUntil(13_000)).startsWith(11_000L, 12_000L);
     }
 
@@ -152,7 +152,7 @@ class JoiningTest {
         members.changed();
         joining.start();
         assertThat(introductionsUntil(3_000)).isNotEmpty();
-        transmitter.peerIsSated();
+        transmitter.peerIsInSync();
         outbox.take();
     }
 
@@ -169,7 +169,7 @@ class JoiningTest {
 
     /** The ones it invited would find nobody but each other. */
     @Test
-    void whoHasGotOnlyTheGenesisHasNotJoined() {
+    void nodeWithOnlyTheGenesisHasNotJoined() {
         ledger.offer(genesis);
         assertThat(members.hasJoined()).isFalse();
         assertThat(new LedgerMembership(ledger, founder.id).hasJoined()).isTrue();
@@ -178,7 +178,7 @@ class JoiningTest {
     }
 
     @Test
-    void whoWasToldThatWhileItStartedAsksForTheRestAtOnce() {
+    void nodeThatStartsWithOnlyTheGenesisAsksForTheRestAtOnce() {
         ledger.offer(genesis);
         clock.set(new Moment(0, Author.START_MILLIS));
         joining.start();

@@ -15,7 +15,7 @@ import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What a newcomer is told first. */
+/** The entries that a newcomer gets first. */
 class NewcomerEntriesTest {
     private final Random random = new Random(3);
     private final Crypto crypto = new StandInCrypto();
@@ -40,7 +40,7 @@ class NewcomerEntriesTest {
     }
 
     @Test
-    void aNewcomerGetsWhatAllElseRestsOn() {
+    void newcomerGetsTheGenesisAndItsInvitersAdmission() {
         assertThat(NewcomerEntries.of(newcomer.feed.get(0), ledger)).containsExactly(genesis, inviter.feed.get(0));
         assertThat(NewcomerEntries.of(inviter.feed.get(0), ledger)).containsExactly(genesis);
     }

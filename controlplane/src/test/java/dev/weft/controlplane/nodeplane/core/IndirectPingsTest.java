@@ -6,7 +6,7 @@ import dev.weft.controlplane.detector.DetectorConfig;
 import dev.weft.controlplane.identity.NodeId;
 import org.junit.jupiter.api.Test;
 
-/** Pings for others: whom to tell what, and when they are given up. */
+/** Pings on behalf of other nodes: who gets which reply, and when a request expires. */
 class IndirectPingsTest {
     private static final long START = 1_000;
 
@@ -34,7 +34,7 @@ class IndirectPingsTest {
     }
 
     @Test
-    void theRequesterIsToldOnceThatNothingCame() {
+    void requesterGetsOneNackWhenNoAnswerComes() {
         IndirectPings.Relay first = relay(7, START);
         IndirectPings.Relay second = relay(8, START + 50);
         relays.add(70, first);
@@ -46,11 +46,13 @@ class IndirectPingsTest {
         assertThat(relays.dueForNack(START + 50 + DetectorConfig.NACK_MILLIS)).containsExactly(second);
         assertThat(relays.dueForNack(START + 2 * DetectorConfig.NACK_MILLIS)).isEmpty();
         assertThat(relays.nextWakeMillis()).isEqualTo(Long.MAX_VALUE);
-        assertThat(relays.answered(target, 70)).as("late, but of use").containsSame(first);
+        assertThat(relays.answered(target, 70))
+                .as("a late answer is still used")
+                .containsSame(first);
     }
 
     @Test
-    void whatIsTooLateIsOfNoUse() {
+    void answerAfterTheDeadlineIsIgnored() {
         relays.add(70, relay(7, START));
         assertThat(relays.dueForNack(START + DetectorConfig.RELAY_MILLIS)).isEmpty();
         assertThat(relays.answered(target, 70)).isEmpty();
@@ -68,7 +70,7 @@ class IndirectPingsTest {
     }
 
     @Test
-    void thereIsRoomForSoManyAndAgainWhenTheOldOnesAreGivenUp() {
+    void pendingRequestsAreBoundedAndExpire() {
         for (int i = 0; i < IndirectPings.MAX_RELAYS; i++) {
             assertThat(relays.add(i, relay(new NodeId(9, i), i, START))).isTrue();
         }
@@ -78,7 +80,7 @@ class IndirectPingsTest {
                 .isTrue();
         assertThat(relays.answered(target, 0)).isEmpty();
         assertThat(relays.add(1_000, relay(2, START + DetectorConfig.RELAY_MILLIS)))
-                .as("one number for two")
+                .as("duplicate probe id")
                 .isFalse();
     }
 }

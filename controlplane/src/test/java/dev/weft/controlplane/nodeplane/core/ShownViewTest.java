@@ -48,12 +48,12 @@ class ShownViewTest {
     }
 
     @Test
-    void whereAllIsCheckedTheLedgersViewIsShown() {
+    void ledgerViewIsShownWhenAllVerdictsAreConfirmed() {
         assertThat(ShownView.of(view, node -> true)).isSameAs(view);
     }
 
     @Test
-    void onlyWhatIsUncheckedIsShownOtherwise() {
+    void onlyUnconfirmedDeathsAreShownAsSuspect() {
         View shown = ShownView.of(view, node -> !node.equals(anna.id));
         Member before = view.member(anna.id).orElseThrow();
         Member after = shown.member(anna.id).orElseThrow();
@@ -69,7 +69,7 @@ class ShownViewTest {
     }
 
     @Test
-    void theLivingAreNeverAskedFor() {
+    void liveMembersNeedNoConfirmation() {
         View shown = ShownView.of(view, node -> {
             assertThat(node).isNotEqualTo(founder.id);
             return false;

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** News goes out so often each, those sent least first, and never more than fits. */
+/** Each entry is sent a fixed number of times, the least sent first, and within the packet budget. */
 class GossipQueueTest {
     private static final int BUDGET = 1_000;
 
     private final Author author = new Author(new StandInCrypto(), new Random(6));
 
     @Test
-    void eachEntryIsSentSoOftenAndIsDoneThen() {
+    void eachEntryIsSentAFixedNumberOfTimes() {
         GossipQueue queue = new GossipQueue();
         List<Entry> entries = entries(20, 150);
         entries.forEach(entry -> queue.add(entry, true));
@@ -43,18 +43,18 @@ class GossipQueueTest {
     }
 
     @Test
-    void whatOthersPassOnOrHoldIsSentLessOften() {
+    void entryThatOthersRelayOrHoldIsSentLessOften() {
         GossipQueue queue = new GossipQueue();
         List<Entry> entries = entries(2, 0);
         entries.forEach(entry -> queue.add(entry, true));
         queue.heardAgain(entries.get(0).ref());
         assertThat(queue.take(BUDGET, 4)).hasSize(2);
-        queue.peerIsSated();
+        queue.peerIsInSync();
         assertThat(queue.take(BUDGET, 4)).containsExactly(entries.get(1));
         assertThat(queue.isEmpty()).isTrue();
         queue.add(entries.get(0), true);
-        queue.peerIsSated();
-        queue.peerIsSated();
+        queue.peerIsInSync();
+        queue.peerIsInSync();
         queue.forget(4);
         assertThat(queue.isEmpty()).isTrue();
         queue.heardAgain(entries.get(0).ref());
@@ -62,7 +62,7 @@ class GossipQueueTest {
     }
 
     @Test
-    void isUrgentUntilAskedWhenTheAuthorCannotHaveToldEverybody() {
+    void entryThatItsAuthorCannotHaveSpreadIsUrgentOnce() {
         GossipQueue queue = new GossipQueue();
         List<Entry> entries = entries(2, 0);
         queue.add(entries.get(0), true);
@@ -73,7 +73,7 @@ class GossipQueueTest {
     }
 
     @Test
-    void whatIsTakenFitsAndIsInOrder() {
+    void batchFitsTheBudgetAndIsOrdered() {
         GossipQueue queue = new GossipQueue();
         List<Entry> entries = entries(50, 100);
         for (int i = entries.size() - 1; i >= 0; i--) {

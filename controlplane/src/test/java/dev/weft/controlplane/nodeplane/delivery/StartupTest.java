@@ -23,14 +23,14 @@ class StartupTest {
     @Test
     void enoughAnswersEndTheWait() {
         for (int i = 1; i < Startup.ENOUGH_ANSWERS; i++) {
-            startup.told(new NodeId(i, 0), 7, 1_000);
+            startup.reported(new NodeId(i, 0), 7, 1_000);
             assertThat(startup.isDone(7, 1_001)).isFalse();
         }
-        startup.told(new NodeId(1, 0), 7, 1_000);
+        startup.reported(new NodeId(1, 0), 7, 1_000);
         assertThat(startup.isDone(7, 1_001))
-                .as("one peer that answers twice is one")
+                .as("a peer that answers twice counts once")
                 .isFalse();
-        startup.told(new NodeId(99, 0), 3, 1_000);
+        startup.reported(new NodeId(99, 0), 3, 1_000);
         assertThat(startup.isDone(7, 1_001)).isTrue();
     }
 
@@ -38,29 +38,29 @@ class StartupTest {
     void oneAnswerIsEnoughWhenThereIsOnePeer() {
         Startup alone = new Startup(1_000, RECOVERY_MILLIS, 1, false);
         assertThat(alone.isDone(7, 1_001)).isFalse();
-        alone.told(PEER, 7, 1_000);
+        alone.reported(PEER, 7, 1_000);
         assertThat(alone.isDone(7, 1_001)).isTrue();
         assertThat(new Startup(1_000, RECOVERY_MILLIS, 0, false).isDone(7, 1_000))
                 .isTrue();
     }
 
     @Test
-    void whoIsDownIsNotWaitedForOnceAnybodyHasAnswered() {
-        startup.told(PEER, 7, 1_010);
+    void silentPeersAreNotAwaitedOnceOneHasAnswered() {
+        startup.reported(PEER, 7, 1_010);
         assertThat(startup.isDone(7, 1_010 + Startup.ASK_AGAIN_MILLIS))
-                .as("who is asked again has time to answer")
+                .as("a peer that is asked again has time to answer")
                 .isFalse();
         assertThat(startup.nextWakeMillis()).isLessThan(1_000 + RECOVERY_MILLIS);
         assertThat(startup.isDone(7, 1_300)).isTrue();
     }
 
     @Test
-    void aNewcomerHasWrittenNothingThatItCouldHaveForgotten() {
+    void newcomerNeedsOnlyOneAnswer() {
         Startup first = new Startup(1_000, RECOVERY_MILLIS, 10, true);
         assertThat(first.isDone(1, 1_001)).isFalse();
-        first.told(PEER, 1, 1_001);
+        first.reported(PEER, 1, 1_001);
         assertThat(first.isDone(1, 1_001)).isTrue();
-        first.told(PEER, 2, 1_001);
+        first.reported(PEER, 2, 1_001);
         assertThat(first.isDone(1, 1_001)).as("unless somebody says so").isFalse();
     }
 
@@ -71,25 +71,25 @@ class StartupTest {
     }
 
     @Test
-    void whoIsKnownToLackEntriesWaitsLonger() {
+    void nodeKnownToLackEntriesWaitsLonger() {
         for (int i = 0; i < 5; i++) {
-            startup.told(new NodeId(i, 0), 9, 1_000);
+            startup.reported(new NodeId(i, 0), 9, 1_000);
         }
         assertThat(startup.isDone(7, 1_000 + 2 * RECOVERY_MILLIS)).isFalse();
         assertThat(startup.isDone(9, 1_001)).isTrue();
-        assertThat(startup.isDone(7, 1_000 + 60_000)).as("not for ever").isTrue();
+        assertThat(startup.isDone(7, 1_000 + 60_000)).as("not forever").isTrue();
     }
 
     @Test
-    void asksAgainNowAndThen() {
+    void questionIsRepeatedPeriodically() {
         assertThat(startup.shouldAsk(1_000)).isTrue();
         assertThat(startup.shouldAsk(1_000 + Startup.ASK_AGAIN_MILLIS - 1)).isFalse();
         assertThat(startup.shouldAsk(1_000 + Startup.ASK_AGAIN_MILLIS)).isTrue();
     }
 
     @Test
-    void alwaysHasSomethingToWakeFor() {
-        startup.told(PEER, 9, 1_000);
+    void nextWakeIsAlwaysInTheFuture() {
+        startup.reported(PEER, 9, 1_000);
         long now = 1_000;
         int wakes = 0;
         while (!startup.isDone(7, now)) {
@@ -134,15 +134,15 @@ class StartupTest {
     }
 
     @Test
-    void doesNotWaitForWhatContradictsTheOwnFeed() {
+    void nodeDoesNotWaitForEntriesThatContradictItsFeed() {
         startup.proven(9, 1_000);
         startup.contradicted();
         assertThat(startup.isDone(7, 1_000 + RECOVERY_MILLIS)).isTrue();
     }
 
-    /** Else the loop of the node would turn without a pause. */
+    /** Otherwise the node's loop would spin. */
     @Test
-    void asksNowAndThenWhileItWaitsForAnEntryThatItHasSeen() {
+    void nodeKeepsAskingWhileItWaitsForAProvenEntry() {
         long late = 1_000 + 100 * RECOVERY_MILLIS;
         startup.proven(9, late);
         assertThat(startup.shouldAsk(late)).isTrue();
@@ -150,9 +150,9 @@ class StartupTest {
         assertThat(startup.nextWakeMillis()).isEqualTo(late + Startup.ASK_AGAIN_MILLIS);
     }
 
-    /** Whoever had it was thrown out, or does not come back. */
+    /** The peer that held it was expelled, or does not come back. */
     @Test
-    void doesNotWaitForEverForWhatNobodyShowsAnyMore() {
+    void waitForAProvenEntryIsBounded() {
         startup.proven(9, 1_000);
         assertThat(startup.isDone(7, 1_000 + 10 * RECOVERY_MILLIS)).isFalse();
         assertThat(startup.isDone(7, 1_000 + 100 * RECOVERY_MILLIS)).isTrue();

@@ -97,7 +97,7 @@ class TransmitterTest {
 
     /** So it can refute, whatever became of the gossip. */
     @Test
-    void theSuspectIsToldWithEveryPing() throws Exception {
+    void everyPingToASuspectCarriesTheSuspicion() throws Exception {
         PrivateKey32 inviteKey = PrivateKey32.random(random);
         Invite invite = founder.invite(network, inviteKey, false, Author.START_MILLIS + 60_000, 1);
         assertThat(ledger.offer(peer.join(invite, inviteKey)).isTaken()).isTrue();
@@ -146,7 +146,7 @@ class TransmitterTest {
     @Test
     void aNodeWhoseEntriesAMemberHoldsSendsNoIntroduction() {
         peerIsAt(first);
-        transmitter.peerIsSated();
+        transmitter.peerIsInSync();
         transmitter.send(peer.id, new Gossip(1), START);
         assertThat(sent()).containsExactly(SealedDatagrams.SEALED);
         transmitter.introduce(peer.id, START);
@@ -156,7 +156,7 @@ class TransmitterTest {
     @Test
     void aNewcomerBrieflyReliesOnItsInviterToSpreadTheNews() {
         peerIsAt(first);
-        transmitter.isWelcome(START);
+        transmitter.welcomed(START);
         transmitter.send(peer.id, new Gossip(1), START + 999);
         assertThat(sent()).containsExactly(SealedDatagrams.SEALED);
         transmitter.send(peer.id, new Gossip(1), START + 1_000);
@@ -166,7 +166,7 @@ class TransmitterTest {
     @Test
     void theSecretWithAPeerIsComputedOnce() {
         peerIsAt(first);
-        transmitter.peerIsSated();
+        transmitter.peerIsInSync();
         transmitter.send(peer.id, new Gossip(1), START);
         sealed.startSession(3);
         transmitter.send(peer.id, new Gossip(1), START);
@@ -199,7 +199,7 @@ class TransmitterTest {
     }
 
     @Test
-    void aRefusalIsAskedForOnlyWhereItSaysSomethingAboutTheNode() {
+    void refusalIsWatchedOnlyForProbesOfAConfirmedAddress() {
         peerIsAt(first, second);
         transmitter.probeAgain(peer.id, new Ping(5, 1), false, START);
         assertThat(outbox.take().sends()).hasSize(4).allMatch(send -> send.probe() == null);
@@ -211,7 +211,7 @@ class TransmitterTest {
     }
 
     @Test
-    void whatIsKnownOfAPeerComesFromTheLedgerAndFromTheToken() {
+    void peerDetailsComeFromTheLedgerAndTheToken() {
         assertThat(directory.controlKeyOf(peer.id)).isEmpty();
         assertThat(directory.endpointsOf(peer.id)).isEmpty();
         peerIsAt(first, second);

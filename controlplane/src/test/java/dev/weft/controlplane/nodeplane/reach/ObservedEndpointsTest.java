@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node makes of what others say about where it is. */
+/** How a node derives its endpoints from its peers' observations. */
 class ObservedEndpointsTest {
     private static final NetworkId NETWORK = new NetworkId(1, 2);
     private static final Endpoint NAT = Endpoint.parse("192.0.2.1:41820");
@@ -32,7 +32,7 @@ class ObservedEndpointsTest {
     private long now = 1_000_000;
 
     @Test
-    void whatOneSaysIsBelievedWhenNobodySaysMore() {
+    void singleUncontestedObservationIsBelieved() {
         say(2, NAT);
         assertThat(observed.wireguard()).isEmpty();
         assertThat(runFor(ObservedEndpoints.SETTLE_MILLIS)).isEqualTo(1);
@@ -41,7 +41,7 @@ class ObservedEndpointsTest {
     }
 
     @Test
-    void mostOutweighOne() {
+    void majorityOutweighsOneObserver() {
         say(2, NAT);
         say(3, NAT);
         runFor(1_000);
@@ -53,7 +53,7 @@ class ObservedEndpointsTest {
     }
 
     @Test
-    void aMappingForEachPeerChangesNothingOnceItIsKnown() {
+    void perPeerNatMappingsDoNotChangeAKnownEndpoint() {
         say(2, NAT);
         runFor(1_000);
         LongStream.range(3, 40).forEach(node -> say(node, Endpoint.parse("192.0.2.1:" + (50_000 + node))));
@@ -63,7 +63,7 @@ class ObservedEndpointsTest {
     }
 
     @Test
-    void whoIsGoneHasNoSay() {
+    void departedObserverIsIgnored() {
         say(2, NAT);
         runFor(1_000);
         say(3, OTHER);
@@ -85,13 +85,15 @@ class ObservedEndpointsTest {
     }
 
     @Test
-    void afterAMoveTheFirstWordCountsAndSilenceEndsIt() {
+    void moveAdoptsTheFirstNewObservationOrExpiresTheEndpoint() {
         say(2, NAT);
         say(3, NAT);
         runFor(1_000);
         observed.moved(Set.of(NAT));
         say(2, NAT);
-        assertThat(runFor(1_000)).as("who has not heard of it yet").isZero();
+        assertThat(runFor(1_000))
+                .as("from a peer that has not noticed the move")
+                .isZero();
         assertThat(observed.wireguard())
                 .as("until somebody says something else")
                 .containsExactly(NAT);
@@ -106,7 +108,7 @@ class ObservedEndpointsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1:1", "169.254.1.1:1", "224.0.0.1:1", "0.0.0.0:1", "[::1]:1", "[fe80::1]:1"})
-    void whatCannotBeIsNotBelieved(String endpoint) {
+    void impossibleEndpointsAreIgnored(String endpoint) {
         say(2, Endpoint.parse(endpoint));
         say(3, new Endpoint(new dev.weft.controlplane.identity.Ipv6Range(NETWORK).addressOf(node(7)), 51820));
         assertThat(runFor(60_000)).isZero();
@@ -114,7 +116,7 @@ class ObservedEndpointsTest {
 
     private void say(long reporter, Endpoint endpoint) {
         clock.set(new Moment(now, now));
-        observed.told(node(reporter), new Sighted(List.of(endpoint), List.of()));
+        observed.reported(node(reporter), new Sighted(List.of(endpoint), List.of()));
     }
 
     private int runFor(long millis) {

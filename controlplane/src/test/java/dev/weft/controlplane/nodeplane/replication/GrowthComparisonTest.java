@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** How often, and how long, a node compares whose membership has grown. */
+/** How often, and for how long, a node compares digests after its membership has grown. */
 class GrowthComparisonTest {
     private final GrowthComparison growthComparison = new GrowthComparison();
 
@@ -21,7 +21,7 @@ class GrowthComparisonTest {
     }
 
     @Test
-    void whatStaysOrShrinksIsNot() {
+    void stableOrShrinkingMembershipIsNotCompared() {
         growthComparison.members(2, 1_000);
         growthComparison.stop();
         growthComparison.members(2, 2_000);

@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class RepeatScheduleTest {
-    private static final long LAST = RepeatSchedule.AGAIN_MILLIS.get(RepeatSchedule.AGAIN_MILLIS.size() - 1);
+    private static final long LAST =
+            RepeatSchedule.REPEAT_DELAYS_MILLIS.get(RepeatSchedule.REPEAT_DELAYS_MILLIS.size() - 1);
 
     private final RepeatSchedule<String> repeatSchedule = new RepeatSchedule<>();
 
     @Test
-    void itTellsAgainAtItsTimesAndThenNoMore() {
+    void repeatsFollowTheScheduleAndThenEnd() {
         assertThat(repeatSchedule.nextWakeMillis()).isEqualTo(Long.MAX_VALUE);
         repeatSchedule.on("alive", 1_000);
-        for (long again : RepeatSchedule.AGAIN_MILLIS) {
+        for (long again : RepeatSchedule.REPEAT_DELAYS_MILLIS) {
             assertThat(repeatSchedule.due(1_000 + again - 1)).isEmpty();
             assertThat(repeatSchedule.nextWakeMillis()).isEqualTo(1_000 + again);
             assertThat(repeatSchedule.due(1_000 + again)).contains("alive");
@@ -23,7 +24,7 @@ class RepeatScheduleTest {
     }
 
     @Test
-    void whoIsLateTellsItOnce() {
+    void overdueRepeatsAreMergedIntoOne() {
         repeatSchedule.on("alive", 1_000);
         assertThat(repeatSchedule.due(1_000 + LAST)).contains("alive");
         assertThat(repeatSchedule.due(1_000 + LAST)).isEmpty();
@@ -31,8 +32,8 @@ class RepeatScheduleTest {
     }
 
     @Test
-    void theNewestCountsAndNothingAfterTheEnd() {
-        long first = RepeatSchedule.AGAIN_MILLIS.get(0);
+    void newValueRestartsTheScheduleAndStopEndsIt() {
+        long first = RepeatSchedule.REPEAT_DELAYS_MILLIS.get(0);
         repeatSchedule.on("alive", 0);
         repeatSchedule.on("still alive", 50);
         assertThat(repeatSchedule.due(first)).isEmpty();

@@ -86,7 +86,7 @@ class SyncEngineTest {
     }
 
     @Test
-    void whenMostPartsDifferTheNextAnswerGoesOnWhereTheLastOneEnded() {
+    void nextAnswerResumesWhereTheLastEndedIfMostPartsDiffer() {
         FeedSet here = new FeedSet();
         Stream.generate(() -> author(1)).limit(900).forEach(feed -> here.add(feed.get(0)));
         SyncEngine engine = new SyncEngine(CONFIG, here);
@@ -101,7 +101,7 @@ class SyncEngineTest {
     }
 
     @Test
-    void whatEitherLacksIsFound() {
+    void entriesMissingOnEitherSideAreFound() {
         List<Entry> shared = author(5);
         List<Entry> onlyHere = author(3);
         List<Entry> onlyThere = author(2);
@@ -118,29 +118,30 @@ class SyncEngineTest {
     }
 
     @Test
-    void whatIsTooMuchToSendUnaskedIsOnlyTold() {
+    void largeDifferenceIsAdvertisedInsteadOfSent() {
         List<Entry> entries = author(400);
         SyncEngine engine = new SyncEngine(CONFIG, feeds(entries, author(1)));
         Heads nothing = (Heads) new SyncEngine(CONFIG, new FeedSet()).question();
-        List<Packet> told = engine.beyond(nothing, 16);
-        assertThat(told).hasSize(1);
-        assertThat(((Have) told.get(0).message()).heads())
+        List<Packet> advertised = engine.beyond(nothing, 16);
+        assertThat(advertised).hasSize(1);
+        assertThat(((Have) advertised.get(0).message()).heads())
                 .contains(new Head(entries.get(0).author(), 400, digest(entries)))
                 .hasSize(2);
-        assertThat(told.get(0).entries()).isEmpty();
+        assertThat(advertised.get(0).entries()).isEmpty();
     }
 
     @Test
-    void headsOfSoManyAuthorsAreToldAtATimeAndThenThoseOfOthers() {
+    void headsAreAdvertisedInBoundedRotatingBatches() {
         FeedSet here = new FeedSet();
         Stream.generate(() -> author(1)).limit(400).forEach(feed -> here.add(feed.get(0)));
         SyncEngine engine = new SyncEngine(CONFIG, here);
         Heads nothing = (Heads) new SyncEngine(CONFIG, new FeedSet()).question();
-        Set<NodeId> told = new HashSet<>();
+        Set<NodeId> advertised = new HashSet<>();
         for (int i = 1; i <= 3; i++) {
             engine.beyond(nothing, 16)
-                    .forEach(packet -> ((Have) packet.message()).heads().forEach(head -> told.add(head.author())));
-            assertThat(told).hasSize(Math.min(400, i * SyncEngine.MAX_AHEAD));
+                    .forEach(
+                            packet -> ((Have) packet.message()).heads().forEach(head -> advertised.add(head.author())));
+            assertThat(advertised).hasSize(Math.min(400, i * SyncEngine.MAX_AHEAD));
         }
     }
 
@@ -177,7 +178,7 @@ class SyncEngineTest {
     }
 
     @Test
-    void feedsOfOneLengthWithOtherEntriesAreAskedForAnew() {
+    void feedsOfEqualLengthWithDifferentEntriesAreRequestedAgain() {
         List<Entry> one = author(3);
         SyncEngine engine = new SyncEngine(CONFIG, feeds(one));
         NodeId author = one.get(0).author();

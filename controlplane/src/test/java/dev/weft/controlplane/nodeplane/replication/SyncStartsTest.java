@@ -17,7 +17,7 @@ class SyncStartsTest {
     private final SyncStarts starts = new SyncStarts(CONFIG);
 
     @Test
-    void aDifferenceStartsASyncOnceItIsNoNewsAnyMore() {
+    void differenceStartsASyncAfterTheQuietPeriod() {
         assertThat(starts.shouldStart(PEER, 7, 7, 1_000)).as("equal").isFalse();
         starts.ledgerChanged(1_000);
         assertThat(starts.shouldStart(PEER, 7, 8, 1_000))
@@ -27,10 +27,10 @@ class SyncStartsTest {
     }
 
     @Test
-    void whoHasJustJoinedWaitsLess() {
+    void newcomerWaitsLessBeforeASync() {
         starts.joined(1_000);
         starts.ledgerChanged(1_000);
-        long hasty = QUIET / SyncStarts.NEWCOMERS_HASTE;
+        long hasty = QUIET / SyncStarts.NEWCOMER_SPEEDUP;
         assertThat(starts.shouldStart(PEER, 7, 8, 1_000 + hasty - 1)).isFalse();
         assertThat(starts.shouldStart(PEER, 7, 8, 1_000 + hasty)).isTrue();
         long later = 1_000 + SyncStarts.NEWCOMER_MILLIS;
@@ -40,7 +40,7 @@ class SyncStartsTest {
     }
 
     @Test
-    void newsWithoutEndDoesNotPutASyncOffForEver() {
+    void constantChangesDoNotPostponeASyncForever() {
         boolean started = false;
         for (long now = 1_000; now <= 1_000 + 2 * QUIET; now += 10) {
             starts.ledgerChanged(now);
@@ -50,7 +50,7 @@ class SyncStartsTest {
     }
 
     @Test
-    void whoComesBackFromTheDeadIsAskedAtOnce() {
+    void peerBackFromTheDeadIsAskedAtOnce() {
         starts.ledgerChanged(1_000);
         starts.returned(PEER);
         assertThat(starts.shouldStart(OTHER_PEER, 7, 8, 1_001)).isFalse();
@@ -78,7 +78,7 @@ class SyncStartsTest {
     }
 
     @Test
-    void whereNothingChangesTheQuestionsBecomeRare() {
+    void questionsBackOffWhileNothingChanges() {
         long now = 10_000;
         int asked = 0;
         for (long end = now + 60_000; now < end; now += 10) {
@@ -96,7 +96,7 @@ class SyncStartsTest {
     }
 
     @Test
-    void aPeerIsAnsweredSoOftenAndNotMore() {
+    void answersToAPeerAreRateLimited() {
         for (int i = 0; i < SyncStarts.MAX_QUESTIONS_PER_SECOND; i++) {
             assertThat(starts.mayAnswer(PEER, 5_000 + i)).isTrue();
         }
@@ -106,7 +106,7 @@ class SyncStartsTest {
     }
 
     @Test
-    void onePeerAndAllTogetherGetSoManyDatagrams() {
+    void datagramsAreRateLimitedPerPeerAndInTotal() {
         assertThat(starts.room(PEER, 5_000)).isEqualTo(SyncStarts.PEER_PACKETS_AT_ONCE);
         starts.sent(PEER, SyncStarts.PEER_PACKETS_AT_ONCE, 5_000);
         assertThat(starts.room(PEER, 5_000)).isZero();

@@ -88,7 +88,7 @@ class PacketCodecTest {
     }
 
     @Test
-    void whatIsOutOfBoundsIsRefused() {
+    void packetsOutOfBoundsAreRefused() {
         assertMalformed(new Packet(new Gossip(0), Collections.nCopies(PacketCodec.MAX_ENTRIES + 1, new byte[1])));
         assertMalformed(new Packet(new Gossip(0), List.of(new byte[0])));
         assertMalformed(new Packet(new Gossip(0), List.of(new byte[LedgerLimits.MAX_ENTRY_BYTES + 1])));
@@ -108,7 +108,7 @@ class PacketCodecTest {
     }
 
     @Test
-    void aPacketCutOffOrWithMoreBehindItIsRefused() {
+    void truncatedOrExtendedPacketIsRefused() {
         for (Message message : MESSAGES) {
             byte[] whole = PacketCodec.encode(new Packet(message, List.of(new byte[] {1, 2, 3})));
             for (int length = 0; length < whole.length; length++) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Each counter is accepted once, as long as it is not too far behind the highest. */
 class ReplayWindowTest {
     @Test
-    void acceptsEachCounterOnce() {
+    void windowAcceptsEachCounterOnce() {
         ReplayWindow window = new ReplayWindow();
         assertThat(window.accept(0)).isTrue();
         assertThat(window.accept(0)).isFalse();
@@ -21,7 +21,7 @@ class ReplayWindowTest {
     }
 
     @Test
-    void acceptsNothingBeforeTheWindow() {
+    void counterBelowTheWindowIsRejected() {
         ReplayWindow window = new ReplayWindow();
         assertThat(window.accept(0)).isTrue();
         assertThat(window.accept(ReplayWindow.SIZE + 1)).isTrue();
@@ -29,9 +29,9 @@ class ReplayWindowTest {
         assertThat(window.accept(2)).isTrue();
     }
 
-    /** Whoever has just been started does not know what it had seen before. */
+    /** A node that has just started does not know what it saw before. */
     @Test
-    void acceptsNothingBeforeTheFirst() {
+    void counterBelowTheFirstOneSeenIsRejected() {
         ReplayWindow window = new ReplayWindow();
         assertThat(window.accept(7)).isTrue();
         assertThat(window.accept(6)).isFalse();
@@ -42,7 +42,7 @@ class ReplayWindowTest {
     }
 
     @Test
-    void forgetsWhatAJumpLeavesBehind() {
+    void jumpSlidesTheWindowForward() {
         ReplayWindow window = new ReplayWindow();
         assertThat(window.accept(0)).isTrue();
         assertThat(window.accept(5)).isTrue();
@@ -52,7 +52,7 @@ class ReplayWindowTest {
     }
 
     @Test
-    void takesTheLastCounterAndNoNegativeOne() {
+    void largestCounterIsAcceptedAndNegativeOnesAreNot() {
         ReplayWindow window = new ReplayWindow();
         assertThat(window.accept(0)).isTrue();
         assertThat(window.accept(-1)).isFalse();
@@ -64,7 +64,7 @@ class ReplayWindowTest {
     }
 
     @Test
-    void behavesLikeASetOfAllThatWasSeen() {
+    void windowBehavesLikeASetOfSeenCounters() {
         for (long seed = 1; seed <= 50; seed++) {
             Random random = new Random(seed);
             ReplayWindow window = new ReplayWindow();

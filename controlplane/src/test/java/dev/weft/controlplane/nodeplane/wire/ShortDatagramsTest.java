@@ -99,7 +99,7 @@ class ShortDatagramsTest {
     }
 
     @Test
-    void nobodyGetsOneBeforeItHasAnswered() {
+    void peerGetsShortDatagramsOnlyAfterItHasAnswered() {
         one.hearsLong(other);
         assertThat(one.ping(other, 1)).isEmpty();
         one.sealed.shortForm().answered(other.id);
@@ -108,7 +108,7 @@ class ShortDatagramsTest {
     }
 
     @Test
-    void anAgentThatDoesNotReadThemGetsNone() {
+    void agentWithoutSupportGetsNoShortDatagrams() {
         other.sealed = other.start(2, false);
         meet();
         assertThat(one.ping(other, 1)).isEmpty();
@@ -116,7 +116,7 @@ class ShortDatagramsTest {
     }
 
     @Test
-    void anotherRunOfEitherSideBeginsWithLongOnes() {
+    void restartOfEitherSideFallsBackToLongDatagrams() {
         meet();
         other.sealed = other.start(2, true);
         one.hearsLong(other);
@@ -128,7 +128,7 @@ class ShortDatagramsTest {
     }
 
     @Test
-    void whatIsRepeatedChangedOrMadeUpIsDropped() {
+    void replayedAlteredOrForgedDatagramsAreDropped() {
         meet();
         byte[] ping = one.ping(other, 1).orElseThrow();
         assertThat(other.open(ping).dropReason()).isNull();

@@ -8,12 +8,12 @@ import dev.weft.controlplane.time.TokenBucket;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
 
-/** How much is looked at from where, and what a bucket and a bounded map allow. */
+/** Rate limits by source, the token bucket, and the bounded map. */
 class SourceLimitsTest {
     private final SourceLimits limits = new SourceLimits();
 
     @Test
-    void strangersShareWhatMembersDoNotNeed() {
+    void strangersShareALimitThatDoesNotAffectMembers() {
         InetSocketAddress member = address(1, 1);
         limits.isMember(member);
         int allowed = 0;
@@ -61,15 +61,15 @@ class SourceLimitsTest {
     }
 
     @Test
-    void aFullMapForgetsWhatWasNotLookedAtForTheLongestTime() {
+    void fullMapEvictsTheLeastRecentlyUsedKey() {
         LruMap<String, Integer> map = new LruMap<>(2);
         map.put("a", 1);
         map.put("b", 2);
         assertThat(map.get("a")).isEqualTo(1);
-        assertThat(map.getOrMake("c", key -> 3)).isEqualTo(3);
+        assertThat(map.getOrCreate("c", key -> 3)).isEqualTo(3);
         assertThat(map.size()).isEqualTo(2);
         assertThat(map.containsKey("b")).isFalse();
-        assertThat(map.getOrMake("a", key -> 9)).isEqualTo(1);
+        assertThat(map.getOrCreate("a", key -> 9)).isEqualTo(1);
         map.remove("a");
         assertThat(map.get("a")).isNull();
     }

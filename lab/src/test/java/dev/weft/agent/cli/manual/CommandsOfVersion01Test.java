@@ -11,7 +11,7 @@ import picocli.CommandLine;
 /** Scripts that were written for version 0.1 go on working. */
 class CommandsOfVersion01Test {
     @Test
-    void everyCommandAndOptionIsThere() throws Exception {
+    void everyCommandAndOptionStillExists() throws Exception {
         SortedSet<String> now = CommandLines.of("weft", Weft.commandLine(InputStream.nullInputStream(), Map.of()));
         CommandLine chat = Manual.program("dev.weft.chat.cli.WeftChat");
         now.addAll(CommandLines.of("weft-chat", chat));

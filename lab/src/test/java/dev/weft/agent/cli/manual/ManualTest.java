@@ -68,7 +68,7 @@ class ManualTest {
     }
 
     @Test
-    void bashCompletes() throws Exception {
+    void bashCompletesCommandsAndOptions() throws Exception {
         assertThat(CommandRun.in(folder, "completion", "bash").out())
                 .isEqualTo(Files.readString(folder.resolve("completion/weft")));
         Process bash = new ProcessBuilder(

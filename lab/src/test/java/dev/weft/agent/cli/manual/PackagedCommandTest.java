@@ -41,7 +41,7 @@ class PackagedCommandTest {
     }
 
     @Test
-    void aLongScriptIsWhole() throws IOException, InterruptedException {
+    void longCompletionScriptIsWrittenInFull() throws IOException, InterruptedException {
         assertThat(completion(file.toFile())).isZero();
 
         assertThat(Files.readString(file))
@@ -50,13 +50,13 @@ class PackagedCommandTest {
     }
 
     @Test
-    void aFullDiskIsNoSuccess() throws IOException, InterruptedException {
+    void writingToAFullDiskFails() throws IOException, InterruptedException {
         assertThat(completion(new File("/dev/full"))).isEqualTo(ExitCode.FAILED);
     }
 
     /** What the lab formats becomes addresses, names of interfaces and arguments. */
     @Test
-    void numbersHaveTheDigitsThatProgramsRead() throws IOException, InterruptedException {
+    void numbersUseAsciiDigitsInAnyLocale() throws IOException, InterruptedException {
         ProcessBuilder command = new ProcessBuilder(
                         List.of("../agent/src/main/dist/weft", "lab", "up", "--nodes", "251"))
                 .redirectError(file.toFile());
@@ -68,7 +68,7 @@ class PackagedCommandTest {
     }
 
     @Test
-    void anArgumentKeepsItsLettersInThePlainLocale() throws IOException, InterruptedException {
+    void nonAsciiArgumentSurvivesTheCLocale() throws IOException, InterruptedException {
         ProcessBuilder command =
                 new ProcessBuilder(List.of("../agent/src/main/dist/weft", "Zo\u00eb")).redirectError(file.toFile());
         command.environment().put("LC_ALL", "C");

@@ -7,7 +7,8 @@ public final class Offender {
 
     public static Class<?>[] known() {
         return new Class<?>[] {
-            dev.weft.house.planted.agent.daemon.Offender.class, dev.weft.house.planted.controlplane.nodeplane.Offender.class
+            dev.weft.house.planted.agent.daemon.Offender.class,
+            dev.weft.house.planted.controlplane.nodeplane.Offender.class
         };
     }
 }

@@ -32,8 +32,8 @@ public final class PositionArgument {
             return HexFormat.of().toHexDigits(hybrid) + NOBODY;
         }
         try {
-            JsonNode told = daemon.get("/v1/messages/" + DaemonClient.encoded(typed) + "/explain", Map.of());
-            return told.at("/item/order").asText();
+            JsonNode explanation = daemon.get("/v1/messages/" + DaemonClient.encoded(typed) + "/explain", Map.of());
+            return explanation.at("/item/order").asText();
         } catch (DaemonException e) {
             if (e.status() == 0) {
                 throw e;

@@ -85,7 +85,7 @@ public final class Additions {
     }
 
     /** Processes the new messages of the current step. */
-    public void look() {
+    public void processStep() {
         for (Notice notice : List.copyOf(context.outbox.notices())) {
             if (notice instanceof Notice.ItemAdded added) {
                 add(added.item()).ifPresent(target -> context.outbox.notice(new Notice.MessageMarked(target)));
@@ -184,7 +184,7 @@ public final class Additions {
      * Whether an item only changes another message, and so is not shown on its own. That message need not be here: an
      * addition from an earlier version quotes it, also to members who may not read it.
      */
-    public boolean isOne(ConversationItem item) {
+    public boolean isAddition(ConversationItem item) {
         return item instanceof Message message
                 && message.content().isAddition()
                 && find(message.content().target())

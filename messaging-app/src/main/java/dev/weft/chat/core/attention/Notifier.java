@@ -26,19 +26,19 @@ public final class Notifier {
     public static final long UNREAD_MILLIS = 1_500;
 
     /** The minimum interval between notifications for one conversation; messages in between share one notification. */
-    public static final long APART_MILLIS = 5_000;
+    public static final long MIN_INTERVAL_MILLIS = 5_000;
 
     private final Outbox outbox;
     private final ChatStore store;
     private final Supplier<Mentions.Callee> asked;
     private final UnreadMentions mentions = new UnreadMentions();
     private final Map<Scope, PendingNotification> waiting = new HashMap<>();
-    private final Map<Scope, Long> toldAtMillis = new HashMap<>();
+    private final Map<Scope, Long> notifiedAtMillis = new HashMap<>();
     private Preferences preferences;
     /** The cached names of this machine and its user; null until they are first looked up. */
     private Mentions.@Nullable Callee self;
 
-    private boolean isOtherwiseCalled;
+    private boolean haveNamesChanged;
 
     /**
      * Starts from the stored state.
@@ -53,7 +53,7 @@ public final class Notifier {
     }
 
     /** Recounts the unread mentions if the names of this machine or its user have changed. */
-    public void rosterCame() {
+    public void rosterChanged() {
         Mentions.Callee now = asked.get();
         if (!now.equals(self)) {
             self = now;
@@ -64,9 +64,9 @@ public final class Notifier {
         }
     }
 
-    /** Like {@link #rosterCame}, but deferred until just before this step's new messages are processed. */
+    /** Like {@link #rosterChanged}, but deferred until just before this step's new messages are processed. */
     public void namesChanged() {
-        isOtherwiseCalled = true;
+        haveNamesChanged = true;
     }
 
     public Preferences preferences() {
@@ -85,10 +85,10 @@ public final class Notifier {
     }
 
     /** Examines the current step and adds the notifications that are due. */
-    public void look(Moment now) {
-        if (isOtherwiseCalled) {
-            isOtherwiseCalled = false;
-            rosterCame();
+    public void processStep(Moment now) {
+        if (haveNamesChanged) {
+            haveNamesChanged = false;
+            rosterChanged();
         }
         for (Notice notice : List.copyOf(outbox.notices())) {
             if (notice instanceof Notice.ItemAdded added) {
@@ -103,7 +103,7 @@ public final class Notifier {
             }
         }
         if (nextWakeMillis() <= now.millis()) {
-            tell(now);
+            notifyDue(now);
         }
     }
 
@@ -131,7 +131,7 @@ public final class Notifier {
     }
 
     private long due(Scope with, Moment now) {
-        long free = toldAtMillis.getOrDefault(with, Long.MIN_VALUE / 2) + APART_MILLIS;
+        long free = notifiedAtMillis.getOrDefault(with, Long.MIN_VALUE / 2) + MIN_INTERVAL_MILLIS;
         return Math.max(now.millis() + UNREAD_MILLIS, free);
     }
 
@@ -146,7 +146,7 @@ public final class Notifier {
         });
     }
 
-    private void tell(Moment now) {
+    private void notifyDue(Moment now) {
         waiting.entrySet().removeIf(entry -> {
             PendingNotification messages = entry.getValue();
             if (messages.dueMillis > now.millis()) {
@@ -154,16 +154,16 @@ public final class Notifier {
             }
             if (!preferences.isQuiet(now.wallMillis())) {
                 messages.foremost().ifPresent(item -> {
-                    toldAtMillis.put(entry.getKey(), now.millis());
+                    notifiedAtMillis.put(entry.getKey(), now.millis());
                     outbox.notice(new Notice.Notified(entry.getKey(), messages.count(), messages.hasMention(), item));
                 });
             }
             return true;
         });
-        toldAtMillis.values().removeIf(at -> at + APART_MILLIS < now.millis());
+        notifiedAtMillis.values().removeIf(at -> at + MIN_INTERVAL_MILLIS < now.millis());
     }
 
-    /** When {@link #look} next has a notification due. */
+    /** When {@link #processStep} next has a notification due. */
     public long nextWakeMillis() {
         long next = Long.MAX_VALUE;
         for (PendingNotification messages : waiting.values()) {

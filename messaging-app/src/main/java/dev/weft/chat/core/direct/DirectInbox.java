@@ -103,7 +103,7 @@ public final class DirectInbox {
         context.outbox.write(new StoreWrite.ItemAdded(item));
         context.outbox.notice(new Notice.ItemAdded(item));
         context.evidence(stored.id(), Evidence.What.RECEIVED, now, connection.peer, connection.id, "");
-        give(connection, stored, Evidence.What.RECEIPT_GIVEN, now);
+        sendReceipt(connection, stored, Evidence.What.RECEIPT_GIVEN, now);
     }
 
     private void repeat(Connection connection, StoredDirect known, byte[] wire, Moment now) {
@@ -112,7 +112,7 @@ public final class DirectInbox {
                 && (known.wire().length == 0 || Arrays.equals(known.wire(), wire));
         context.counters.count(isSame ? "directs.repeated" : "directs.id-of-another");
         if (isSame) {
-            give(connection, known, Evidence.What.REPEATED, now);
+            sendReceipt(connection, known, Evidence.What.REPEATED, now);
         }
     }
 
@@ -120,10 +120,10 @@ public final class DirectInbox {
     public void asked(Connection connection, MessageId.Direct id, Moment now) {
         known(id)
                 .filter(known -> !known.isOutgoing() && known.from().equals(connection.peer))
-                .ifPresent(known -> give(connection, known, Evidence.What.REPEATED, now));
+                .ifPresent(known -> sendReceipt(connection, known, Evidence.What.REPEATED, now));
     }
 
-    private void give(Connection connection, StoredDirect stored, Evidence.What what, Moment now) {
+    private void sendReceipt(Connection connection, StoredDirect stored, Evidence.What what, Moment now) {
         byte[] receipt = stored.receipt();
         if (receipt != null) {
             context.send(connection, new Frame.ReceiptGiven(receipt));

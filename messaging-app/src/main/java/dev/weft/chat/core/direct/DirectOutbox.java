@@ -155,15 +155,15 @@ public final class DirectOutbox {
 
     /** Sends the messages queued for the connection's peer, up to the in-flight limit. */
     void send(Connection connection, Moment now) {
-        int underWay = (int) open.values().stream()
+        int inFlight = (int) open.values().stream()
                 .filter(found -> found.connection == connection.id)
                 .count();
         for (Open found : List.copyOf(open.values())) {
             boolean isNext = found.message.to().equals(connection.peer)
                     && found.message.state() != DirectState.SENT
-                    && underWay < MAX_SENT_PER_PEER;
+                    && inFlight < MAX_SENT_PER_PEER;
             if (isNext) {
-                underWay++;
+                inFlight++;
                 found.connection = connection.id;
                 found.retries.reset();
                 move(found, DirectState.SENT, "", null);
@@ -230,14 +230,14 @@ public final class DirectOutbox {
                 connection.peer,
                 connection.id,
                 "stored there at " + java.time.Instant.ofEpochMilli(receipt.storedAtMillis()) + " by its clock");
-        tell(message.id(), DirectState.DELIVERED, "", wire);
+        recordState(message.id(), DirectState.DELIVERED, "", wire);
         open.remove(message.id());
         expired.remove(message.id());
         send(connection, now);
     }
 
     /** Expires messages that can no longer be delivered, and resends those whose receipt is overdue. */
-    public void look(Moment now) {
+    public void expireAndRetry(Moment now) {
         for (Open found : List.copyOf(open.values())) {
             String gone = peers.goneBecause(found.message.to());
             if (!gone.isEmpty() || now.wallMillis() >= found.message.expiresAtMillis()) {
@@ -251,13 +251,13 @@ public final class DirectOutbox {
     /**
      * Flags messages that will probably never be delivered: their receiver is dead and another machine has its name.
      */
-    public void lookForNamesakes() {
+    public void flagNamesakes() {
         Map<NodeId, Boolean> hasNamesake = new HashMap<>();
         for (Open found : open.values()) {
             StoredDirect message = found.message;
-            boolean isTold =
+            boolean isFlagged =
                     message.state() == DirectState.SENT || message.reason().endsWith(NAMESAKE);
-            if (!isTold && hasNamesake.computeIfAbsent(message.to(), peers::hasNamesake)) {
+            if (!isFlagged && hasNamesake.computeIfAbsent(message.to(), peers::hasNamesake)) {
                 String reason = message.reason().isEmpty() ? NAMESAKE : message.reason() + "; " + NAMESAKE;
                 move(found, message.state(), reason, null);
             }
@@ -281,10 +281,10 @@ public final class DirectOutbox {
 
     private void move(Open found, DirectState state, String reason, byte @org.jspecify.annotations.Nullable [] wire) {
         found.message = found.message.moved(state, reason, wire);
-        tell(found.message.id(), state, reason, wire);
+        recordState(found.message.id(), state, reason, wire);
     }
 
-    private void tell(
+    private void recordState(
             MessageId.Direct id, DirectState state, String reason, byte @org.jspecify.annotations.Nullable [] receipt) {
         context.outbox.write(new StoreWrite.DirectMoved(id, state, reason, receipt));
         context.outbox.notice(new Notice.DirectMoved(id, state, reason));

@@ -35,10 +35,10 @@ final class Download {
     Connection source;
 
     /** The peers that supplied the pieces so far. */
-    private final Set<NodeId> givers = new HashSet<>();
+    private final Set<NodeId> suppliers = new HashSet<>();
 
     /** Peers that were the only source of a corrupt download. */
-    private final Set<NodeId> doubted = new HashSet<>();
+    private final Set<NodeId> suspects = new HashSet<>();
 
     /**
      * Whether a download was corrupt. Later attempts then use a single source, so that the culprit can be identified.
@@ -50,7 +50,7 @@ final class Download {
 
     String problem = "";
     long retryAtMillis;
-    long toldAtMillis = Long.MIN_VALUE / 2;
+    long reportedAtMillis = Long.MIN_VALUE / 2;
 
     Download(FileId file, long size, long written) {
         this.file = file;
@@ -68,38 +68,38 @@ final class Download {
     /** Restarts the download after a hash mismatch. */
     void damaged() {
         wasDamaged = true;
-        if (givers.size() == 1) {
-            doubted.addAll(givers);
+        if (suppliers.size() == 1) {
+            suspects.addAll(suppliers);
         }
         isChecked = false;
         from(0);
     }
 
-    boolean isDoubted(NodeId peer) {
-        return doubted.contains(peer);
+    boolean isSuspect(NodeId peer) {
+        return suspects.contains(peer);
     }
 
     FileState state() {
         if (!problem.isEmpty()) {
             return new FileState(Kind.FAILED, written, problem);
         }
-        boolean isComing = source != null || isComplete();
-        return !isComing && !doubted.isEmpty()
+        boolean isDownloading = source != null || isComplete();
+        return !isDownloading && !suspects.isEmpty()
                 ? new FileState(Kind.FAILED, written, "the download is corrupt: its hash does not match")
-                : new FileState(isComing ? Kind.COMING : Kind.WAITING, written, "");
+                : new FileState(isDownloading ? Kind.COMING : Kind.WAITING, written, "");
     }
 
     /** Clears past failures, so that every peer is tried again. */
-    void forgive() {
-        doubted.clear();
+    void clearFailures() {
+        suspects.clear();
         problem = "";
     }
 
     void begin(Connection from) {
-        if (wasDamaged && !givers.contains(from.peer)) {
+        if (wasDamaged && !suppliers.contains(from.peer)) {
             from(0);
         }
-        givers.add(from.peer);
+        suppliers.add(from.peer);
         source = from;
     }
 
@@ -108,7 +108,7 @@ final class Download {
         written = bytes;
         came = bytes;
         if (bytes == 0) {
-            givers.clear();
+            suppliers.clear();
         }
         stop();
     }

@@ -31,7 +31,7 @@ public final class FileExchange {
 
     static final long SILENCE_MILLIS = 15_000;
     static final long RETRY_MILLIS = 30_000;
-    private static final long TOLD_PERIOD_MILLIS = 500;
+    private static final long PROGRESS_PERIOD_MILLIS = 500;
 
     private final CoreContext context;
     private final Connections connections;
@@ -87,10 +87,10 @@ public final class FileExchange {
 
     /** Called after the disk scan; starts the automatic downloads that are still missing. */
     public void begin(Moment now) {
-        offers.all().stream().filter(this::comesByItself).forEach(offered -> want(offered.file(), now));
+        offers.all().stream().filter(this::isAutoDownloaded).forEach(offered -> want(offered.file(), now));
     }
 
-    private boolean comesByItself(Offers.Offered offered) {
+    private boolean isAutoDownloaded(Offers.Offered offered) {
         return offered.size() <= context.config.files().each()
                 && !isRemoved(offered)
                 && !here.containsKey(offered.file())
@@ -107,7 +107,7 @@ public final class FileExchange {
         here.put(file, size);
         downloads.remove(file);
         unwanted.remove(file);
-        holders.tell(file);
+        holders.advertise(file);
         holders.changed(file);
     }
 
@@ -137,7 +137,7 @@ public final class FileExchange {
     // ---- messages and user requests --------------------------------------------------------------
 
     /** Processes the new messages of the current step. */
-    public void look(Moment now) {
+    public void processStep(Moment now) {
         for (Notice notice : List.copyOf(context.outbox.notices())) {
             if (notice instanceof Notice.ItemAdded added) {
                 offered(added.item(), now);
@@ -155,8 +155,8 @@ public final class FileExchange {
         for (Offers.Offered offered : offers.add(item)) {
             holders.offered(offered, now);
             if (here.containsKey(offered.file())) {
-                holders.tell(offered.file());
-            } else if (comesByItself(offered)) {
+                holders.advertise(offered.file());
+            } else if (isAutoDownloaded(offered)) {
                 want(offered.file(), now);
             }
         }
@@ -183,7 +183,7 @@ public final class FileExchange {
             // An empty file makes the request survive a restart.
             work.add(new FileWork.Write(file, 0, new byte[0]));
         }
-        download.forgive();
+        download.clearFailures();
         holders.changed(file);
         next(now);
         return "";
@@ -202,7 +202,7 @@ public final class FileExchange {
 
     private void gone(FileId file) {
         remove(file);
-        holders.tellGone(file);
+        holders.reportGone(file);
         holders.changed(file);
     }
 
@@ -215,8 +215,8 @@ public final class FileExchange {
     // ---- peers -----------------------------------------------------------------------------------
 
     public void connected(Connection connection) {
-        holders.tellAll(connection, here.keySet());
-        holders.tellGone(
+        holders.advertiseAll(connection, here.keySet());
+        holders.reportGone(
                 connection, offers.all().stream().filter(this::isRemoved).toList());
     }
 
@@ -231,22 +231,22 @@ public final class FileExchange {
     }
 
     /** A peer advertises files. */
-    public void told(Connection from, Frame.Files told, Moment now) {
-        holders.said(from, told.files(), now);
+    public void advertised(Connection from, Frame.Files advertised, Moment now) {
+        holders.said(from, advertised.files(), now);
         next(now);
     }
 
     /** A peer reports that it no longer has some files. */
     public void gone(Connection from, Frame.FilesGone gone, Moment now) {
-        holders.saidGone(from, gone.files(), now);
+        holders.peerRemoved(from, gone.files(), now);
         next(now);
     }
 
     /** Serves a piece, unless the file was not offered to the peer or the peer has too many requests open. */
     public void asked(Connection from, Frame.PieceAsked asked) {
         long size = here.getOrDefault(asked.file(), 0L);
-        boolean isGiven = offers.isFor(asked.file(), from.peer) && asked.offset() < size && from.filesRead < MAX_READS;
-        if (isGiven) {
+        boolean mayServe = offers.isFor(asked.file(), from.peer) && asked.offset() < size && from.filesRead < MAX_READS;
+        if (mayServe) {
             from.filesRead++;
             work.add(new FileWork.Read(
                     from.id, asked.file(), asked.offset(), (int) Math.min(asked.length(), size - asked.offset())));
@@ -286,8 +286,8 @@ public final class FileExchange {
         Download download = downloads.get(file);
         if (download != null && bytes > download.written && bytes <= download.came) {
             download.written = bytes;
-            if (now.millis() - download.toldAtMillis >= TOLD_PERIOD_MILLIS) {
-                download.toldAtMillis = now.millis();
+            if (now.millis() - download.reportedAtMillis >= PROGRESS_PERIOD_MILLIS) {
+                download.reportedAtMillis = now.millis();
                 holders.changed(file);
             }
         }
@@ -308,15 +308,15 @@ public final class FileExchange {
     }
 
     /** Reports the result of the hash check; on a mismatch the pieces were deleted. */
-    public void checked(FileId file, boolean isRight, Moment now) {
+    public void checked(FileId file, boolean hashMatches, Moment now) {
         Download download = downloads.get(file);
         if (download == null) {
             return;
         }
-        if (isRight) {
+        if (hashMatches) {
             downloads.remove(file);
             here.put(file, download.size);
-            holders.tell(file);
+            holders.advertise(file);
         } else {
             context.counters.count("files.damaged");
             download.damaged();
@@ -377,7 +377,7 @@ public final class FileExchange {
 
     private boolean findSource(Download download) {
         for (Connection connection : connections.all()) {
-            if (connection.files.contains(download.file) && !download.isDoubted(connection.peer)) {
+            if (connection.files.contains(download.file) && !download.isSuspect(connection.peer)) {
                 download.begin(connection);
                 holders.changed(download.file);
                 return true;

@@ -26,19 +26,19 @@ final class Holders {
     }
 
     /** Advertises the local files that the connection's peer is allowed to have. */
-    void tellAll(Connection connection, Collection<FileId> here) {
-        List<FileId> told = here.stream()
+    void advertiseAll(Connection connection, Collection<FileId> here) {
+        List<FileId> listed = here.stream()
                 .filter(file -> offers.isFor(file, connection.peer))
-                .limit(ChatLimits.MAX_FILES_TOLD)
+                .limit(ChatLimits.MAX_FILES_PER_FRAME)
                 .toList();
-        if (connection.knowsFiles && !told.isEmpty()) {
-            context.send(connection, new Frame.Files(told));
+        if (connection.knowsFiles && !listed.isEmpty()) {
+            context.send(connection, new Frame.Files(listed));
         }
     }
 
     /** Advertises a file that is now available here. */
-    void tell(FileId file) {
-        connections.all().forEach(connection -> tellAll(connection, List.of(file)));
+    void advertise(FileId file) {
+        connections.all().forEach(connection -> advertiseAll(connection, List.of(file)));
     }
 
     /** Tells front ends to refresh the messages that offer a file. */
@@ -50,26 +50,26 @@ final class Holders {
     }
 
     /** Tells peers that a file is no longer here. */
-    void tellGone(FileId file) {
+    void reportGone(FileId file) {
         Offers.Offered offered = offers.get(file);
         if (offered != null) {
-            connections.all().forEach(connection -> tellGone(connection, List.of(offered)));
+            connections.all().forEach(connection -> reportGone(connection, List.of(offered)));
         }
     }
 
     /** Reports removed files that the peer may believe are still here. */
-    void tellGone(Connection connection, Collection<Offers.Offered> gone) {
-        List<FileId> told = gone.stream()
+    void reportGone(Connection connection, Collection<Offers.Offered> gone) {
+        List<FileId> listed = gone.stream()
                 .filter(offered -> offers.wasFor(offered, connection.peer))
                 .map(Offers.Offered::file)
-                .limit(ChatLimits.MAX_FILES_TOLD)
+                .limit(ChatLimits.MAX_FILES_PER_FRAME)
                 .toList();
-        if (connection.knowsFiles && !told.isEmpty()) {
-            context.send(connection, new Frame.FilesGone(told));
+        if (connection.knowsFiles && !listed.isEmpty()) {
+            context.send(connection, new Frame.FilesGone(listed));
         }
     }
 
-    void saidGone(Connection from, List<FileId> files, Moment now) {
+    void peerRemoved(Connection from, List<FileId> files, Moment now) {
         for (FileId file : files) {
             Offers.Offered offered = offers.get(file);
             from.files.remove(file);

@@ -161,7 +161,7 @@ public final class FrameCodec {
                         FileId.fromBytes(reader.bytes(FileId.BYTES)),
                         reader.number(0, MAX_FILE_BYTES),
                         reader.bytes(0, ChatLimits.MAX_PIECE_BYTES));
-            case SEALED -> new Frame.Sealed(reader.bytes(PairSealing.MORE_BYTES, ChatLimits.MAX_FRAME_BYTES));
+            case SEALED -> new Frame.Sealed(reader.bytes(PairSealing.OVERHEAD_BYTES, ChatLimits.MAX_FRAME_BYTES));
             case CLAIMS -> readClaims(reader);
             case UNKNOWN -> throw new MalformedException("a frame of an unknown type");
         };
@@ -171,7 +171,7 @@ public final class FrameCodec {
 
     private static Frame.Claims readClaims(CborReader reader) throws MalformedException {
         long digest = reader.number(0, Long.MAX_VALUE);
-        int size = reader.array(0, ChatLimits.MAX_CLAIMS_TOLD);
+        int size = reader.array(0, ChatLimits.MAX_CLAIMS_PER_FRAME);
         List<byte[]> wires = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
             wires.add(reader.bytes(1, PersonClaim.MAX_BYTES));
@@ -187,7 +187,7 @@ public final class FrameCodec {
     }
 
     private static List<FileId> readFiles(CborReader reader) throws MalformedException {
-        int size = reader.array(0, ChatLimits.MAX_FILES_TOLD);
+        int size = reader.array(0, ChatLimits.MAX_FILES_PER_FRAME);
         List<FileId> files = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
             files.add(FileId.fromBytes(reader.bytes(FileId.BYTES)));

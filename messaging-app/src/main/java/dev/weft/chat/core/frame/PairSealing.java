@@ -20,7 +20,7 @@ public final class PairSealing {
     private static final byte[] NONCE = new byte[Crypto.NONCE_BYTES];
     private static final int SALT_BYTES = MessageId.Direct.BYTES;
     /** The overhead of sealing. */
-    static final int MORE_BYTES = SALT_BYTES + Crypto.TAG_BYTES;
+    static final int OVERHEAD_BYTES = SALT_BYTES + Crypto.TAG_BYTES;
 
     private final Crypto crypto;
     private final byte[] secret;
@@ -55,7 +55,7 @@ public final class PairSealing {
 
     /** Empty when it was not sealed by the peer for this chat. */
     public Optional<byte[]> open(byte[] sealed) {
-        if (sealed.length < MORE_BYTES) {
+        if (sealed.length < OVERHEAD_BYTES) {
             return Optional.empty();
         }
         byte[] key = crypto.deriveKey(secret, Arrays.copyOf(sealed, SALT_BYTES), fromPeer);

@@ -16,7 +16,7 @@ final class AuthorFeed {
     boolean isForked;
 
     /** The numbers of received entries that conflict with stored ones. They are not requested again. */
-    final Ranges misfits = new Ranges();
+    final Ranges conflicts = new Ranges();
 
     /** The highest number that another author's entry references as a parent. */
     long named;
@@ -52,7 +52,7 @@ final class AuthorFeed {
         Ranges missing = offered.copy();
         missing.remove(0, base - 1);
         missing.removeAll(held);
-        missing.removeAll(misfits);
+        missing.removeAll(conflicts);
         return missing;
     }
 }

@@ -40,7 +40,7 @@ public final class DeliveryMarks {
     }
 
     /** Writes marks for the pending reports, unless marks were just written: each write waits for the disk. */
-    public void look(Moment now) {
+    public void writeDueMarks(Moment now) {
         if (now.millis() < nextWakeMillis()) {
             return;
         }

@@ -123,7 +123,7 @@ public final class Feeds {
     void drop(AuthorFeed feed, long base) {
         feed.base = base;
         feed.held.remove(0, base - 1);
-        feed.misfits.remove(0, base - 1);
+        feed.conflicts.remove(0, base - 1);
         fresh.keySet().removeIf(ref -> ref.author().equals(feed.author) && ref.sequence() < base);
     }
 }

@@ -28,7 +28,7 @@ import java.util.TreeSet;
  */
 public final class Gaps {
     /** A member that has been disconnected for this long counts as unreachable. */
-    private static final long PATIENCE_MILLIS = 60_000;
+    private static final long UNREACHABLE_AFTER_MILLIS = 60_000;
 
     private final CoreContext context;
     private final Feeds feeds;
@@ -36,7 +36,7 @@ public final class Gaps {
     private final Connections connections;
 
     /** The outlook for one missing message. */
-    private record Prospect(Gap.State state, String reason) {}
+    private record Outlook(Gap.State state, String reason) {}
 
     public Gaps(CoreContext context, Feeds feeds, Peers peers, Connections connections) {
         this.context = context;
@@ -71,7 +71,7 @@ public final class Gaps {
                 ? 0
                 : connections
                         .to(feed.author)
-                        .filter(connection -> connection.hasSaidAll)
+                        .filter(connection -> connection.hasReportedAll)
                         .map(connection -> connection.heldOf(feed.author).last())
                         .orElse(Long.MAX_VALUE);
         return Math.max(feed.held.last(), Math.min(feed.named, said));
@@ -79,10 +79,10 @@ public final class Gaps {
 
     private void split(AuthorFeed feed, Ranges.Range hole, List<Gap> gaps, Moment now) {
         Position position = position(feed, hole);
-        Prospect current = null;
+        Outlook current = null;
         long first = hole.first();
         for (long start : starts(feed.author, hole)) {
-            Prospect next = prospect(feed, start, now);
+            Outlook next = outlook(feed, start, now);
             if (current != null && !current.equals(next)) {
                 gaps.add(gap(feed.author, first, start - 1, current, position));
                 first = start;
@@ -94,9 +94,9 @@ public final class Gaps {
         }
     }
 
-    private static Gap gap(NodeId author, long first, long last, Prospect prospect, Position before) {
+    private static Gap gap(NodeId author, long first, long last, Outlook outlook, Position before) {
         Position position = new Position(before.time(), before.author(), first);
-        return new Gap(Scope.GROUP, author, first, last, prospect.state, prospect.reason, position);
+        return new Gap(Scope.GROUP, author, first, last, outlook.state, outlook.reason, position);
     }
 
     /** Places a gap just before its author's next message, or before the message that references it. */
@@ -120,34 +120,34 @@ public final class Gaps {
                 starts.add(part.last() + 1);
             }
         }
-        for (Ranges.Range misfit : feeds.of(author).misfits.within(hole.first(), hole.last())) {
+        for (Ranges.Range misfit : feeds.of(author).conflicts.within(hole.first(), hole.last())) {
             starts.add(misfit.first());
             starts.add(misfit.last() + 1);
         }
         return starts.subSet(hole.first(), true, hole.last(), true);
     }
 
-    private Prospect prospect(AuthorFeed feed, long number, Moment now) {
-        if (feed.misfits.contains(number)) {
-            return new Prospect(Gap.State.UNAVAILABLE, "the copies found conflict with messages stored here");
+    private Outlook outlook(AuthorFeed feed, long number, Moment now) {
+        if (feed.conflicts.contains(number)) {
+            return new Outlook(Gap.State.UNAVAILABLE, "the copies found conflict with messages stored here");
         }
         List<String> holders = connections.all().stream()
                 .filter(connection -> connection.heldOf(feed.author).contains(number))
                 .map(connection -> peers.nameOf(connection.peer))
                 .toList();
         if (!holders.isEmpty()) {
-            return new Prospect(Gap.State.RECOVERING, "held by " + String.join(", ", holders));
+            return new Outlook(Gap.State.RECOVERING, "held by " + String.join(", ", holders));
         }
         List<String> unheard = connections.all().stream()
-                .filter(connection -> !connection.hasSaidAll)
+                .filter(connection -> !connection.hasReportedAll)
                 .map(connection -> peers.nameOf(connection.peer))
                 .toList();
         if (!unheard.isEmpty()) {
-            return new Prospect(Gap.State.RECOVERING, "asking " + String.join(", ", unheard));
+            return new Outlook(Gap.State.RECOVERING, "asking " + String.join(", ", unheard));
         }
         List<String> awaited = apart(true, now);
         if (!awaited.isEmpty()) {
-            return new Prospect(Gap.State.RECOVERING, "waiting for " + String.join(", ", awaited));
+            return new Outlook(Gap.State.RECOVERING, "waiting for " + String.join(", ", awaited));
         }
         boolean isDropped = connections
                 .to(feed.author)
@@ -155,11 +155,11 @@ public final class Gaps {
                 .isPresent();
         List<String> apart = apart(false, now);
         if (isDropped && apart.isEmpty()) {
-            return new Prospect(Gap.State.EXPIRED, "nobody keeps them any more, not even their author");
+            return new Outlook(Gap.State.EXPIRED, "nobody keeps them any more, not even their author");
         }
         // Unreachable members may keep more than the author does.
         String away = apart.isEmpty() ? "nobody has them" : "offline: " + String.join(", ", apart);
-        return new Prospect(Gap.State.UNAVAILABLE, isDropped ? "their author no longer keeps them; " + away : away);
+        return new Outlook(Gap.State.UNAVAILABLE, isDropped ? "their author no longer keeps them; " + away : away);
     }
 
     /**
@@ -174,7 +174,7 @@ public final class Gaps {
                     && !chatId.equals(context.self)
                     && connections.to(chatId).isEmpty()) {
                 boolean isPresent = member.status().isPresent();
-                boolean isAwaited = isPresent && peers.apartMillis(chatId, now) < PATIENCE_MILLIS;
+                boolean isAwaited = isPresent && peers.disconnectedMillis(chatId, now) < UNREACHABLE_AFTER_MILLIS;
                 boolean mayReturn = isPresent || member.status() == MemberStatus.DEAD;
                 if (isSoon ? isAwaited : mayReturn && !isAwaited) {
                     names.add(member.name());

@@ -72,7 +72,7 @@ public final class GroupIntake {
             return refuse("entries.fork", Verdict.MISFIT);
         }
         if (!fitsNeighbours(entry, feed, now) || !parents.areBefore(entry, body)) {
-            feed.misfits.add(entry.sequence());
+            feed.conflicts.add(entry.sequence());
             keepTip(feed, entry);
             return refuse("entries.not-later", Verdict.MISFIT);
         }

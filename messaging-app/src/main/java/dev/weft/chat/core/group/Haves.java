@@ -18,10 +18,10 @@ import java.util.List;
  */
 public final class Haves {
     /** An author's first message is acknowledged immediately; further ones are batched for this long. */
-    public static final long TELL_AUTHOR_MILLIS = 200;
+    public static final long AUTHOR_REPORT_MILLIS = 200;
 
     /** The delay before other peers are told about new entries. */
-    private static final long TELL_MILLIS = 500;
+    private static final long REPORT_MILLIS = 500;
 
     /** The limit on a frame's estimated size. */
     private static final int MAX_COUNTED_BYTES = 100_000;
@@ -33,7 +33,7 @@ public final class Haves {
     private final Feeds feeds;
     private final Connections connections;
     /** When changes were last reported to authors. All are told together, because each report waits for the disk. */
-    private long toldAtMillis = Long.MIN_VALUE / 2;
+    private long reportedAtMillis = Long.MIN_VALUE / 2;
 
     public Haves(CoreContext context, Feeds feeds, Connections connections) {
         this.context = context;
@@ -44,47 +44,47 @@ public final class Haves {
     /** Schedules a report after entries by this author were received or pruned. */
     public void changed(NodeId author, Moment now) {
         for (Connection connection : connections.all()) {
-            connection.untold.add(author);
-            long tellAtMillis = connection.peer.equals(author)
-                    ? Math.max(now.millis(), toldAtMillis + TELL_AUTHOR_MILLIS)
-                    : now.millis() + TELL_MILLIS;
-            connection.tellAtMillis = Math.min(connection.tellAtMillis, tellAtMillis);
+            connection.unreported.add(author);
+            long reportAtMillis = connection.peer.equals(author)
+                    ? Math.max(now.millis(), reportedAtMillis + AUTHOR_REPORT_MILLIS)
+                    : now.millis() + REPORT_MILLIS;
+            connection.reportAtMillis = Math.min(connection.reportAtMillis, reportAtMillis);
         }
     }
 
     /** Sends the reports that are due. */
-    public void tell(Moment now) {
+    public void report(Moment now) {
         for (Connection connection : connections.all()) {
-            if (now.millis() >= connection.tellAllAtMillis) {
-                connection.tellAllAtMillis = now.millis() + context.config.syncPeriodMillis();
-                tell(connection, feeds.all().stream().map(feed -> feed.author).toList(), true);
-            } else if (now.millis() >= connection.tellAtMillis) {
-                tell(connection, connection.untold, false);
-                toldAtMillis = now.millis();
+            if (now.millis() >= connection.fullReportAtMillis) {
+                connection.fullReportAtMillis = now.millis() + context.config.syncPeriodMillis();
+                report(connection, feeds.all().stream().map(feed -> feed.author).toList(), true);
+            } else if (now.millis() >= connection.reportAtMillis) {
+                report(connection, connection.unreported, false);
+                reportedAtMillis = now.millis();
             }
         }
     }
 
-    private void tell(Connection connection, Collection<NodeId> authors, boolean isComplete) {
+    private void report(Connection connection, Collection<NodeId> authors, boolean isComplete) {
         boolean isFirst = isComplete;
-        List<Frame.Held> told = new ArrayList<>();
+        List<Frame.Held> reported = new ArrayList<>();
         int bytes = 0;
         for (NodeId author : authors) {
             Frame.Held held = held(feeds.of(author));
-            told.add(held);
+            reported.add(held);
             bytes += BYTES_PER_AUTHOR + BYTES_PER_RANGE * held.held().rangeCount();
             if (bytes > MAX_COUNTED_BYTES) {
-                context.send(connection, new Frame.Have(isFirst, told));
-                told.clear();
+                context.send(connection, new Frame.Have(isFirst, reported));
+                reported.clear();
                 bytes = 0;
                 isFirst = false;
             }
         }
-        if (isFirst || !told.isEmpty()) {
-            context.send(connection, new Frame.Have(isFirst, told));
+        if (isFirst || !reported.isEmpty()) {
+            context.send(connection, new Frame.Have(isFirst, reported));
         }
-        connection.untold.clear();
-        connection.tellAtMillis = Long.MAX_VALUE;
+        connection.unreported.clear();
+        connection.reportAtMillis = Long.MAX_VALUE;
     }
 
     private static Frame.Held held(AuthorFeed feed) {
@@ -100,7 +100,7 @@ public final class Haves {
 
     public long nextWakeMillis() {
         return connections.all().stream()
-                .mapToLong(connection -> Math.min(connection.tellAtMillis, connection.tellAllAtMillis))
+                .mapToLong(connection -> Math.min(connection.reportAtMillis, connection.fullReportAtMillis))
                 .min()
                 .orElse(Long.MAX_VALUE);
     }

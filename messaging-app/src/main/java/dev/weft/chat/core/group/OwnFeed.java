@@ -65,7 +65,7 @@ public final class OwnFeed {
     }
 
     /** Checks whether all peers have reported, or have had enough time to. */
-    public void look(Moment now) {
+    public void checkSettled(Moment now) {
         boolean isMissing = isOwnMissing();
         if (isSettled && isMissing && now.millis() >= doubtAt) {
             isSettled = false;
@@ -98,7 +98,7 @@ public final class OwnFeed {
                 .filter(member -> member.status().isPresent())
                 .allMatch(member -> connections
                         .to(java.util.Objects.requireNonNull(member.chatId()))
-                        .filter(connection -> connection.hasSaidAll)
+                        .filter(connection -> connection.hasReportedAll)
                         .isPresent());
     }
 

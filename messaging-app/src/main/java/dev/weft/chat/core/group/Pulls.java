@@ -184,15 +184,15 @@ public final class Pulls {
         long coveredTo = Math.max(pull.first, Math.min(answer.coveredTo(), pull.last));
         for (Ranges.Range hole : given.holes(pull.first, coveredTo)) {
             // Entries that the peer has pruned in the meantime do not count as a false claim.
-            connection.hasNot(pull.author, hole.first(), hole.last(), hole.last() >= answer.base());
+            connection.removeHeld(pull.author, hole.first(), hole.last(), hole.last() >= answer.base());
             context.counters.count("pulls.not-there", hole.size());
         }
         return entries;
     }
 
     /** The peer supplied a bad entry; it is not requested from that peer again until the peer reports it again. */
-    public void isNoGood(Connection connection, Entry entry) {
-        connection.hasNot(entry.author(), entry.sequence(), entry.sequence(), true);
+    public void rejectEntry(Connection connection, Entry entry) {
+        connection.removeHeld(entry.author(), entry.sequence(), entry.sequence(), true);
     }
 
     private void close(long request) {
@@ -227,7 +227,7 @@ public final class Pulls {
                 context.counters.count("pulls.no-answer");
                 connections
                         .get(late.connection)
-                        .ifPresent(connection -> connection.hasNot(
+                        .ifPresent(connection -> connection.removeHeld(
                                 late.author, late.first, late.last, late.author.equals(context.self)));
             }
         }

@@ -45,7 +45,7 @@ public final class Signatures {
         }
         for (Entry each : row) {
             Entry next = following(each);
-            boolean isGood = (next != null && verdicts.getOrDefault(next, false)) || isGoodAlone(each);
+            boolean isGood = (next != null && verdicts.getOrDefault(next, false)) || hasValidOwnSignature(each);
             verdicts.put(each, isGood);
         }
         return verdicts.getOrDefault(entry, false);
@@ -60,7 +60,7 @@ public final class Signatures {
      * An entry accepted because of its successor must be accepted on every node, even where it arrives after the
      * successor.
      */
-    private boolean isGoodAlone(Entry entry) {
+    private boolean hasValidOwnSignature(Entry entry) {
         context.counters.count("signatures.checked");
         return entry.hasValidSignature(context.crypto)
                 || feeds.get(entry.author(), entry.sequence() + 1)

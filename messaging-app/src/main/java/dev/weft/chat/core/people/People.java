@@ -37,16 +37,16 @@ public final class People {
     /**
      * A peer that was sent all claims but whose digest still differs can be sent them again after at most this long.
      */
-    private static final long AGAIN_MILLIS = 10_000;
+    private static final long RESEND_MILLIS = 10_000;
 
     private final CoreContext context;
     private final Peers peers;
     private final Connections connections;
     private final Map<NodeId, PersonClaim> claims = new TreeMap<>();
     /** By connection: both sides' digests when the peer was last sent all claims. */
-    private final Map<Long, Both> given = new HashMap<>();
+    private final Map<Long, DigestPair> given = new HashMap<>();
 
-    private final Map<NodeId, TokenBucket> patience = new HashMap<>();
+    private final Map<NodeId, TokenBucket> rateLimits = new HashMap<>();
     private final Runnable changed;
     private List<Person> people = List.of();
     /** Digest of all claims held here. */
@@ -54,7 +54,7 @@ public final class People {
     /** Whether a claim was rejected for a temporary reason. */
     private boolean isMissingSome;
 
-    private record Both(long here, long there, long period) {}
+    private record DigestPair(long here, long there, long period) {}
 
     /** @param changed called when the assignment of machines to people may have changed */
     public People(CoreContext context, Peers peers, Connections connections, List<byte[]> stored, Runnable changed) {
@@ -67,7 +67,7 @@ public final class People {
                 PersonClaim claim = PersonClaim.decode(wire);
                 claims.put(claim.by(), claim);
             } catch (MalformedException e) {
-                throw new IllegalStateException("a stored claim was checked before", e);
+                throw new IllegalStateException("a stored claim is malformed despite validation", e);
             }
         }
         replay();
@@ -118,7 +118,7 @@ public final class People {
     // ---- user commands ---------------------------------------------------------------------------
 
     /** Sets the name of this machine's user. */
-    public void call(String typedName, Moment now) throws ChatRefusedException {
+    public void setName(String typedName, Moment now) throws ChatRefusedException {
         claim(Person.nameOf(typedName), Claims.named(context.self, claims), now);
     }
 
@@ -194,7 +194,7 @@ public final class People {
         keep(claim);
         replay();
         changed.run();
-        connections.all().forEach(connection -> tell(connection, List.of(claim.encode())));
+        connections.all().forEach(connection -> sendClaims(connection, List.of(claim.encode())));
     }
 
     private void keep(PersonClaim claim) {
@@ -205,14 +205,14 @@ public final class People {
 
     // ---- claims from peers -----------------------------------------------------------------------
 
-    private void tell(Connection to, List<byte[]> wires) {
+    private void sendClaims(Connection to, List<byte[]> wires) {
         context.send(to, new Frame.Claims(digest, wires));
     }
 
     /** Sends the digest to a new connection, unless there are no claims. */
     public void connected(Connection connection) {
         if (!claims.isEmpty()) {
-            tell(connection, List.of());
+            sendClaims(connection, List.of());
         }
     }
 
@@ -224,7 +224,7 @@ public final class People {
     public void rosterCame() {
         if (isMissingSome) {
             isMissingSome = false;
-            connections.all().forEach(connection -> tell(connection, List.of()));
+            connections.all().forEach(connection -> sendClaims(connection, List.of()));
         }
     }
 
@@ -238,11 +238,11 @@ public final class People {
             changed.run();
             connections.all().stream()
                     .filter(connection -> connection.id != from.id)
-                    .forEach(connection -> tell(connection, List.of()));
+                    .forEach(connection -> sendClaims(connection, List.of()));
         }
-        Both both = new Both(digest, said.digest(), now.millis() / AGAIN_MILLIS);
+        DigestPair both = new DigestPair(digest, said.digest(), now.millis() / RESEND_MILLIS);
         if (said.digest() != 0 && both.here != both.there && !both.equals(given.put(from.id, both))) {
-            giveAll(from);
+            sendAllClaims(from);
         }
     }
 
@@ -261,7 +261,8 @@ public final class People {
             context.counters.count("people.bad-signature");
             return false;
         }
-        if (!patience.computeIfAbsent(by, id -> new TokenBucket(CLAIMS_PER_SECOND, CLAIMS_AT_ONCE))
+        if (!rateLimits
+                .computeIfAbsent(by, id -> new TokenBucket(CLAIMS_PER_SECOND, CLAIMS_AT_ONCE))
                 .take(now.millis())) {
             context.counters.count("people.too-often");
             isMissingSome = true;
@@ -271,13 +272,13 @@ public final class People {
         return true;
     }
 
-    private void giveAll(Connection to) {
+    private void sendAllClaims(Connection to) {
         List<byte[]> wires = claims.values().stream().map(PersonClaim::encode).toList();
         int first = 0;
-        for (; wires.size() - first > ChatLimits.MAX_CLAIMS_TOLD; first += ChatLimits.MAX_CLAIMS_TOLD) {
-            List<byte[]> some = wires.subList(first, first + ChatLimits.MAX_CLAIMS_TOLD);
+        for (; wires.size() - first > ChatLimits.MAX_CLAIMS_PER_FRAME; first += ChatLimits.MAX_CLAIMS_PER_FRAME) {
+            List<byte[]> some = wires.subList(first, first + ChatLimits.MAX_CLAIMS_PER_FRAME);
             context.send(to, new Frame.Claims(0, some));
         }
-        tell(to, wires.subList(first, wires.size()));
+        sendClaims(to, wires.subList(first, wires.size()));
     }
 }

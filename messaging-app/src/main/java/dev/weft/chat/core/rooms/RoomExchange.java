@@ -36,7 +36,7 @@ final class RoomExchange {
 
     private final CoreContext context;
     private final Connections connections;
-    private final RoomRegistry book;
+    private final RoomRegistry registry;
     private final RoomLog log;
     private final RoomPulls pulls;
     private final RoomTransport post;
@@ -44,13 +44,13 @@ final class RoomExchange {
     RoomExchange(
             CoreContext context,
             Connections connections,
-            RoomRegistry book,
+            RoomRegistry registry,
             RoomLog log,
             RoomPulls pulls,
             RoomTransport post) {
         this.context = context;
         this.connections = connections;
-        this.book = book;
+        this.registry = registry;
         this.log = log;
         this.pulls = pulls;
         this.post = post;
@@ -58,11 +58,11 @@ final class RoomExchange {
 
     /** Starts comparing a room with one member, or responds to that member's comparison. */
     void compare(Connection with, NodeId id, boolean isAnswer) {
-        long messages = book.get(id)
+        long messages = registry.get(id)
                 .filter(room -> areMembers(room, with.peer))
                 .map(room -> hash(common(room, with.peer)))
                 .orElse(0L);
-        List<NodeId> changes = List.copyOf(book.toldTo(with.peer, id).keySet());
+        List<NodeId> changes = List.copyOf(registry.visibleTo(with.peer, id).keySet());
         post.send(with, new RoomFrame.State(id, changes, messages, isAnswer));
     }
 
@@ -98,7 +98,7 @@ final class RoomExchange {
     }
 
     private void state(Connection from, RoomFrame.State said, Moment now) {
-        Map<NodeId, RoomChange> lacking = book.toldTo(from.peer, said.room());
+        Map<NodeId, RoomChange> lacking = registry.visibleTo(from.peer, said.room());
         said.changes().forEach(lacking::remove);
         List<byte[]> wires = lacking.values().stream().map(RoomChange::encode).toList();
         for (int first = 0; first < wires.size(); first += RoomFrameCodec.MAX_WIRES) {
@@ -108,7 +108,7 @@ final class RoomExchange {
         if (!said.isAnswer()) {
             compare(from, said.room(), true);
         }
-        Room room = book.get(said.room()).orElse(null);
+        Room room = registry.get(said.room()).orElse(null);
         if (room != null && areMembers(room, from.peer)) {
             List<MessageId.Direct> ids = common(room, from.peer);
             if (hash(ids) == said.messages()) {
@@ -125,12 +125,12 @@ final class RoomExchange {
         for (byte[] wire : wires) {
             changes.add(RoomChange.decode(wire));
         }
-        book.take(changes).forEach(this::changed);
+        registry.take(changes).forEach(this::changed);
     }
 
     /** Compares a changed room with all connected members, and with a member that was just removed. */
     void changed(NodeId id) {
-        book.get(id)
+        registry.get(id)
                 .ifPresent(room -> connections.all().stream()
                         .filter(connection -> room.isMember(connection.peer) || isJustRemoved(room, connection.peer))
                         .forEach(connection -> compare(connection, id, false)));
@@ -142,7 +142,7 @@ final class RoomExchange {
     }
 
     private void has(Connection from, RoomFrame.Has has, Moment now) {
-        Room room = book.get(has.room()).orElse(null);
+        Room room = registry.get(has.room()).orElse(null);
         if (room == null || !areMembers(room, from.peer)) {
             context.counters.count("rooms.not-for-here");
             return;
@@ -195,7 +195,7 @@ final class RoomExchange {
     }
 
     private boolean mayRead(NodeId peer, StoredDirect message) {
-        return book.get(message.to())
+        return registry.get(message.to())
                 .filter(room -> room.isMember(peer) && room.isIn(peer, message.time()))
                 .isPresent();
     }
@@ -208,7 +208,7 @@ final class RoomExchange {
             return;
         }
         // If the membership is not known here yet, both sides compare again as soon as it is.
-        boolean isFitting = book.get(message.room())
+        boolean isFitting = registry.get(message.room())
                 .filter(room -> room.isIn(context.self, message.time()) && room.isIn(message.author(), message.time()))
                 .isPresent();
         if (!isFitting || !message.isGenuine(context.crypto, context.config.network())) {

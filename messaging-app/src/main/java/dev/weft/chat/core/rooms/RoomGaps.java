@@ -17,7 +17,7 @@ import java.util.List;
 /** Finds missing room messages, using each message's reference to its author's previous one. */
 final class RoomGaps {
     /** A peer that has been disconnected for this long counts as unreachable. */
-    private static final long PATIENCE_MILLIS = 60_000;
+    private static final long UNREACHABLE_AFTER_MILLIS = 60_000;
 
     private final CoreContext context;
     private final Peers peers;
@@ -83,7 +83,8 @@ final class RoomGaps {
                     && peers.goneBecause(member).isEmpty()
                     && connections.to(member).isEmpty();
             if (isExpected) {
-                (peers.apartMillis(member, now) < PATIENCE_MILLIS ? awaited : away).add(peers.nameOf(member));
+                (peers.disconnectedMillis(member, now) < UNREACHABLE_AFTER_MILLIS ? awaited : away)
+                        .add(peers.nameOf(member));
             }
         }
         boolean isComing = pulls.isAskingFor(room.id());

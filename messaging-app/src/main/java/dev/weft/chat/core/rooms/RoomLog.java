@@ -87,7 +87,7 @@ final class RoomLog {
             RoomMessage message = RoomMessage.decode(wire);
             return new Start(message.time(), message.timeBefore());
         } catch (MalformedException e) {
-            throw new IllegalStateException("a stored message was checked before", e);
+            throw new IllegalStateException("a stored message is malformed despite validation", e);
         }
     }
 

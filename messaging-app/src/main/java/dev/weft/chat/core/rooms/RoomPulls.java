@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
 final class RoomPulls {
     static final int MAX_WANTED = 20_000;
     /** Maximum number of messages requested from one connection at a time. */
-    private static final int MAX_UNDER_WAY = 4 * RoomFrameCodec.MAX_WIRES;
+    private static final int MAX_IN_FLIGHT = 4 * RoomFrameCodec.MAX_WIRES;
 
     /** Delay before requesting a message, since its author may be sending it right now. */
     private static final long GRACE_MILLIS = 500;
@@ -32,7 +32,7 @@ final class RoomPulls {
     private final BiConsumer<Connection, RoomFrame> sender;
     private final Map<MessageId.Direct, Wanted> wanted = new LinkedHashMap<>();
     /** When each connection last delivered a message. */
-    private final Map<Long, Long> gaveAtMillis = new HashMap<>();
+    private final Map<Long, Long> deliveredAtMillis = new HashMap<>();
 
     private static final class Wanted {
         final NodeId room;
@@ -62,20 +62,20 @@ final class RoomPulls {
 
     void came(MessageId.Direct id, Connection from, Moment now) {
         boolean wasAsked = wanted.remove(id) != null;
-        gaveAtMillis.put(from.id, now.millis());
-        long underWay =
+        deliveredAtMillis.put(from.id, now.millis());
+        long inFlight =
                 wanted.values().stream().filter(each -> each.askedOf == from.id).count();
-        if (wasAsked && underWay == MAX_UNDER_WAY / 2) {
+        if (wasAsked && inFlight == MAX_IN_FLIGHT / 2) {
             // There is capacity for more requests.
             wanted.values().stream()
                     .filter(each -> each.askedOf == 0 && each.holders.contains(from.id))
-                    .limit(MAX_UNDER_WAY / 2)
+                    .limit(MAX_IN_FLIGHT / 2)
                     .forEach(each -> each.dueMillis = now.millis());
         }
     }
 
     void disconnected(long connection, Moment now) {
-        gaveAtMillis.remove(connection);
+        deliveredAtMillis.remove(connection);
         wanted.values().removeIf(each -> {
             each.holders.remove(connection);
             if (each.askedOf == connection) {
@@ -97,14 +97,14 @@ final class RoomPulls {
             return failed;
         }
         Map<Long, List<MessageId.Direct>> asked = new LinkedHashMap<>();
-        Map<Long, Integer> underWay = new HashMap<>();
-        wanted.values().forEach(each -> underWay.merge(each.askedOf, 1, Integer::sum));
+        Map<Long, Integer> inFlight = new HashMap<>();
+        wanted.values().forEach(each -> inFlight.merge(each.askedOf, 1, Integer::sum));
         for (Iterator<Map.Entry<MessageId.Direct, Wanted>> all =
                         wanted.entrySet().iterator();
                 all.hasNext(); ) {
             Map.Entry<MessageId.Direct, Wanted> next = all.next();
             Wanted each = next.getValue();
-            if (each.dueMillis > now.millis() || isStillGiving(each, now)) {
+            if (each.dueMillis > now.millis() || isStillDelivering(each, now)) {
                 continue;
             }
             if (each.askedOf != 0) {
@@ -118,12 +118,12 @@ final class RoomPulls {
             }
             each.dueMillis = now.millis() + context.config.pullTimeoutMillis();
             each.holders.stream()
-                    .filter(holder -> underWay.getOrDefault(holder, 0) < MAX_UNDER_WAY)
+                    .filter(holder -> inFlight.getOrDefault(holder, 0) < MAX_IN_FLIGHT)
                     .findFirst()
                     .ifPresentOrElse(
                             holder -> {
                                 each.askedOf = holder;
-                                underWay.merge(holder, 1, Integer::sum);
+                                inFlight.merge(holder, 1, Integer::sum);
                                 asked.computeIfAbsent(holder, id -> new ArrayList<>())
                                         .add(next.getKey());
                             },
@@ -139,13 +139,13 @@ final class RoomPulls {
     }
 
     /** Extends the timeout while the peer keeps delivering: on a slow path, earlier requests are served first. */
-    private boolean isStillGiving(Wanted each, Moment now) {
-        long gaveAt = gaveAtMillis.getOrDefault(each.askedOf, Long.MIN_VALUE / 2);
-        boolean isGiving = each.askedOf != 0 && gaveAt + context.config.pullTimeoutMillis() > now.millis();
-        if (isGiving) {
-            each.dueMillis = gaveAt + context.config.pullTimeoutMillis();
+    private boolean isStillDelivering(Wanted each, Moment now) {
+        long deliveredAt = deliveredAtMillis.getOrDefault(each.askedOf, Long.MIN_VALUE / 2);
+        boolean isDelivering = each.askedOf != 0 && deliveredAt + context.config.pullTimeoutMillis() > now.millis();
+        if (isDelivering) {
+            each.dueMillis = deliveredAt + context.config.pullTimeoutMillis();
         }
-        return isGiving;
+        return isDelivering;
     }
 
     long nextWakeMillis() {

@@ -32,7 +32,7 @@ final class RoomRegistry {
                 RoomChange change = RoomChange.decode(wire);
                 changes.computeIfAbsent(change.room(), id -> new HashMap<>()).put(change.hash(), change);
             } catch (MalformedException e) {
-                throw new IllegalStateException("a stored change of a room was checked before", e);
+                throw new IllegalStateException("a stored room change is malformed despite validation", e);
             }
         }
         changes.forEach((id, all) -> RoomReplay.of(id, all.values()).ifPresent(room -> rooms.put(id, room)));
@@ -54,12 +54,12 @@ final class RoomRegistry {
      * The room changes that a chat may see: all for a member, those up to its departure for a former member, otherwise
      * none.
      */
-    Map<NodeId, RoomChange> toldTo(NodeId chatId, NodeId id) {
+    Map<NodeId, RoomChange> visibleTo(NodeId chatId, NodeId id) {
         Room room = rooms.get(id);
         long until = room == null ? 0 : room.lastStay(chatId).to();
-        Map<NodeId, RoomChange> told = new HashMap<>(changes.getOrDefault(id, Map.of()));
-        told.values().removeIf(change -> change.time() > until);
-        return told;
+        Map<NodeId, RoomChange> visible = new HashMap<>(changes.getOrDefault(id, Map.of()));
+        visible.values().removeIf(change -> change.time() > until);
+        return visible;
     }
 
     /** Accepts changes to any rooms; returns the rooms that gained a new change. */
@@ -88,7 +88,7 @@ final class RoomRegistry {
         long madeByIt = rooms.values().stream()
                 .filter(room -> room.maker().equals(maker))
                 .count();
-        return rooms.size() < ChatLimits.MAX_ROOMS && madeByIt < ChatLimits.MAX_ROOMS_OF_ONE_MAKER;
+        return rooms.size() < ChatLimits.MAX_ROOMS && madeByIt < ChatLimits.MAX_ROOMS_PER_CREATOR;
     }
 
     private boolean take(NodeId id, Map<NodeId, RoomChange> fresh) {

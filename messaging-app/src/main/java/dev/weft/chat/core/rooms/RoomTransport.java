@@ -25,7 +25,7 @@ import java.util.TreeMap;
 /** Seals outgoing room frames, opens incoming ones, and tells other members which messages are stored here. */
 final class RoomTransport {
     /** The author is told at once that a message is stored here; other members are told in a batch after this delay. */
-    static final long TELL_MILLIS = 500;
+    static final long REPORT_MILLIS = 500;
 
     private final CoreContext context;
     private final Peers peers;
@@ -35,9 +35,9 @@ final class RoomTransport {
     private final Map<PublicKey32, Optional<PairSealing>> pairs = new HashMap<>();
 
     /** By room: messages reported only to their authors so far. */
-    private final Map<NodeId, List<RoomMessage>> untold = new TreeMap<>();
+    private final Map<NodeId, List<RoomMessage>> unreported = new TreeMap<>();
 
-    private long tellAtMillis = Long.MAX_VALUE;
+    private long reportAtMillis = Long.MAX_VALUE;
 
     RoomTransport(CoreContext context, Peers peers, Connections connections, RoomRegistry book) {
         this.context = context;
@@ -75,23 +75,23 @@ final class RoomTransport {
         connections
                 .to(message.author())
                 .ifPresent(author -> send(author, new RoomFrame.Has(message.room(), List.of(message.id()))));
-        untold.computeIfAbsent(message.room(), room -> new ArrayList<>()).add(message);
-        tellAtMillis = Math.min(tellAtMillis, now.millis() + TELL_MILLIS);
+        unreported.computeIfAbsent(message.room(), room -> new ArrayList<>()).add(message);
+        reportAtMillis = Math.min(reportAtMillis, now.millis() + REPORT_MILLIS);
     }
 
-    void tell(Moment now) {
-        if (now.millis() < tellAtMillis) {
+    void report(Moment now) {
+        if (now.millis() < reportAtMillis) {
             return;
         }
-        tellAtMillis = Long.MAX_VALUE;
-        untold.forEach((id, messages) -> book.get(id)
+        reportAtMillis = Long.MAX_VALUE;
+        unreported.forEach((id, messages) -> book.get(id)
                 .ifPresent(room -> connections.all().stream()
                         .filter(connection -> room.isMember(connection.peer))
-                        .forEach(connection -> tell(connection, room, messages))));
-        untold.clear();
+                        .forEach(connection -> report(connection, room, messages))));
+        unreported.clear();
     }
 
-    private void tell(Connection to, Room room, List<RoomMessage> messages) {
+    private void report(Connection to, Room room, List<RoomMessage> messages) {
         List<MessageId.Direct> ids = messages.stream()
                 .filter(message -> !message.author().equals(to.peer) && room.isIn(to.peer, message.time()))
                 .map(RoomMessage::id)
@@ -102,6 +102,6 @@ final class RoomTransport {
     }
 
     long nextWakeMillis() {
-        return tellAtMillis;
+        return reportAtMillis;
     }
 }

@@ -38,7 +38,7 @@ public final class Rooms {
     private final CoreContext context;
     private final Peers peers;
     private final Connections connections;
-    private final RoomRegistry book;
+    private final RoomRegistry registry;
     private final RoomLog log;
     private final RoomTransport post;
     private final RoomPulls pulls;
@@ -54,16 +54,16 @@ public final class Rooms {
         this.context = context;
         this.peers = peers;
         this.connections = connections;
-        this.book = new RoomRegistry(context);
+        this.registry = new RoomRegistry(context);
         this.log = new RoomLog(context);
-        this.post = new RoomTransport(context, peers, connections, book);
+        this.post = new RoomTransport(context, peers, connections, registry);
         this.pulls = new RoomPulls(context, connections, post::send);
-        this.exchange = new RoomExchange(context, connections, book, log, pulls, post);
-        this.gaps = new RoomGaps(context, peers, connections, book, log, pulls);
+        this.exchange = new RoomExchange(context, connections, registry, log, pulls, post);
+        this.gaps = new RoomGaps(context, peers, connections, registry, log, pulls);
     }
 
     public Collection<Room> all() {
-        return book.all();
+        return registry.all();
     }
 
     public List<Gap> gaps(int maximum, Moment now) {
@@ -72,7 +72,7 @@ public final class Rooms {
 
     /** Whether {@code member} is in the room and may read messages written at {@code time}. */
     public boolean mayRead(NodeId room, NodeId member, long time) {
-        return book.get(room)
+        return registry.get(room)
                 .filter(known -> known.isMember(member) && known.isIn(member, time))
                 .isPresent();
     }
@@ -82,10 +82,10 @@ public final class Rooms {
     /** Creates a room, with this chat as a member. */
     public Room make(String typedName, Collection<NodeId> members, Moment now) throws ChatRefusedException {
         String name = freeName(typedName);
-        if (!book.hasRoomFor(context.self)) {
+        if (!registry.hasRoomFor(context.self)) {
             throw new ChatRefusedException(
                     Reason.CONFLICT,
-                    "this chat has made " + ChatLimits.MAX_ROOMS_OF_ONE_MAKER + " rooms already, or knows "
+                    "this chat has made " + ChatLimits.MAX_ROOMS_PER_CREATOR + " rooms already, or knows "
                             + ChatLimits.MAX_ROOMS + ": that is the maximum");
         }
         requireFit(members, 1);
@@ -94,7 +94,8 @@ public final class Rooms {
 
     private String freeName(String typed) throws ChatRefusedException {
         String name = RoomNames.of(typed);
-        if (book.all().stream().anyMatch(room -> room.isMember(context.self) && RoomNames.isSame(room.name(), name))) {
+        if (registry.all().stream()
+                .anyMatch(room -> room.isMember(context.self) && RoomNames.isSame(room.name(), name))) {
             throw new ChatRefusedException(
                     Reason.CONFLICT,
                     "there is a room called '" + name + "' already: write there, or choose another name");
@@ -151,8 +152,8 @@ public final class Rooms {
      * The recipient that reaches all of a person's machines and the user's own: a dedicated room, created if needed, or
      * the machine itself if there is only one.
      */
-    public NodeId talkWith(Person person, List<Person> people, Moment now) throws ChatRefusedException {
-        PersonConversations talks = new PersonConversations(context.self, book.all(), people);
+    public NodeId recipientFor(Person person, List<Person> people, Moment now) throws ChatRefusedException {
+        PersonConversations talks = new PersonConversations(context.self, registry.all(), people);
         Set<NodeId> theirs = able(person.machines());
         Set<NodeId> machines = able(talks.ownOthers());
         machines.addAll(theirs);
@@ -186,7 +187,7 @@ public final class Rooms {
     }
 
     private Room own(NodeId id) throws ChatRefusedException {
-        Room room = book.get(id)
+        Room room = registry.get(id)
                 .orElseThrow(
                         () -> new ChatRefusedException(Reason.UNKNOWN_RECEIVER, "there is no room " + id + " here"));
         if (!room.isMember(context.self)) {
@@ -223,7 +224,7 @@ public final class Rooms {
 
     private Room change(Room.Kind kind, NodeId id, String name, Collection<NodeId> members, Moment now)
             throws ChatRefusedException {
-        if (kind != Room.Kind.LEFT && book.size(id) >= ChatLimits.MAX_ROOM_CHANGES - ChatLimits.MAX_ROOM_MEMBERS) {
+        if (kind != Room.Kind.LEFT && registry.size(id) >= ChatLimits.MAX_ROOM_CHANGES - ChatLimits.MAX_ROOM_MEMBERS) {
             throw new ChatRefusedException(
                     Reason.CONFLICT, "members of this room came and went too often: make a new room");
         }
@@ -237,8 +238,8 @@ public final class Rooms {
                 Math.max(0, now.wallMillis()),
                 name,
                 List.copyOf(new TreeSet<>(members)));
-        book.take(List.of(change)).forEach(exchange::changed);
-        return book.get(change.room()).orElseThrow();
+        registry.take(List.of(change)).forEach(exchange::changed);
+        return registry.get(change.room()).orElseThrow();
     }
 
     /**
@@ -297,16 +298,16 @@ public final class Rooms {
     }
 
     /** Runs any work that is due. */
-    public void look(Moment now) {
+    public void runDueWork(Moment now) {
         for (Connection connection : connections.all()) {
             if (!greeted.contains(connection.id) && peers.knowsRooms(connection.peer)) {
                 greeted.add(connection.id);
-                book.all().stream()
+                registry.all().stream()
                         .filter(room -> room.isMember(connection.peer))
                         .forEach(room -> exchange.compare(connection, room.id(), false));
             }
         }
-        post.tell(now);
+        post.report(now);
         pulls.ask(now).forEach(room -> touch(room, now));
         if (now.millis() >= compareAtMillis) {
             compareAtMillis = Long.MAX_VALUE;

@@ -34,9 +34,9 @@ public record ChatConfig(
     }
 
     /** Keeps 10,000 messages per author for 30 days; retries direct messages for 7 days. */
-    public static ChatConfig usual(NetworkId network) {
+    public static ChatConfig defaults(NetworkId network) {
         return new ChatConfig(
-                network, 10_000, 30 * DAY_MILLIS, 7 * DAY_MILLIS, 10_000, 2_000, 5_000, 5_000, FileLimits.USUAL);
+                network, 10_000, 30 * DAY_MILLIS, 7 * DAY_MILLIS, 10_000, 2_000, 5_000, 5_000, FileLimits.DEFAULT);
     }
 
     public ChatConfig withRetention(int messagesPerAuthor, long millis) {

@@ -43,7 +43,7 @@ public final class Connection {
     public int filesRead;
 
     /** Whether the peer has finished reporting the messages it holds. */
-    public boolean hasSaidAll;
+    public boolean hasReportedAll;
     /** The messages that the peer holds, by author. */
     public final NavigableMap<NodeId, Frame.Held> has = new TreeMap<>();
 
@@ -51,12 +51,12 @@ public final class Connection {
 
     /**
      * Authors whose current local state has not been reported to the peer yet; the report is due at
-     * {@code tellAtMillis}.
+     * {@code reportAtMillis}.
      */
-    public final NavigableSet<NodeId> untold = new TreeSet<>();
+    public final NavigableSet<NodeId> unreported = new TreeSet<>();
 
-    public long tellAtMillis = Long.MAX_VALUE;
-    public long tellAllAtMillis;
+    public long reportAtMillis = Long.MAX_VALUE;
+    public long fullReportAtMillis;
 
     public Connection(long id, NodeId peer, long start) {
         this.id = id;
@@ -75,7 +75,7 @@ public final class Connection {
         return held == null ? 1 : held.base();
     }
 
-    public void hasToo(NodeId author, long sequence) {
+    public void addHeld(NodeId author, long sequence) {
         Frame.Held held = has.get(author);
         if (held != null) {
             held.held().add(sequence);
@@ -85,7 +85,7 @@ public final class Connection {
     }
 
     /** Records that the peer lacks messages that it had advertised. */
-    public void hasNot(NodeId author, long first, long last, boolean isFalseClaim) {
+    public void removeHeld(NodeId author, long first, long last, boolean isFalseClaim) {
         Frame.Held held = has.get(author);
         if (held != null) {
             held.held().remove(first, last);

@@ -7,5 +7,5 @@ package dev.weft.chat.core.step;
  * @param total limit for all files, stored or being downloaded
  */
 public record FileLimits(long each, long total) {
-    public static final FileLimits USUAL = new FileLimits(20_000_000, 5_000_000_000L);
+    public static final FileLimits DEFAULT = new FileLimits(20_000_000, 5_000_000_000L);
 }

@@ -21,7 +21,7 @@ public final class Peers {
     private final NavigableMap<NodeId, StoreWrite.MemberKnown> members = new TreeMap<>();
 
     /** When each chat was last seen connected, or else first seen, on the monotonic clock. */
-    private final Map<NodeId, Long> apartSince = new HashMap<>();
+    private final Map<NodeId, Long> disconnectedSince = new HashMap<>();
 
     private final Map<NodeId, Long> heardAt = new HashMap<>();
 
@@ -157,11 +157,11 @@ public final class Peers {
 
     /** Records that the chat is, or just was, connected. */
     public void seen(NodeId chatId, Moment now) {
-        apartSince.put(chatId, now.millis());
+        disconnectedSince.put(chatId, now.millis());
     }
 
     /** How long the chat has been disconnected. */
-    public long apartMillis(NodeId chatId, Moment now) {
-        return now.millis() - apartSince.computeIfAbsent(chatId, key -> now.millis());
+    public long disconnectedMillis(NodeId chatId, Moment now) {
+        return now.millis() - disconnectedSince.computeIfAbsent(chatId, key -> now.millis());
     }
 }

@@ -129,11 +129,11 @@ final class Schema {
                     + ", but the keys next to it belong to " + self + ". Restore the keys, or move the store away.");
         }
         if (version < VERSION) {
-            bringUp(sql, version == 1 ? List.of(FROM_VERSION_1, FROM_VERSION_2) : List.<String[]>of(FROM_VERSION_2));
+            migrate(sql, version == 1 ? List.of(FROM_VERSION_1, FROM_VERSION_2) : List.<String[]>of(FROM_VERSION_2));
         }
     }
 
-    private static void bringUp(Sql sql, List<String[]> steps) throws SQLException {
+    private static void migrate(Sql sql, List<String[]> steps) throws SQLException {
         sql.transaction(() -> {
             for (String[] statements : steps) {
                 for (String statement : statements) {

@@ -359,13 +359,13 @@ public final class SqliteChatStore implements ChatStore {
         return rooms;
     }
 
-    private interface Question<T> {
+    private interface Query<T> {
         T answer() throws SQLException;
     }
 
-    private <T> T ask(Question<T> question) {
+    private <T> T ask(Query<T> query) {
         try {
-            return question.answer();
+            return query.answer();
         } catch (SQLException | IllegalArgumentException e) {
             throw StoreErrors.toAnswer(file, e);
         }

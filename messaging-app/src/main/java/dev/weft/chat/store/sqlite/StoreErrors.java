@@ -18,18 +18,18 @@ final class StoreErrors {
 
     /** For errors while opening. Missing tables or columns count as damage, since they once existed. */
     static StoreException toOpen(Path file, Exception e) {
-        return isWrongQuestion(e) || isDamage(e) ? damaged(file, String.valueOf(e.getMessage()), e) : unable(file, e);
+        return isBadQuery(e) || isDamage(e) ? damaged(file, String.valueOf(e.getMessage()), e) : unable(file, e);
     }
 
     /** For errors in later queries. A query that SQLite does not understand is no sign of damage. */
     static RuntimeException toAnswer(Path file, Exception e) {
-        if (isWrongQuestion(e)) {
+        if (isBadQuery(e)) {
             return new IllegalStateException("the store rejected a query: " + e.getMessage(), e);
         }
         return isDamage(e) ? damaged(file, String.valueOf(e.getMessage()), e) : unable(file, e);
     }
 
-    private static boolean isWrongQuestion(Exception e) {
+    private static boolean isBadQuery(Exception e) {
         return Set.of(SQLiteErrorCode.SQLITE_ERROR, SQLiteErrorCode.SQLITE_MISMATCH, SQLiteErrorCode.SQLITE_MISUSE)
                 .contains(code(e));
     }

@@ -65,7 +65,7 @@ final class ConversationLines {
                 changes.add(item.author(), item.state());
             }
             if (isNext) {
-                folded.set(folded.size() - 1, item.saying(changes.text()));
+                folded.set(folded.size() - 1, item.asNote(changes.text()));
             } else {
                 folded.add(item);
             }

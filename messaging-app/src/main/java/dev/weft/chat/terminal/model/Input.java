@@ -53,7 +53,7 @@ public sealed interface Input {
     record Leave(String room) implements Input {}
 
     /** @param number as shown beside the original */
-    record Answer(int number, String text) implements Input {}
+    record Reply(int number, String text) implements Input {}
 
     /** @param text empty to delete the message */
     record Amend(int number, String text) implements Input {}
@@ -64,7 +64,7 @@ public sealed interface Input {
 
     record GetFiles(String which) implements Input {}
 
-    record Aim(String name) implements Input {}
+    record SetRecipient(String name) implements Input {}
 
     record Search(String words) implements Input {}
 
@@ -82,7 +82,7 @@ public sealed interface Input {
     record Quit() implements Input {}
 
     /** Invalid input, with the reason. */
-    record Wrong(String why) implements Input {}
+    record Invalid(String why) implements Input {}
 
     /** Parses a line. Two leading slashes give a message that starts with one slash. */
     static Input read(String typed) {
@@ -103,40 +103,41 @@ public sealed interface Input {
                 changeRoom(rest, "member", "/remove needs a room, a colon and a member: /remove #ops: beta");
             case "/rename" -> changeRoom(rest, "name", "/rename needs a room, a colon and a name: /rename #ops: yard");
             case "/leave" ->
-                rest.isEmpty() ? new Wrong("/leave needs the name of a room: /leave #ops") : new Leave(rest);
+                rest.isEmpty() ? new Invalid("/leave needs the name of a room: /leave #ops") : new Leave(rest);
             case "/reply" -> answer(rest);
             case "/edit" ->
-                answer(rest) instanceof Answer edit
+                answer(rest) instanceof Reply edit
                         ? new Amend(edit.number(), edit.text())
-                        : new Wrong("/edit needs a number and a text: /edit 1 lunch at noon?");
+                        : new Invalid("/edit needs a number and a text: /edit 1 lunch at noon?");
             case "/react" ->
-                answer(rest) instanceof Answer react
+                answer(rest) instanceof Reply react
                         ? new React(react.number(), react.text())
-                        : new Wrong("/react needs a number and an emoji: /react 1 👍");
+                        : new Invalid("/react needs a number and an emoji: /react 1 👍");
             case "/delete" ->
                 rest.matches("[1-9][0-9]{0,8}")
                         ? new Amend(Integer.parseInt(rest), "")
-                        : new Wrong("/delete needs a number: /delete 1");
-            case "/file" -> rest.isEmpty() ? new Wrong("/file needs a path: /file notes.txt") : new SendFile(rest);
+                        : new Invalid("/delete needs a number: /delete 1");
+            case "/file" -> rest.isEmpty() ? new Invalid("/file needs a path: /file notes.txt") : new SendFile(rest);
             case "/get" -> new GetFiles(rest);
-            case "/to" -> rest.isEmpty() ? new Aim("everyone") : new Aim(rest);
+            case "/to" -> rest.isEmpty() ? new SetRecipient("everyone") : new SetRecipient(rest);
             case "/search" ->
-                rest.isEmpty() ? new Wrong("/search needs words: /search spare switch") : new Search(rest);
+                rest.isEmpty() ? new Invalid("/search needs words: /search spare switch") : new Search(rest);
             case "/explain" -> new Explain(rest);
             case "/mute", "/unmute" -> new Mute(rest.isEmpty() ? "everyone" : rest, parts[0].equalsIgnoreCase("/mute"));
             case "/quiet" -> new Quiet(rest.isEmpty() ? "on" : rest);
             case "/members" -> new Members();
             case "/help" -> new ShowHelp();
             case "/quit", "/exit" -> new Quit();
-            default -> new Wrong("there is no command " + parts[0] + ": /help shows them, // begins a message with /");
+            default ->
+                new Invalid("there is no command " + parts[0] + ": /help shows them, // begins a message with /");
         };
     }
 
     private static Input answer(String rest) {
         String[] parts = rest.split("\\s+", 2);
         return parts.length < 2 || !parts[0].matches("[1-9][0-9]{0,8}")
-                ? new Wrong("/reply needs a number and a text: /reply 1 yes, at noon")
-                : new Answer(Integer.parseInt(parts[0]), parts[1]);
+                ? new Invalid("/reply needs a number and a text: /reply 1 yes, at noon")
+                : new Reply(Integer.parseInt(parts[0]), parts[1]);
     }
 
     /** Splits at the last colon, so that a room name may contain colons. */
@@ -149,14 +150,14 @@ public sealed interface Input {
                         .filter(name -> !name.isEmpty())
                         .toList();
         return members.isEmpty()
-                ? new Wrong("/room needs a name, a colon and members: /room ops: beta gamma")
+                ? new Invalid("/room needs a name, a colon and members: /room ops: beta gamma")
                 : new Invite(rest.substring(0, colon).strip(), members);
     }
 
     private static Input changeRoom(String rest, String what, String usage) {
         int colon = rest.lastIndexOf(':');
         return colon < 1 || colon == rest.length() - 1
-                ? new Wrong(usage)
+                ? new Invalid(usage)
                 : new ChangeRoom(
                         rest.substring(0, colon).strip(),
                         what,
@@ -166,7 +167,7 @@ public sealed interface Input {
     private static Input direct(String rest) {
         String[] parts = rest.split("\\s+", 2);
         return parts.length < 2
-                ? new Wrong("/dm needs a name and a text: /dm beta the key is under the mat")
+                ? new Invalid("/dm needs a name and a text: /dm beta the key is under the mat")
                 : new Direct(parts[0], parts[1]);
     }
 }

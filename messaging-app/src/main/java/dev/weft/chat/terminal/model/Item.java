@@ -228,7 +228,7 @@ public record Item(
     }
 
     /** A note with this text that replaces the item. */
-    public Item saying(String words) {
+    public Item asNote(String words) {
         return with(Kind.NOTE, words, Set.of(), false, "", "", unread);
     }
 

@@ -18,15 +18,17 @@ public record Recipient(String name, String description) {
         String line = screenState.editor.text();
         // Assume a text if there is none yet, so that the recipient shows as soon as it is named.
         Input typed = Input.read(line);
-        Input input = typed instanceof Input.Wrong ? Input.read(line + " text") : typed;
+        Input input = typed instanceof Input.Invalid ? Input.read(line + " text") : typed;
         if (input instanceof Input.Say || input instanceof Input.SendFile) {
-            return screenState.aim == null ? new Recipient(EVERYONE, "to " + EVERYONE) : of(screenState.aim);
+            return screenState.recipient == null
+                    ? new Recipient(EVERYONE, "to " + EVERYONE)
+                    : of(screenState.recipient);
         }
         if (input instanceof Input.Direct direct) {
             List<Member> called = screenState.called(direct.name());
             return called.size() == 1 ? of(called.get(0)) : NOBODY;
         }
-        if (input instanceof Input.Answer answer) {
+        if (input instanceof Input.Reply answer) {
             return of(screenState, "reply to", answer.number());
         }
         if (input instanceof Input.React react) {

@@ -41,7 +41,7 @@ public final class ScreenState {
     public Overlay overlay;
     /** The current recipient; null for everyone. */
     @Nullable
-    public Member aim;
+    public Member recipient;
     /** Lines between the bottom of the view and the anchor, or the newest item if there is no anchor. */
     public int scrolled;
 
@@ -86,7 +86,7 @@ public final class ScreenState {
     /**
      * Adds an item pushed by the daemon. An item older than the loaded range is ignored until its page is requested.
      */
-    public void told(Item item) {
+    public void addPushed(Item item) {
         boolean known = orders.containsKey(item.id());
         if (known || !moreOlder || byOrder.isEmpty() || item.order().compareTo(byOrder.firstKey()) > 0) {
             put(item);

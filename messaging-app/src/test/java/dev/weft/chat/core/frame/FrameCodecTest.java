@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Frames come back as they went, and everything else is refused with one kind of exception. */
+/** Frames survive a round trip, and all other input is rejected with one kind of exception. */
 class FrameCodecTest {
     private static final NodeId AUTHOR = new NodeId(-5, 7);
     private static final FileId FILE = new FileId("0123456789abcdef".repeat(4));
@@ -44,7 +44,7 @@ class FrameCodecTest {
 
     @ParameterizedTest
     @MethodSource("frames")
-    void comesBack(Frame frame) throws MalformedException {
+    void frameSurvivesARoundTrip(Frame frame) throws MalformedException {
         byte[] bytes = FrameCodec.encode(5, frame);
         FrameCodec.Received received = FrameCodec.decode(bytes);
         assertThat(received.start()).isEqualTo(5);
@@ -53,7 +53,7 @@ class FrameCodecTest {
     }
 
     @Test
-    void anUnknownTypeIsNotLookedInto() throws MalformedException {
+    void bodyOfAnUnknownTypeIsNotParsed() throws MalformedException {
         assertThat(FrameCodec.decode(new byte[] {99, 1}).frame()).isEqualTo(new Frame.Unknown(99));
         assertThat(FrameCodec.decode(new byte[] {3}).frame()).isEqualTo(new Frame.Unknown(3));
         assertThatThrownBy(() -> FrameCodec.decode(new byte[0])).isInstanceOf(MalformedException.class);
@@ -77,7 +77,7 @@ class FrameCodecTest {
     }
 
     @Test
-    void whateverComesIsAFrameOrMalformed() {
+    void fuzzedInputDecodesOrIsRejectedAsMalformed() {
         SplittableRandom random = new SplittableRandom(20_260_102);
         List<byte[]> seeds = frames().map(frame -> FrameCodec.encode(3, frame)).toList();
         int taken = 0;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is said of rooms: its bytes, its signatures, and who can read it. */
+/** Room frames: their encoding, their signatures, and who can read them. */
 class RoomFrameTest {
     private static final Crypto CRYPTO = new BouncyCastleCrypto();
     private static final NetworkId NETWORK = new NetworkId(1, 2);
@@ -47,7 +47,7 @@ class RoomFrameTest {
 
     @ParameterizedTest
     @MethodSource("frames")
-    void comesBackAndNothingElseIsTaken(RoomFrame frame) throws MalformedException {
+    void roomFrameRoundTripsAndAlteredFormsAreRejected(RoomFrame frame) throws MalformedException {
         byte[] bytes = RoomFrameCodec.encode(frame);
         RoomFrame read = RoomFrameCodec.decode(bytes).orElseThrow();
         assertThat(read).isInstanceOf(frame.getClass());
@@ -62,7 +62,7 @@ class RoomFrameTest {
     }
 
     @Test
-    void onlyTheOtherOneOfAPairOpensAFrame() {
+    void onlyTheIntendedPeerOpensASealedFrame() {
         byte[] plain = {1, 2, 3};
         byte[] sealed = pair(alpha, beta).seal(plain, random);
         assertThat(pair(beta, alpha).open(sealed)).contains(plain);
@@ -78,7 +78,7 @@ class RoomFrameTest {
     }
 
     @Test
-    void nobodyChoosesTheIdOfARoomOrSignsForAnother() throws MalformedException {
+    void roomChangeWithAChosenIdOrForeignSignatureIsInvalid() throws MalformedException {
         RoomChange made =
                 RoomChange.sign(CRYPTO, alpha, NETWORK, Room.Kind.MADE, ROOM, 5, 6, "ops", List.of(beta.chatId()));
         assertThat(made.room()).isNotEqualTo(ROOM);
@@ -92,7 +92,7 @@ class RoomFrameTest {
     }
 
     @Test
-    void aMessageIsItsAuthorsWordForWord() throws MalformedException {
+    void roomMessageSignatureCoversItsExactText() throws MalformedException {
         RoomMessage message = new RoomMessage(ID, ROOM, alpha.key(), 2, 50, 40, 60, "héllo 🍲", RoomMessage.UNSIGNED)
                 .signed(CRYPTO, alpha, NETWORK);
         assertThat(RoomMessage.decode(message.encode()).isGenuine(CRYPTO, NETWORK))

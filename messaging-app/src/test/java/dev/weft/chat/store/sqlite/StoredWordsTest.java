@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Stores hold the names of these constants: one that is renamed could not be read any more. */
 class StoredWordsTest {
     @Test
-    void whatStoresHoldCanBeRead() {
+    void storedConstantNamesStayReadable() {
         assertThat(words(DirectState.values())).contains("queued", "sent", "delivered", "unknown", "expired");
         assertThat(words(Origin.values())).contains("written", "live", "recovered");
         assertThat(words(Change.values())).contains("joined", "left", "failed", "back", "revoked", "replaced");

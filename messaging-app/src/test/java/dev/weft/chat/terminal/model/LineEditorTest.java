@@ -8,7 +8,7 @@ class LineEditorTest {
     private final LineEditor editor = new LineEditor();
 
     @Test
-    void movesOverWholeCharacters() {
+    void cursorMovesOverWholeCharacters() {
         editor.insert("a👩b");
         editor.left();
         editor.left();
@@ -21,7 +21,7 @@ class LineEditorTest {
     }
 
     @Test
-    void deletesWordsAndEnds() {
+    void editorDeletesAWordOrToEitherEnd() {
         editor.insert("one two  ");
         editor.deleteWord();
         assertThat(editor.text()).isEqualTo("one ");
@@ -33,7 +33,7 @@ class LineEditorTest {
     }
 
     @Test
-    void theHistoryComesBackAndSoDoesTheUnfinishedLine() {
+    void historyRecallsLinesAndRestoresTheUnfinishedOne() {
         enter("first");
         enter("second");
         enter("first");
@@ -64,7 +64,7 @@ class LineEditorTest {
     }
 
     @Test
-    void blanksAreNothing() {
+    void blankLineIsIgnored() {
         editor.insert("   ");
         assertThat(editor.enter()).isEmpty();
         assertThat(editor.text()).isEmpty();

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class WordsTest {
     @Test
-    void breaksAtBlanks() {
+    void wrappingBreaksAtSpaces() {
         assertThat(Words.wrap("the spare one from the shelf", 10))
                 .containsExactly("the spare", "one from", "the shelf");
     }
 
     @Test
-    void breaksLongWordsAndKeepsEmptyLines() {
+    void wrappingSplitsLongWordsAndKeepsEmptyLines() {
         assertThat(Words.wrap("abcdefgh\n\nij", 3)).containsExactly("abc", "def", "gh", "", "ij");
     }
 
@@ -27,7 +27,7 @@ class WordsTest {
     }
 
     @Test
-    void nothingIsWiderThanItMayBeAndNothingIsLost() {
+    void wrappedLinesFitTheWidthAndLoseNoText() {
         Random random = new Random(11);
         String letters = "ab cé日👩 \n";
         for (int run = 0; run < 2_000; run++) {
@@ -45,7 +45,7 @@ class WordsTest {
     }
 
     @Test
-    void listsNames() {
+    void namesAreListedUpToALimit() {
         assertThat(Words.names(List.of("a"), 2)).isEqualTo("a");
         assertThat(Words.names(List.of("a", "b"), 2)).isEqualTo("a and b");
         assertThat(Words.names(List.of("a", "b", "c", "d"), 2)).isEqualTo("a, b and 2 others");

@@ -104,7 +104,7 @@ public final class Mesh {
     }
 
     /** Schedules a local action on a node for the current time. */
-    public void let(int index, LongConsumer action) {
+    public void scheduleOn(int index, LongConsumer action) {
         agenda.at(now(), time -> {
             action.accept(time);
             planWake(index, time);

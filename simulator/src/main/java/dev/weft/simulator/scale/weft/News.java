@@ -41,8 +41,8 @@ final class News {
     }
 
     /** Queues an entry. It is urgent unless its author sends it directly to all peers. */
-    void add(Statement statement, boolean told) {
-        urgent |= !told;
+    void add(Statement statement, boolean sentDirectly) {
+        urgent |= !sentDirectly;
         if (places.size() >= ProductionSizes.MAX_NEWS) {
             dropMostSent();
         }

@@ -41,8 +41,8 @@ final class ProductionSizes {
     public static final int MAX_PACKET = SealedDatagrams.MAX_PACKET_BYTES;
     public static final int MAX_ENTRIES = PacketCodec.MAX_ENTRIES;
     public static final int MAX_NEWS = GossipQueue.MAX_ENTRIES;
-    public static final int MAX_TOLD = GossipRounds.MAX_TOLD;
-    public static final List<Long> INSIST_MILLIS = RepeatSchedule.AGAIN_MILLIS;
+    public static final int MAX_TOLD = GossipRounds.MAX_BROADCAST_PEERS;
+    public static final List<Long> INSIST_MILLIS = RepeatSchedule.REPEAT_DELAYS_MILLIS;
     public static final int MAX_RELAYS = IndirectPings.MAX_RELAYS;
     public static final long NACK_MILLIS = DetectorConfig.NACK_MILLIS;
     public static final long RELAY_MILLIS = DetectorConfig.RELAY_MILLIS;

@@ -6,18 +6,18 @@ import org.jspecify.annotations.Nullable;
 /** Resends a refutation on the real node's {@code RepeatSchedule}. */
 final class RepeatedNews {
     private @Nullable Statement subject;
-    private long toldAt;
+    private long sentAt;
     private int next = ProductionSizes.INSIST_MILLIS.size();
 
-    void on(Statement told, long now) {
-        subject = told;
-        toldAt = now;
+    void on(Statement statement, long now) {
+        subject = statement;
+        sentAt = now;
         next = 0;
     }
 
     long nextWakeMillis() {
         return next < ProductionSizes.INSIST_MILLIS.size()
-                ? toldAt + ProductionSizes.INSIST_MILLIS.get(next)
+                ? sentAt + ProductionSizes.INSIST_MILLIS.get(next)
                 : Long.MAX_VALUE;
     }
 

@@ -85,7 +85,7 @@ public final class WeftPeer implements Peer, DetectorActions {
                         ProductionSizes.RELAY,
                         0));
         detector.wake(now, mesh.wallMillis(self));
-        insist.due(now).ifPresent(refutation -> tell(refutation, somePeers(ProductionSizes.MAX_TOLD)));
+        insist.due(now).ifPresent(refutation -> sendOwn(refutation, somePeers(ProductionSizes.MAX_TOLD)));
         gossip(now);
         showChanges();
     }
@@ -107,14 +107,14 @@ public final class WeftPeer implements Peer, DetectorActions {
     /** Sends own entries directly to all peers, up to a limit; gossip rounds spread the rest. */
     private void gossipSoon(long now) {
         for (Statement own : news.takeOwn()) {
-            tell(own, somePeers(ProductionSizes.MAX_TOLD));
+            sendOwn(own, somePeers(ProductionSizes.MAX_TOLD));
         }
         boolean urgent = news.takeUrgency() || members.present().size() > ProductionSizes.MAX_TOLD;
         long at = urgent ? Math.max(now, lastGossipAt + GOSSIP_GAP_MILLIS) : now + config.gossipPeriodMillis();
         nextGossipAt = Math.min(nextGossipAt, at);
     }
 
-    private void tell(Statement own, Set<Integer> peers) {
+    private void sendOwn(Statement own, Set<Integer> peers) {
         List<Statement> tail = feeds.range(self, Math.max(0, own.sequence() - 2), own.sequence());
         List<List<Statement>> packets = packed(tail);
         for (int peer : peers) {
@@ -202,7 +202,7 @@ public final class WeftPeer implements Peer, DetectorActions {
 
     private void publish(Statement statement, long now) {
         if (ledger.offer(statement) != Taken.ACCEPTED) {
-            throw new IllegalStateException("an own entry is not the next one: " + statement);
+            throw new IllegalStateException("this node's entry is out of sequence: " + statement);
         }
         news.addOwn(statement);
         touch(statement);
@@ -285,7 +285,7 @@ public final class WeftPeer implements Peer, DetectorActions {
         } else if (message instanceof WeftMessage.RelayedAck ack) {
             detector.acknowledgedByHelper(feeds.population.id(ack.target()), ack.probeId(), now);
         } else if (message instanceof WeftMessage.Nack nack) {
-            detector.triedInVain(feeds.population.id(nack.target()), nack.probeId());
+            detector.nacked(feeds.population.id(nack.target()), nack.probeId());
         } else if (message instanceof WeftMessage.Introduced introduced) {
             sync.compare(sender, introduced.digest(), now);
         } else if (message instanceof WeftMessage.Buckets buckets) {

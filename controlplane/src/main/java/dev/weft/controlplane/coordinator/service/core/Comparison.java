@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /** Finds where a machine's entries differ from the coordinator's, and supplies those that the machine lacks. */
 final class Comparison {
     /** The limit per feed and request; the next request fetches more. */
-    private static final int MAX_ENTRIES_OF_FEED = 200;
+    private static final int MAX_ENTRIES_PER_FEED = 200;
 
     private final FeedSet feeds;
 
@@ -83,9 +83,9 @@ final class Comparison {
         List<Entry> further = new ArrayList<>();
         boolean more = false;
         for (After after : wanted.feeds()) {
-            List<Entry> next = feeds.after(node(after.node()), Math.max(0, after.after()), MAX_ENTRIES_OF_FEED);
+            List<Entry> next = feeds.after(node(after.node()), Math.max(0, after.after()), MAX_ENTRIES_PER_FEED);
             next.forEach(entry -> (entry.sequence() == 1 ? first : further).add(entry));
-            more |= next.size() == MAX_ENTRIES_OF_FEED;
+            more |= next.size() == MAX_ENTRIES_PER_FEED;
         }
         first.sort(Comparator.comparingLong(Entry::time).thenComparing(Entry::ref));
         first.addAll(further);

@@ -53,7 +53,7 @@ public final class CoordinatorCore {
     private static final int COMPARISONS_PER_SECOND = 50;
 
     /** How many machines per second may upload everything that the coordinator lacks. */
-    private static final int GIFTS_PER_SECOND = 2;
+    private static final int UPLOADS_PER_SECOND = 2;
 
     private final HeartbeatTimes times;
     private final Crypto crypto;
@@ -74,9 +74,9 @@ public final class CoordinatorCore {
     private final Access access;
     private final TokenBucket registrations;
     private final TokenBucket comparisons;
-    private final TokenBucket gifts;
+    private final TokenBucket uploads;
     private long pushedAt;
-    private String trouble = "";
+    private String storeFailure = "";
 
     /**
      * Creates the core of a newly started coordinator.
@@ -111,7 +111,7 @@ public final class CoordinatorCore {
         this.access = new Access(crypto, secret, readerToken);
         this.registrations = new TokenBucket(REGISTRATIONS_PER_SECOND, REGISTRATIONS_AT_ONCE);
         this.comparisons = new TokenBucket(COMPARISONS_PER_SECOND, 2 * COMPARISONS_PER_SECOND);
-        this.gifts = new TokenBucket(GIFTS_PER_SECOND, 2 * GIFTS_PER_SECOND);
+        this.uploads = new TokenBucket(UPLOADS_PER_SECOND, 2 * UPLOADS_PER_SECOND);
         known.forEach((node, saved) -> {
             Session session = Session.derive(crypto, secret, node, saved.session());
             machines.put(node, machine(session, saved.registration(), now));
@@ -199,11 +199,11 @@ public final class CoordinatorCore {
         if (machine.heard != Heard.ALIVE) {
             changed(machine, Heard.ALIVE);
         }
-        if (!report.own().isEmpty() && trouble.isEmpty()) {
+        if (!report.own().isEmpty() && storeFailure.isEmpty()) {
             receiver.take(report.own());
         }
         updateSender.arrived(machine, report, now.millis());
-        Notice notice = trouble.isEmpty() ? Notice.NONE : Notice.CANNOT_STORE;
+        Notice notice = storeFailure.isEmpty() ? Notice.NONE : Notice.CANNOT_STORE;
         updateSender.update(machine, from, machine.counter, notice, now.millis());
     }
 
@@ -224,8 +224,8 @@ public final class CoordinatorCore {
     /**
      * Must be called before a turn's datagrams are read, so that no machine is blamed for a stall of the coordinator.
      */
-    public void look(Moment now) {
-        long stood = heartbeats.look(now.millis());
+    public void checkForStall(Moment now) {
+        long stood = heartbeats.checkForStall(now.millis());
         if (stood > 0) {
             effects.warn("coordinator.stood-still", "millis", stood);
         }
@@ -334,7 +334,7 @@ public final class CoordinatorCore {
         int reporting = (int) machines.values().stream()
                 .filter(machine -> machine.heard == Heard.ALIVE)
                 .count();
-        return comparison.compare(theirs, reporting, gifts.take(now.millis()));
+        return comparison.compare(theirs, reporting, uploads.take(now.millis()));
     }
 
     public Entries give(Wanted wanted) throws RefusedException {
@@ -352,18 +352,18 @@ public final class CoordinatorCore {
     }
 
     private void requireStore() throws RefusedException {
-        if (!trouble.isEmpty()) {
-            throw new RefusedException(Reason.CANNOT_STORE, trouble);
+        if (!storeFailure.isEmpty()) {
+            throw new RefusedException(Reason.CANNOT_STORE, storeFailure);
         }
     }
 
     /** Sets the problem that prevents storing; empty if there is none. Nothing new is accepted while it lasts. */
-    public void setTrouble(String text) {
-        trouble = text;
+    public void setStoreFailure(String text) {
+        storeFailure = text;
     }
 
-    public String trouble() {
-        return trouble;
+    public String storeFailure() {
+        return storeFailure;
     }
 
     public Effects effects() {

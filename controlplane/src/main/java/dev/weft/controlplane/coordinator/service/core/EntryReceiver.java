@@ -21,7 +21,7 @@ import java.util.Map;
  */
 final class EntryReceiver {
     private static final long RETENTION_MILLIS = Duration.ofDays(7).toMillis();
-    private static final long PRUNE_EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
+    private static final long PRUNE_INTERVAL_MILLIS = Duration.ofMinutes(10).toMillis();
 
     /** The maximum number of refused entries listed in a response. */
     private static final int MAX_NAMED = 20;
@@ -93,7 +93,7 @@ final class EntryReceiver {
 
     /** Periodically prunes the entries that the machines have released. */
     void wake(Moment now) {
-        if (now.millis() - prunedAt >= PRUNE_EVERY_MILLIS) {
+        if (now.millis() - prunedAt >= PRUNE_INTERVAL_MILLIS) {
             prunedAt = now.millis();
             ledger.prune(now.wallMillis(), RETENTION_MILLIS).forEach(effects::prune);
         }

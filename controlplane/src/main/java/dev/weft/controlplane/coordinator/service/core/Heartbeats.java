@@ -24,7 +24,7 @@ final class Heartbeats {
     /** Time that does not count. */
     private long lostMillis;
 
-    private long lastLook = Long.MIN_VALUE;
+    private long lastCheck = Long.MIN_VALUE;
     private boolean anyHeard;
     private long lastHeard;
 
@@ -38,9 +38,9 @@ final class Heartbeats {
     }
 
     /** Detects a stall of the coordinator itself. Must be called first in every turn. */
-    long look(long now) {
-        long stood = lastLook == Long.MIN_VALUE ? 0 : now - lastLook;
-        lastLook = now;
+    long checkForStall(long now) {
+        long stood = lastCheck == Long.MIN_VALUE ? 0 : now - lastCheck;
+        lastCheck = now;
         if (stood <= STANDSTILL_MILLIS) {
             return 0;
         }

@@ -34,7 +34,7 @@ final class UpdateSender {
     private final StatusLog statuses;
     private final Effects effects;
     private final long run;
-    private final AuthorIndex places = new AuthorIndex();
+    private final AuthorIndex authorIndex = new AuthorIndex();
     private long counter;
 
     UpdateSender(Crypto crypto, Ledger ledger, EntryLog log, StatusLog statuses, Effects effects, long run) {
@@ -83,7 +83,7 @@ final class UpdateSender {
         StatusChanges changes = changes(machine);
         int left = Update.BUDGET_BYTES
                 - changes.changes().size() * StatusChanges.BYTES_BY_ID
-                - changes.byPlace().size() * StatusChanges.BYTES_BY_PLACE;
+                - changes.byIndex().size() * StatusChanges.BYTES_BY_INDEX;
         EntryLog.Part part = log.after(machine.entries, left);
         machine.statuses = changes.window().to();
         machine.entries = part.window().to();
@@ -103,10 +103,10 @@ final class UpdateSender {
         if (!byId.window().hasMore() || machine.digest != ledger.digest()) {
             return byId;
         }
-        places.update(ledger.feeds());
-        StatusChanges many = statuses.after(machine.statuses, Update.BUDGET_BYTES / StatusChanges.BYTES_BY_PLACE);
+        authorIndex.update(ledger.feeds());
+        StatusChanges many = statuses.after(machine.statuses, Update.BUDGET_BYTES / StatusChanges.BYTES_BY_INDEX);
         Map<Integer, Heard> byPlace = new LinkedHashMap<>();
-        many.changes().forEach((node, heard) -> places.of(node).ifPresent(place -> byPlace.put(place, heard)));
+        many.changes().forEach((node, heard) -> authorIndex.of(node).ifPresent(place -> byPlace.put(place, heard)));
         // A node without a place is unknown to the receiver as well.
         return new StatusChanges(many.window(), Map.of(), byPlace);
     }

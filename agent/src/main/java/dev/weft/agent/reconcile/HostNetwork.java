@@ -1,8 +1,5 @@
 package dev.weft.agent.reconcile;
 
-import java.util.Set;
-
-
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
 import dev.weft.agent.os.machine.Machine;
@@ -15,46 +12,47 @@ import dev.weft.controlplane.identity.IpPrefix;
 import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Properties of the network outside the interface: its MTU and the on-link networks. Refreshed after each change. */
-final class Underlay {
-    private static final Logger LOG = LoggerFactory.getLogger(Underlay.class);
+final class HostNetwork {
+    private static final Logger LOG = LoggerFactory.getLogger(HostNetwork.class);
     /** A router's routes change all the time, and there may be very many. */
-    static final long LOOK_AT_MOST_EVERY_MILLIS = 5_000;
+    static final long MIN_REFRESH_INTERVAL_MILLIS = 5_000;
 
     /** No event reports a smaller path MTU, so the kernel is polled for the values it has learned. */
-    static final long ASK_WAYS_EVERY_MILLIS = 30_000;
+    static final long PATH_MTU_POLL_MILLIS = 30_000;
 
-    static final int MAX_WAYS = 32;
+    static final int MAX_PATHS = 32;
     private static final int MAX_ROUTES_SEARCHED = 64;
 
     private final Machine machine;
     private final String interfaceName;
     private final Clock clock;
     private volatile boolean changed = true;
-    private long lookedMillis = Long.MIN_VALUE / 2;
+    private long refreshedMillis = Long.MIN_VALUE / 2;
     private int mtu = UnderlayRoutes.mtu(List.of(), List.of(), "");
     /**
      * The smallest path MTU to a peer since the last network change; kept here because the kernel forgets learned
      * values.
      */
-    private int smallestWay = Integer.MAX_VALUE;
+    private int smallestPathMtu = Integer.MAX_VALUE;
     /**
      * Whether the path MTU predates a network change. It stays in effect until replaced, so the interface is not
      * changed twice.
      */
-    private boolean waysAreOld;
+    private boolean isPathMtuStale;
 
-    private long askedMillis = Long.MIN_VALUE / 2;
+    private long pathMtuPolledMillis = Long.MIN_VALUE / 2;
     private Set<String> ownInterfaces = Set.of();
     private List<IpPrefix> onLink = List.of();
     private List<Route> routes = List.of();
     private List<IpPrefix> widestRoutes = List.of();
 
-    Underlay(Machine machine, String interfaceName, Clock clock) {
+    HostNetwork(Machine machine, String interfaceName, Clock clock) {
         this.machine = machine;
         this.interfaceName = interfaceName;
         this.clock = clock;
@@ -73,29 +71,29 @@ final class Underlay {
     }
 
     int mtu() {
-        lookIfChanged();
-        return Math.min(mtu, smallestWay);
+        refreshIfChanged();
+        return Math.min(mtu, smallestPathMtu);
     }
 
     /** Checks the path MTU to the peers, which an underlying tunnel, a small-MTU link or a route setting may lower. */
-    void peersAt(Stream<PeerState> peers) {
+    void pollPathMtu(Stream<PeerState> peers) {
         long now = clock.monotonicMillis();
-        if (now - askedMillis < ASK_WAYS_EVERY_MILLIS || changed) {
+        if (now - pathMtuPolledMillis < PATH_MTU_POLL_MILLIS || changed) {
             return;
         }
-        askedMillis = now;
+        pathMtuPolledMillis = now;
         try {
             peers.filter(PeerState::hasHandshake)
                     .flatMap(peer -> peer.endpoint().stream())
                     .map(Endpoint::address)
                     .distinct()
-                    .limit(MAX_WAYS)
+                    .limit(MAX_PATHS)
                     .flatMapToInt(address -> machine.mtuTo(address).stream())
                     .map(UnderlayRoutes::inside)
                     .min()
                     .ifPresent(smallest -> {
-                        smallestWay = waysAreOld ? smallest : Math.min(smallestWay, smallest);
-                        waysAreOld = false;
+                        smallestPathMtu = isPathMtuStale ? smallest : Math.min(smallestPathMtu, smallest);
+                        isPathMtuStale = false;
                     });
         } catch (MachineException e) {
             LOG.atDebug().addKeyValue("error", e.getMessage()).log("underlay.unknown");
@@ -104,43 +102,47 @@ final class Underlay {
 
     /** The networks of all addresses but those of the interface itself. */
     List<IpPrefix> onLink() {
-        lookIfChanged();
+        refreshIfChanged();
         return onLink;
     }
 
     /** Whether a route outside of the mesh leads to the address. */
     boolean isRoutable(InetAddress address) {
-        lookIfChanged();
+        refreshIfChanged();
         return widestRoutes.stream().anyMatch(range -> range.contains(address));
     }
 
     /** The routes of the machine's other interfaces. */
     List<Route> routes() {
-        lookIfChanged();
+        refreshIfChanged();
         return routes;
     }
 
     /** Makes the next question read the network again, however recently it was read. */
     void refresh() {
         changed = true;
-        lookedMillis = Long.MIN_VALUE / 2;
+        refreshedMillis = Long.MIN_VALUE / 2;
     }
 
-    private void lookIfChanged() {
+    private void refreshIfChanged() {
         long now = clock.monotonicMillis();
-        if (changed && now - lookedMillis >= LOOK_AT_MOST_EVERY_MILLIS) {
+        if (changed && now - refreshedMillis >= MIN_REFRESH_INTERVAL_MILLIS) {
             changed = false;
-            lookedMillis = now;
-            waysAreOld = true;
-            askedMillis = Long.MIN_VALUE / 2;
-            look();
+            refreshedMillis = now;
+            isPathMtuStale = true;
+            pathMtuPolledMillis = Long.MIN_VALUE / 2;
+            read();
         }
     }
 
-    private void look() {
+    private void read() {
         try {
-            List<Link> links = machine.links().stream().filter(link -> !ownInterfaces.contains(link.name())).toList();
-            List<Route> all = machine.routes().stream().filter(route -> !ownInterfaces.contains(route.device())).toList();
+            List<Link> links = machine.links().stream()
+                    .filter(link -> !ownInterfaces.contains(link.name()))
+                    .toList();
+            List<Route> all = machine.routes().stream()
+                    .filter(route -> !ownInterfaces.contains(route.device()))
+                    .toList();
             routes = UnderlayRoutes.without(interfaceName, all);
             widestRoutes = all.stream()
                     .filter(route -> !route.device().equals(interfaceName))

@@ -18,15 +18,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** A standalone program, run in a lab node, whose members join a network and leave soon after they see it. */
-final class Passers {
+final class TransientMembers {
     private static final int AT_A_TIME = 4;
     private static final int FIRST_PORT = 42_000;
-    private static final int SIGHT_SECONDS = 20;
+    private static final int FIRST_VIEW_SECONDS = 20;
 
     /** A member that joins and leaves between two passes of another's reconciler never becomes its peer. */
     private static final Duration STAY = Duration.ofMillis(400);
 
-    private Passers() {}
+    private TransientMembers() {}
 
     /**
      * Arguments: the token, an empty folder, the node's address, the number of joiners, and how many members each must
@@ -60,7 +60,7 @@ final class Passers {
             plane.start(new LocalFacts(
                     "passer" + number, plane.wireguardPublicKey(), List.of(nowhere), List.of(control), List.of()));
             int enough = Integer.parseInt(arguments[4]);
-            boolean seen = Deadline.of(Duration.ofSeconds(SIGHT_SECONDS))
+            boolean seen = Deadline.of(Duration.ofSeconds(FIRST_VIEW_SECONDS))
                     .until(() -> plane.snapshot().view().count(MemberStatus.ALIVE) >= enough);
             if (!seen) {
                 throw new IllegalStateException("passer" + number + " sees "
@@ -68,7 +68,7 @@ final class Passers {
             }
             Deadline stay = Deadline.of(STAY);
             stay.until(stay::isOver);
-            var left = plane.leave().get(SIGHT_SECONDS, TimeUnit.SECONDS);
+            var left = plane.leave().get(FIRST_VIEW_SECONDS, TimeUnit.SECONDS);
             if (left.view().members().isEmpty()) {
                 throw new IllegalStateException("nobody is there");
             }

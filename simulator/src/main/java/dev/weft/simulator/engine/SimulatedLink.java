@@ -1,7 +1,7 @@
 package dev.weft.simulator.engine;
 
 /** One directed link: its loss, delay and current faults. */
-public final class Link {
+public final class SimulatedLink {
     final double loss;
     final long delayMillis;
     private long clogFrom = Long.MAX_VALUE;
@@ -21,7 +21,7 @@ public final class Link {
         DROPS
     }
 
-    Link(double loss, long delayMillis) {
+    SimulatedLink(double loss, long delayMillis) {
         this.loss = loss;
         this.delayMillis = delayMillis;
     }

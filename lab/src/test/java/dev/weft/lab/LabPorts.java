@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Opens TCP and UDP ports on nodes, for IPv4 and IPv6, and probes many of them at once. */
-final class LabDoors {
+final class LabPorts {
     /** Replies to every client with one letter. */
     private static final String SERVER = """
             use IO::Socket::IP; use IO::Select; my $all = IO::Select->new;
@@ -26,7 +26,7 @@ final class LabDoors {
             }
             """;
 
-    private static final String GUEST = """
+    private static final String CLIENT = """
             use IO::Socket::IP; use IO::Select; $SIG{PIPE} = "IGNORE";
             for my $door (@ARGV) {
               next if fork // die "fork: $!";
@@ -40,10 +40,10 @@ final class LabDoors {
             1 while wait > 0;
             """;
 
-    private LabDoors() {}
+    private LabPorts() {}
 
     /** Lists the probe targets for a port: TCP and UDP for each address. */
-    static List<String> doors(List<String> addresses, int port) {
+    static List<String> targets(List<String> addresses, int port) {
         return addresses.stream()
                 .flatMap(address -> Stream.of("tcp " + address + " " + port, "udp " + address + " " + port))
                 .toList();
@@ -63,9 +63,9 @@ final class LabDoors {
     }
 
     /** Returns the targets that this node can reach. */
-    static Set<String> tried(Lab lab, int node, List<String> doors) {
-        List<String> command = new ArrayList<>(List.of("perl", "-e", GUEST));
-        command.addAll(doors);
+    static Set<String> reachable(Lab lab, int node, List<String> targets) {
+        List<String> command = new ArrayList<>(List.of("perl", "-e", CLIENT));
+        command.addAll(targets);
         LabTool.Outcome outcome = lab.attempt(node, command);
         if (outcome.exitCode() != 0) {
             throw new AssertionError(outcome);

@@ -11,26 +11,28 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A member that accepts WebSockets, and where. */
-record Offer(NodeId member, TcpUrl url) {
+record TcpOffer(NodeId member, TcpUrl url) {
     /**
      * The offers in the ledger and in the tokens that this machine was given. All members try them in the same order,
      * because two that are both connected over TCP reach each other only through the same relay.
      */
-    static List<Offer> all(Snapshot snapshot, List<Contact> contacts) {
+    static List<TcpOffer> all(Snapshot snapshot, List<Contact> contacts) {
         if (snapshot.standing() == Snapshot.Standing.LEFT || snapshot.standing() == Snapshot.Standing.REVOKED) {
             return List.of();
         }
-        Stream<Offer> announced = snapshot.view().members().stream()
-                .filter(Offer::counts)
-                .flatMap(member -> TcpUrl.in(member.services()).map(url -> new Offer(member.id(), url)).stream());
-        Stream<Offer> invited = contacts.stream()
-                .flatMap(contact -> Stream.ofNullable(contact.url()).map(url -> new Offer(contact.node(), url)))
-                .filter(offer ->
-                        snapshot.view().member(offer.member).map(Offer::counts).orElse(true));
+        Stream<TcpOffer> announced = snapshot.view().members().stream()
+                .filter(TcpOffer::counts)
+                .flatMap(member -> TcpUrl.in(member.services()).map(url -> new TcpOffer(member.id(), url)).stream());
+        Stream<TcpOffer> invited = contacts.stream()
+                .flatMap(contact -> Stream.ofNullable(contact.url()).map(url -> new TcpOffer(contact.node(), url)))
+                .filter(offer -> snapshot.view()
+                        .member(offer.member)
+                        .map(TcpOffer::counts)
+                        .orElse(true));
         return Stream.concat(announced, invited)
                 .filter(offer -> !offer.member.equals(snapshot.self()))
                 .distinct()
-                .sorted(Comparator.comparing(Offer::member))
+                .sorted(Comparator.comparing(TcpOffer::member))
                 .toList();
     }
 

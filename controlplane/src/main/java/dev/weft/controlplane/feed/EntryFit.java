@@ -1,7 +1,7 @@
 package dev.weft.controlplane.feed;
 
 /** How a {@link FeedSet} classifies an offered entry. */
-public enum Offer {
+public enum EntryFit {
     /** Extends its feed. */
     NEXT,
     /** Extends its feed even though its predecessor is missing, because the author releases the predecessor. */
@@ -11,7 +11,7 @@ public enum Offer {
     /** Is already held. */
     DUPLICATE,
     /** Its author has released it. */
-    LET_GO,
+    RELEASED,
     /** Its author has written too many entries since its newest checkpoint; only another checkpoint is accepted. */
     TOO_FAR,
     /** Arrives before its predecessor. */

@@ -3,7 +3,7 @@ package dev.weft.agent.tcp;
 import java.util.Optional;
 
 /** One attempt to connect to a member that offers TCP, and the connection that results. No method blocks. */
-interface Link {
+interface OutgoingConnection {
     /** Empty until both ends have proved their keys. */
     Optional<TcpEndpoints> endpoints();
 

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Objects;
 
 /** Delays a lab's links with VDE's wirefilter, which also works where the kernel has no netem. */
-final class LongCables {
+final class DelayedLinks {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private LongCables() {}
+    private DelayedLinks() {}
 
     /** Delays each direction of each node's link, and drops packets on it. A round trip crosses four such links. */
     static void lay(Lab lab, int delayMillis, int jitterMillis, int lossPercent) {

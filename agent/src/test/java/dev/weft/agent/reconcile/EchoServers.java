@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** TCP and UDP echo servers on a node, with methods to probe them from other nodes. */
-final class Doors {
-    private static final int PATIENCE_MILLIS = 300;
+final class EchoServers {
+    private static final int TIMEOUT_MILLIS = 300;
 
     private final List<Closeable> open = new ArrayList<>();
 
-    Doors(NamespaceNode node, int... ports) {
+    EchoServers(NamespaceNode node, int... ports) {
         for (int port : ports) {
             ServerSocket tcp = node.network().inside(() -> new ServerSocket(port));
             DatagramSocket udp = node.network().inside(() -> new DatagramSocket(port));
@@ -71,8 +71,8 @@ final class Doors {
         Socket socket = new Socket();
         try {
             return from.network().inside(() -> {
-                socket.setSoTimeout(PATIENCE_MILLIS);
-                socket.connect(new InetSocketAddress(to, port), PATIENCE_MILLIS);
+                socket.setSoTimeout(TIMEOUT_MILLIS);
+                socket.connect(new InetSocketAddress(to, port), TIMEOUT_MILLIS);
                 return socket;
             });
         } catch (java.util.concurrent.CompletionException e) {
@@ -92,7 +92,7 @@ final class Doors {
 
     static boolean udp(NamespaceNode from, InetAddress to, int port) {
         try (DatagramSocket socket = from.network().inside(DatagramSocket::new)) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.connect(to, port);
             socket.send(new DatagramPacket(new byte[] {'x'}, 1));
             socket.receive(new DatagramPacket(new byte[1], 1));
