@@ -3,8 +3,8 @@ package dev.weft.agent.cli;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.ConfirmationPrompt;
 import dev.weft.agent.doctor.Check;
+import dev.weft.agent.doctor.Doctor;
 import dev.weft.agent.doctor.Repair;
-import dev.weft.agent.finding.Code;
 import dev.weft.agent.instance.FolderOwner;
 import dev.weft.agent.os.Change;
 import dev.weft.agent.os.ProcessRunner;
@@ -91,10 +91,12 @@ final class RepairDialog {
         return ConfirmationPrompt.answersYes(command.weft().input(), command.err(), "Make this change?");
     }
 
-    /** Until then, the agent still reports the packets that were dropped before the repair. */
+    /** Until then, the agent still reports what it read from the kernel before the repair. */
     private List<Check> afterAgentsNextPass(List<Check> checks) {
         if (checks.stream()
-                .noneMatch(check -> Code.FORWARDING_BLOCKED.word().equals(check.code()) && check.repair() == null)) {
+                .filter(check -> check.repair() == null)
+                .noneMatch(check -> Doctor.PREFER_OWN_CHECK.stream()
+                        .anyMatch(code -> code.word().equals(check.code())))) {
             return checks;
         }
         try {

@@ -40,7 +40,7 @@ public final class Doctor {
             Map.of(Code.ROUTE_CONFLICT, "routes", Code.HOSTS_FILE_FAILED, "names", Code.DISK_FULL, "disk");
 
     /** The faults that both can find, and for which the check from outside also knows the repair. */
-    private static final Set<Code> PREFER_OWN_CHECK =
+    public static final Set<Code> PREFER_OWN_CHECK =
             Set.of(Code.FORWARDING_BLOCKED, Code.IPV6_NOT_FORWARDED, Code.IPV4_ONLY, Code.ADVERTISEMENTS_IGNORED);
 
     private final AgentConfig config;

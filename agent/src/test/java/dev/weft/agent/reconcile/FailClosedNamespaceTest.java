@@ -119,6 +119,14 @@ class FailClosedNamespaceTest extends NamespaceMesh {
         Eventually.within(WITHIN_MILLIS, what, condition);
     }
 
+    /** Findings follow the read-back, which comes after the change that a test sees. */
+    private String awaitFailure() {
+        await(
+                "the failure is reported",
+                () -> !node(1).health.evidence(Code.ENFORCEMENT_FAILED).isEmpty());
+        return node(1).health.evidence(Code.ENFORCEMENT_FAILED);
+    }
+
     private Snapshot enforce(String... lines) {
         Snapshot snapshot = Worlds.withRules(snapshot(1, Map.of()), ++signed, lines);
         enforce(snapshot);
@@ -282,12 +290,14 @@ class FailClosedNamespaceTest extends NamespaceMesh {
 
         assertThat(node(1).peer(node(3))).isEmpty();
         await("the unrestricted member gets in", () -> reaches(2, 5_002));
-        assertThat(node(1).health.evidence(Code.ENFORCEMENT_FAILED)).contains("cut off", "apt-get install nftables");
+        assertThat(awaitFailure()).contains("cut off", "apt-get install nftables");
 
         missing.clear();
         await("the rules are enforced", () -> pings(1, 3) && reaches(3, 5_001));
         assertThat(reaches(3, 5_002)).isFalse();
-        assertThat(node(1).health.evidence(Code.ENFORCEMENT_FAILED)).isEmpty();
+        await(
+                "the finding is cleared",
+                () -> node(1).health.evidence(Code.ENFORCEMENT_FAILED).isEmpty());
     }
 
     @Test
@@ -298,7 +308,7 @@ class FailClosedNamespaceTest extends NamespaceMesh {
 
         await("the restricted member is cut off", () -> node(1).peer(node(3)).isEmpty());
         await("the other gets in", () -> reaches(2, 5_002));
-        assertThat(node(1).health.evidence(Code.ENFORCEMENT_FAILED)).contains("cut off", "exit code 1");
+        assertThat(awaitFailure()).contains("cut off", "exit code 1");
     }
 
     @Test

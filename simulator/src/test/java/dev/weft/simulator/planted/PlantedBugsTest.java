@@ -53,8 +53,8 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "an accusation of another life takes back an earlier one",
                         "ledger/Accusations.java",
-                        "words.add(charge);",
-                        "lives.values().removeIf(other -> other != words); words.add(charge);"),
+                        "charges.add(charge);",
+                        "lives.values().removeIf(other -> other != charges); charges.add(charge);"),
                 bug(
                         "own entries are sent before they are synced",
                         "nodeplane/replication/EntryIntake.java",
@@ -129,8 +129,8 @@ class PlantedBugsTest extends PlantedBugs {
                 bug(
                         "of a feed that has forked only one side is taken",
                         "feed/FeedSet.java",
-                        "case BESIDE -> feed.branchCount() < MAX_BRANCHES ||",
-                        "case BESIDE -> feed.branchCount() < 0 ||"),
+                        "feed.branchCount() < MAX_BRANCHES ||",
+                        "feed.branchCount() < 0 ||"),
                 bug(
                         "who has dropped what was let go shows another digest",
                         "feed/Feed.java",

@@ -7,6 +7,7 @@ import dev.weft.agent.kernel.Step;
 import dev.weft.agent.wireguard.PeerState;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.time.Backoff;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class EndpointTries {
     static final long FIRST_WAIT_MILLIS = 11_000;
 
     static final long MAX_WAIT_MILLIS = 300_000;
-    private static final int MAX_DOUBLINGS = 5;
+
     /** A re-added peer keeps its endpoint once, since its initiation may simply have been lost. */
     private static final int TRIES_EACH = 2;
 
@@ -145,7 +146,7 @@ public final class EndpointTries {
     private static boolean isOver(Try last, DesiredPeer wanted, PeerState present, long nowMillis) {
         int round = last.number() / TRIES_EACH / Math.max(1, wanted.endpoints().size());
         boolean atFirst = present.endpoint().equals(wanted.endpoint());
-        long wait = Math.min(MAX_WAIT_MILLIS, FIRST_WAIT_MILLIS << (atFirst ? Math.min(round, MAX_DOUBLINGS) : 0));
+        long wait = Backoff.delayMillis(FIRST_WAIT_MILLIS, MAX_WAIT_MILLIS, atFirst ? round : 0);
         return nowMillis - last.sinceMillis() >= wait
                 && (wanted.keepaliveSeconds() > 0 || present.sentBytes() != last.sentBytes());
     }
