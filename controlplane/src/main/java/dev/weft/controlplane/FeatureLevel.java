@@ -13,8 +13,15 @@ public final class FeatureLevel {
     /** From this level on, an agent follows roles, replacements, recoveries and {@link Facts}. */
     public static final int OWNERS = 3;
 
+    /**
+     * From this level on, an agent takes a replacement from its invite, lets a successor inherit routes and a renewed
+     * guest its rules, closes an exit around a public range, lets given names prevail, and confirms guests, routes and
+     * roles.
+     */
+    public static final int LASTING_DECISIONS = 4;
+
     /** The level of this version. */
-    public static final int CURRENT = 3;
+    public static final int CURRENT = 4;
 
     /** The attribute of {@link Service#MESH} that holds the level. */
     public static final String ATTRIBUTE = "level";

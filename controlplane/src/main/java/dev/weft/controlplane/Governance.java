@@ -6,6 +6,7 @@ import dev.weft.controlplane.identity.RecoveryPhrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,37 @@ public interface Governance {
 
     /** Like {@link ControlPlane#signRules}, but an owner's rules bind only it and those who joined through it. */
     CompletableFuture<View> signOwnRules(String text, long trialMillis);
+
+    /**
+     * Replays the ledger with these changes, and signs nothing. Fails as the changes themselves would.
+     *
+     * @return the ledger as it is, and as it would be
+     */
+    default CompletableFuture<Preview> preview(List<TrustChange> changes) {
+        return unsupported();
+    }
+
+    /** Like {@link ControlPlane#revoke}, but can also restore what an owner has removed after the cut. */
+    default CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
+        return unsupported();
+    }
+
+    /** Like {@link #invite}, but with a cut for the member that is replaced. */
+    default CompletableFuture<String> replace(TrustChange.Replace replacement, Duration validity, Role role) {
+        return unsupported();
+    }
+
+    /** Once this node has left: the members that have confirmed that they know. Never blocks. */
+    default Set<NodeId> awareOfLeave() {
+        return Set.of();
+    }
+
+    private static <T> CompletableFuture<T> unsupported() {
+        return CompletableFuture.failedFuture(new ControlPlaneException("this control plane cannot do that"));
+    }
+
+    /** A ledger before and after a change. */
+    record Preview(LedgerCopy before, LedgerCopy after) {}
 
     /**
      * A machine to revoke. What it signed counts up to both limits.

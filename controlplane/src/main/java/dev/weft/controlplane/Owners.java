@@ -1,5 +1,6 @@
 package dev.weft.controlplane;
 
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param needsLevel whether the ledger holds decisions that agents below {@link FeatureLevel#OWNERS} ignore
  * @param isFoundedWithPhrase whether the network's id commits to its recovery phrase, as it does only if version 0.3 or
  *     later founded it
+ * @param roleChanges the entries that have set a role, and count
  */
 public record Owners(
         @Nullable NodeId founder,
@@ -21,11 +23,24 @@ public record Owners(
         @Nullable NodeId recoveryKey,
         boolean isRecoverable,
         boolean needsLevel,
-        boolean isFoundedWithPhrase) {
+        boolean isFoundedWithPhrase,
+        List<EntryRef> roleChanges) {
     public static final Owners UNKNOWN = new Owners(null, List.of(), null, false, false, false);
 
     public Owners {
         bySeniority = List.copyOf(bySeniority);
+        roleChanges = List.copyOf(roleChanges);
+    }
+
+    /** The constructor of version 0.3. */
+    public Owners(
+            @Nullable NodeId founder,
+            List<NodeId> bySeniority,
+            @Nullable NodeId recoveryKey,
+            boolean isRecoverable,
+            boolean needsLevel,
+            boolean isFoundedWithPhrase) {
+        this(founder, bySeniority, recoveryKey, isRecoverable, needsLevel, isFoundedWithPhrase, List.of());
     }
 
     public boolean contains(NodeId node) {

@@ -5,6 +5,7 @@ import dev.weft.controlplane.identity.Ipv6Range;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,7 @@ import java.util.Optional;
  *     followed by any later trials
  * @param owners who governs the network
  * @param facts what members and owners have stated, such as routes
+ * @param successors for each replaced member, the machine that now has its place
  */
 public record View(
         NetworkId network,
@@ -28,10 +30,25 @@ public record View(
         List<Member> members,
         List<SignedRules> rules,
         Owners owners,
-        Facts facts) {
+        Facts facts,
+        Map<NodeId, NodeId> successors) {
     public View {
+        successors = Map.copyOf(successors);
         members = List.copyOf(members);
         rules = List.copyOf(rules);
+    }
+
+    /** The constructor of version 0.3, for a view without replacements. */
+    public View(
+            NetworkId network,
+            String networkName,
+            Ipv4Range ipv4Range,
+            Ipv6Range ipv6Range,
+            List<Member> members,
+            List<SignedRules> rules,
+            Owners owners,
+            Facts facts) {
+        this(network, networkName, ipv4Range, ipv6Range, members, rules, owners, facts, Map.of());
     }
 
     /** Creates a view that does not say who the owners are. */
@@ -52,7 +69,12 @@ public record View(
 
     /** Returns a copy with different members or member statuses. */
     public View withMembers(List<Member> others) {
-        return new View(network, networkName, ipv4Range, ipv6Range, others, rules, owners, facts);
+        return new View(network, networkName, ipv4Range, ipv6Range, others, rules, owners, facts, successors);
+    }
+
+    /** The machine that has this member's place: its successor, or else the member itself. */
+    public NodeId inPlaceOf(NodeId member) {
+        return successors.getOrDefault(member, member);
     }
 
     public Optional<Member> member(NodeId id) {

@@ -58,7 +58,7 @@ final class AgentFindings {
         diagnosis.add(RoutingFindings.ofOffers(controlPlane.snapshot()));
         diagnosis.add(RoutingFindings.ofExit(
                 controlPlane.snapshot().view(),
-                parts.reconciler().settings().exit().get(),
+                parts.reconciler().settings().exit().in(controlPlane.snapshot().view()),
                 status.routing(),
                 Views.tunnelFacts(tunnels)));
         diagnosis.add(Code.PLANE_STALE, parts.planes().state().trouble());

@@ -49,7 +49,7 @@ record LocalRouting(
 
     @Override
     public @Nullable NodeId exit() {
-        return reconciler.settings().exit().get();
+        return reconciler.settings().exit().in(controlPlane.snapshot().view());
     }
 
     @Override

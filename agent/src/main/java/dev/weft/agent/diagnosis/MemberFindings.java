@@ -5,10 +5,13 @@ import dev.weft.agent.finding.Finding;
 import dev.weft.agent.hosts.HostNames;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.ReservedNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Findings about members other than broken tunnels: shared names, invalid records, and tunnels without IPv6. */
 final class MemberFindings {
@@ -25,6 +28,7 @@ final class MemberFindings {
                                         instead.size() + " members are called '" + name
                                                 + "', so they are reached as " + String.join(" and ", domains(instead))
                                                 + ": give them other names (setting 'name'), or revoke the one that no longer exists")));
+        findings.addAll(ofReservedNames(snapshot.view()));
         skipped.forEach(reason ->
                 findings.add(Code.PEER_SKIPPED.found("no tunnel to " + reason + "; everybody else is served")));
         snapshot.reach()
@@ -65,5 +69,24 @@ final class MemberFindings {
                                         : " (" + member.meshIp4().getHostAddress() + ")")
                                 + ", or set net.ipv6.conf.all.forwarding=1 on " + by.name()
                                 + ", after accept_ra=2 if it relies on router advertisements")));
+    }
+
+    private static List<Finding> ofReservedNames(View view) {
+        ReservedNames reserved = ReservedNames.in(view);
+        Stream<Finding> members = reserved.claimants(view).stream()
+                .map(member -> Code.NAME_RESERVED.found(
+                        member,
+                        "the member " + member.id().shortText() + " calls itself '" + member.name()
+                                + "', a name that an owner has given to a "
+                                + (reserved.hosts().contains(member.name()) ? "host" : "guest")
+                                + ", so it is reached as "
+                                + HostNames.byId(view).get(member.id().toString())
+                                + ": change its setting 'name', or revoke it"));
+        Stream<Finding> guests = reserved.guests().stream()
+                .filter(reserved.hosts()::contains)
+                .sorted()
+                .map(name -> Code.NAME_RESERVED.found("a host and a guest are both called '" + name
+                        + "', and the name stands for the host: remove one of them"));
+        return Stream.concat(members, guests).toList();
     }
 }

@@ -13,6 +13,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
+import dev.weft.controlplane.rules.MemberNames;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,8 @@ public final class RoutingFindings {
         String name = name(view, exit);
         if (exit.equals(ExitChoice.UNREADABLE)) {
             return "the file '" + ExitChoice.FILE + "' in the state folder does not say which exit to use";
+        } else if (view.member(exit).filter(MemberNames::isCurrent).isEmpty()) {
+            return "the exit " + name + " is no longer a member, and no machine has taken its place";
         } else if (!Topology.of(view, exit, 0).isExit()) {
             return name + " is no longer an approved exit";
         }

@@ -284,6 +284,11 @@ public enum Code {
             Severity.WARNING,
             "The chosen exit does not answer, cannot forward, or is no longer one. Traffic is blocked rather than sent past it.",
             "Choose another with 'weft exit use', or return to this machine's own connection with 'weft exit off'."),
+    NAME_RESERVED(
+            Symptom.NAMES,
+            Severity.WARNING,
+            "A member or a guest has a name that an owner has given to something else. What the owner has named keeps it.",
+            "Change the setting 'name' on that member, or remove the name or the guest. If the member took the name on purpose, revoke it."),
     NAME_SHARED(
             Symptom.NAMES,
             Severity.WARNING,
@@ -349,7 +354,7 @@ public enum Code {
     MEMBERS_TOO_OLD(
             Symptom.RULES,
             Severity.WARNING,
-            "These members run a version that ignores roles, replacements and recoveries. They may keep talking"
+            "These members run a version that ignores some of the owners' decisions, or reads them differently. Before version 0.3, they may keep talking"
                     + " to revoked machines.",
             "Upgrade Weft on the members that are named."),
 

@@ -5,6 +5,7 @@ import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.rules.ReservedNames;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,7 @@ public final class GivenNames {
 
     /** The key of a fact is the name. */
     public static final Topic<NamedHost> TOPIC = new Topic<>(
-            "name",
+            ReservedNames.TOPIC,
             true,
             host -> Map.of(
                     ADDRESSES,

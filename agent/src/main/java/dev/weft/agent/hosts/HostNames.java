@@ -8,6 +8,7 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.rules.ReservedNames;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * Maps names to addresses. Every member that has not left or been revoked has a name. This includes dead members: they
  * keep their addresses, and a name must not pass to another machine when one fails. Members that share a name each get
- * their short id as a suffix.
+ * their short id as a suffix, and so does one whose name an owner has given to a host or a guest.
  *
  * @param network the network's name
  * @param members by id, in the order of their names
@@ -86,9 +87,9 @@ public record HostNames(
         return List.of(host.name() + "." + DOMAIN, host.name() + "." + network + "." + DOMAIN);
     }
 
-    /** All the names that this node's machine knows. Members go before guests, and guests before given names. */
+    /** All the names that this node's machine knows. Given names go before guests. */
     public static HostNames of(Snapshot snapshot, NameDuties duties) {
-        return of(snapshot).with(duties.guests()).with(GivenNames.of(snapshot.view()));
+        return of(snapshot).with(GivenNames.of(snapshot.view())).with(duties.guests());
     }
 
     /**
@@ -133,7 +134,8 @@ public record HostNames(
     /** Each member's shorter name, such as {@code node2.weft}, by its id. */
     public static SortedMap<String, String> byId(View view) {
         SortedMap<String, String> names = new TreeMap<>();
-        labels(named(view)).forEach((id, label) -> names.put(id.toString(), label + "." + DOMAIN));
+        labels(named(view), ReservedNames.in(view))
+                .forEach((id, label) -> names.put(id.toString(), label + "." + DOMAIN));
         return names;
     }
 
@@ -146,12 +148,13 @@ public record HostNames(
 
     private static HostNames of(View view, Predicate<Member> isReachedByIpv6) {
         List<Member> members = named(view);
-        Map<NodeId, String> labels = labels(members);
+        ReservedNames reserved = ReservedNames.in(view);
+        Map<NodeId, String> labels = labels(members, reserved);
         Map<NodeId, NamedHost> hosts = new LinkedHashMap<>();
         SortedMap<String, List<String>> ambiguous = new TreeMap<>();
         for (Member member : members) {
             String label = labels.getOrDefault(member.id(), member.name());
-            if (!label.equals(member.name())) {
+            if (!label.equals(member.name()) && !reserved.contains(member.name())) {
                 ambiguous
                         .computeIfAbsent(member.name(), name -> new ArrayList<>())
                         .add(label);
@@ -169,9 +172,10 @@ public record HostNames(
     }
 
     /** A member's name may also collide with another member's suffixed name; then both get a suffix. */
-    private static Map<NodeId, String> labels(List<Member> members) {
+    private static Map<NodeId, String> labels(List<Member> members, ReservedNames reserved) {
         Map<NodeId, String> labels = new HashMap<>();
-        members.forEach(member -> labels.put(member.id(), member.name()));
+        members.forEach(
+                member -> labels.put(member.id(), reserved.contains(member.name()) ? withId(member) : member.name()));
         boolean changed = true;
         while (changed) {
             changed = false;

@@ -7,20 +7,19 @@ import dev.weft.agent.http.json.InvitesJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.WithdrawalJson;
 import dev.weft.agent.http.view.AgentNode;
-import dev.weft.agent.http.view.Views;
 import dev.weft.agent.os.Clock;
+import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Role;
-import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.JoinTerms;
-import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.invite.InviteToken;
 import dev.weft.controlplane.ledger.inquiry.Invites;
-import dev.weft.controlplane.rules.RuleFile;
+import dev.weft.controlplane.rules.Tags;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
@@ -65,7 +64,7 @@ final class InviteRoutes {
 
     private void issue(Context context) throws IOException {
         InviteRequestJson body = RequestBody.read(context, InviteRequestJson.class, AgentServer.MAX_BODY_BYTES);
-        InviteRequest request = request(body);
+        InviteRequest request = request(body, agent.controlPlane().snapshot().view());
         InviteToken token = read(Routes.await(invite(request, body)));
         Answers.json(
                 context,
@@ -87,9 +86,10 @@ final class InviteRoutes {
                         "an owner or a replacement cannot be invited with tags or as ephemeral;"
                                 + " a replacement gets the tags of its predecessor");
             }
-            View view = agent.controlPlane().snapshot().view();
-            requireKnown(request.terms().tags(), view);
-            OwnerRoutes.requireUpgraded(view, member -> true, body.force());
+            TrustRequests.requireUpgraded(agent.controlPlane().snapshot().view(), member -> true, body.force());
+        }
+        if (replace == null && (body.cut() != null || body.since() != null || body.restore() != null)) {
+            throw Problem.ofField("replace", "cut, since and restore are for the member that is replaced");
         }
         if (!owner && replace == null) {
             return agent.controlPlane().invite(request);
@@ -97,26 +97,15 @@ final class InviteRoutes {
         if (request.uses() != 1) {
             throw Problem.ofField("uses", "an invite for an owner or a replacement is for one machine");
         }
-        Snapshot snapshot = agent.controlPlane().snapshot();
-        NodeId replaced = replace == null ? null : Views.find(snapshot, replace).id();
-        OwnerRoutes.requireUpgraded(snapshot.view(), member -> !member.id().equals(replaced), body.force());
-        return agent.controlPlane()
-                .governance()
-                .invite(request.validity(), owner ? Role.OWNER : request.admin() ? Role.ADMIN : Role.MEMBER, replaced);
-    }
-
-    /** A mistyped tag would leave the newcomer without the restrictions that were meant for it. */
-    private static void requireKnown(List<String> tags, View view) {
-        for (String tag : tags) {
-            if (view.rules().stream()
-                    .noneMatch(
-                            rules -> RuleFile.parseSigned(rules.text()).tags().containsKey(tag))) {
-                throw Problem.ofField(
-                        "tags",
-                        "the rules have no tag '" + tag + "': add the line 'tag " + tag + " =' and the rules about tag:"
-                                + tag + ", and apply them first");
-            }
+        Role role = owner ? Role.OWNER : request.admin() ? Role.ADMIN : Role.MEMBER;
+        Governance governance = agent.controlPlane().governance();
+        if (replace == null) {
+            TrustRequests.requireUpgraded(agent.controlPlane().snapshot().view(), member -> true, body.force());
+            return governance.invite(request.validity(), role, null);
         }
+        TrustChange.Revoke revocation =
+                new TrustRequests(agent.controlPlane()).replacement(body).change();
+        return governance.replace(new TrustChange.Replace(revocation), request.validity(), role);
     }
 
     private static InviteToken read(String token) {
@@ -127,7 +116,7 @@ final class InviteRoutes {
         }
     }
 
-    private static InviteRequest request(InviteRequestJson body) {
+    private static InviteRequest request(InviteRequestJson body, View view) {
         Duration validity =
                 Duration.ofSeconds(orElse(body.validitySeconds(), InviteRequestJson.DEFAULT_VALIDITY_SECONDS));
         int uses = orElse(body.uses(), 1);
@@ -135,17 +124,20 @@ final class InviteRoutes {
         // Validate the fields one at a time, so that the error names the invalid one.
         Routes.checked("validitySeconds", () -> new InviteRequest(validity, 1, admin));
         Routes.checked("uses", () -> new InviteRequest(validity, uses, admin));
-        List<String> tags = orElse(body.tags(), List.of());
-        if (tags.stream().anyMatch(Objects::isNull)) {
+        List<String> typed = orElse(body.tags(), List.of());
+        if (typed.stream().anyMatch(Objects::isNull)) {
             throw Problem.ofField("tags", "a tag cannot be null");
         }
-        JoinTerms tagged = Routes.checked("tags", () -> new JoinTerms(tags, 0));
+        JoinTerms tagged = Routes.checked("tags", () -> new JoinTerms(Tags.parse(typed, view), 0));
         Long seconds = body.ephemeralSeconds();
         // In the terms, 0 means permanent, which no caller who sets this field intends.
         return Routes.checked(
                 "ephemeralSeconds",
                 () -> new InviteRequest(
-                        validity, uses, admin, seconds == null ? tagged : new JoinTerms(tags, Math.max(1, seconds))));
+                        validity,
+                        uses,
+                        admin,
+                        seconds == null ? tagged : new JoinTerms(tagged.tags(), Math.max(1, seconds))));
     }
 
     private static <T> T orElse(@Nullable T value, T otherwise) {

@@ -11,6 +11,7 @@ import dev.weft.agent.http.view.OwnerNotes;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.rules.ReservedNames;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, gives and removes the names of hosts that run no agent. */
@@ -47,7 +47,10 @@ final class NameRoutes {
         List<String> texts =
                 given == null ? List.of() : given.stream().map(String::valueOf).toList();
         List<InetAddress> addresses = Routes.checked("addresses", () -> GivenNames.addresses(texts));
-        if (taken(view()).contains(name)) {
+        ReservedNames reserved = ReservedNames.in(view());
+        if (!reserved.hosts().contains(name)
+                && (reserved.guests().contains(name)
+                        || HostNames.of(view()).taken().contains(name))) {
             throw new Problem(409, "a member or a guest is called '" + name + "', and keeps that name: choose another");
         }
         state(context, name, new NamedHost(name, addresses));
@@ -68,12 +71,8 @@ final class NameRoutes {
                 context, list(Routes.await(agent.controlPlane().governance().state(GivenNames.TOPIC, name, host))));
     }
 
-    private Set<String> taken(View view) {
-        return HostNames.of(view).with(agent.nameDuties().guests()).taken();
-    }
-
     private NamesJson list(View view) {
-        Set<String> taken = taken(view);
+
         return new NamesJson(
                 view.facts().of(GivenNames.TOPIC).stream()
                         .map(fact -> new NamesJson.NameJson(
@@ -81,7 +80,7 @@ final class NameRoutes {
                                 fact.value().addresses().stream()
                                         .map(InetAddress::getHostAddress)
                                         .toList(),
-                                taken.contains(fact.key()),
+                                false,
                                 author(fact, view)))
                         .toList(),
                 OwnerNotes.tooOld(view, member -> true).orElse(null));

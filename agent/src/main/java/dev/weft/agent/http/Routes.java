@@ -4,6 +4,7 @@ import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.event.EventRoutes;
 import dev.weft.agent.http.json.EmptyBodyJson;
+import dev.weft.agent.http.json.LeaveJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelReportsJson;
 import dev.weft.agent.http.monitoring.OperationsRoutes;
@@ -11,6 +12,7 @@ import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.Views;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.os.MachineException;
+import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.KeyFileException;
@@ -68,6 +70,7 @@ final class Routes {
         new InviteRoutes(agent, Clock.system()).register(routes);
         new RevocationRoutes(agent, Clock.system()).register(routes);
         new OwnerRoutes(agent).register(routes);
+        new PreviewRoutes(agent, Clock.system()).register(routes);
         routes.post("/v1/rotate-key", this::rotateKey);
         routes.post("/v1/leave", this::leave);
         routes.post("/v1/down", this::down);
@@ -111,8 +114,17 @@ final class Routes {
 
     private void leave(Context context) throws IOException {
         RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
-        StatusJson last = Views.status(agent, await(agent.controlPlane().leave()));
-        end(context, last);
+        Snapshot left = await(agent.controlPlane().leave());
+        StatusJson last = Views.status(agent, left);
+        end(
+                context,
+                "true".equals(context.queryParam("confirm"))
+                        ? new LeaveJson(
+                                last,
+                                EnforcementJson.ofLeave(
+                                        left.view(),
+                                        agent.controlPlane().governance().awareOfLeave()))
+                        : last);
     }
 
     private void down(Context context) throws IOException {
@@ -122,7 +134,7 @@ final class Routes {
     }
 
     /** Sends the whole response before asking the agent to stop. */
-    private void end(Context context, StatusJson last) throws IOException {
+    private void end(Context context, Object last) throws IOException {
         agent.down();
         context.res().setStatus(200);
         context.res().setContentType(Answers.JSON);

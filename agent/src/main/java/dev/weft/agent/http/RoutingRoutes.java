@@ -36,6 +36,15 @@ final class RoutingRoutes {
                     RequestBody.read(context, GuestsJson.Request.class, AgentServer.MAX_BODY_BYTES);
             answer(context, () -> guests().add(request));
         });
+        routes.post("/v1/guests/{name}", context -> {
+            GuestsJson.Change change = RequestBody.read(context, GuestsJson.Change.class, AgentServer.MAX_BODY_BYTES);
+            answer(context, () -> guests().set(context.pathParam("name"), change));
+        });
+        routes.post("/v1/guests/{name}/renew", context -> {
+            GuestsJson.Request request =
+                    RequestBody.read(context, GuestsJson.Request.class, AgentServer.MAX_BODY_BYTES);
+            answer(context, () -> guests().renew(context.pathParam("name"), request));
+        });
         routes.delete(
                 "/v1/guests/{name}", context -> answer(context, () -> guests().remove(context.pathParam("name"))));
     }

@@ -36,6 +36,12 @@ final class RulesRoutes {
                 context -> Answers.json(
                         context,
                         EnforcementJson.of(agent.controlPlane().snapshot().view())));
+        Answers.read(
+                routes,
+                "/v1/enforcement/all",
+                context -> Answers.json(
+                        context,
+                        EnforcementJson.ofAll(agent.controlPlane().snapshot().view())));
         routes.post("/v1/rules/check", context -> {
             RulesRequestJson request = request(context);
             Answers.json(context, Routes.checked("text", () -> agent.rules().check(request)));

@@ -68,8 +68,12 @@ public final class AccessControl {
         return inForce.unreadable(signed);
     }
 
+    public long epochSeconds() {
+        return clock.systemSeconds();
+    }
+
     private long wallMillis() {
-        return clock.systemSeconds() * 1_000;
+        return epochSeconds() * 1_000;
     }
 
     /** TCP connections with members. */

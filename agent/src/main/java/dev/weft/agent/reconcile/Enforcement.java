@@ -18,14 +18,16 @@ final class Enforcement {
     static final int MAX_FAILED_PASSES = 3;
 
     private String decisions = Applied.NOTHING;
+    private String facts = "";
     private final Set<Feature> switchedOff = EnumSet.noneOf(Feature.class);
     private int failedPasses;
     private @Nullable View digested;
     private String digest = "";
+    private String factsDigest = "";
 
-    /** See {@link Applied#decisions}. */
-    String decisions() {
-        return decisions;
+    /** What to tell the other members. */
+    Applied applied(boolean hasOwnRules, boolean isFailing) {
+        return new Applied(decisions, facts, hasOwnRules, isFailing);
     }
 
     /** The features whose interfaces are to be down. */
@@ -34,13 +36,14 @@ final class Enforcement {
     }
 
     boolean isUpToDate(View view) {
-        return decisions.equals(digest(view));
+        return decisions.equals(digest(view)) && facts.equals(factsDigest);
     }
 
     @SuppressWarnings("ReferenceEquality") // comparing views by content would cost more than the digest
     private String digest(View view) {
         if (view != digested) {
             digest = Applied.digest(view);
+            factsDigest = Applied.factsDigest(view);
             digested = view;
         }
         return digest;
@@ -54,11 +57,14 @@ final class Enforcement {
     boolean update(View view, Plan remaining, boolean knowsPeers) {
         Set<Feature> open = EnumSet.noneOf(Feature.class);
         remaining.where(Action::enforces).actions().forEach(action -> open.add(action.feature()));
-        if (!knowsPeers && !isUpToDate(view)) {
+        if (!knowsPeers && !decisions.equals(digest(view))) {
             open.add(Feature.MESH);
         }
         if (!open.contains(Feature.MESH) && !open.contains(Feature.ACCESS)) {
             decisions = digest(view);
+            boolean mayForwardTooMuch = remaining.actions().stream()
+                    .anyMatch(action -> action.feature() == Feature.ROUTING && action.phase() != Action.Phase.OPEN);
+            facts = open.isEmpty() && knowsPeers && !mayForwardTooMuch ? factsDigest : facts;
         }
         if (open.contains(Feature.GUESTS) && !switchedOff.contains(Feature.GUESTS)) {
             // The table only waits for that interface, which must not cost the members their tunnels.

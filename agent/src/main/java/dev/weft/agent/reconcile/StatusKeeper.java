@@ -49,7 +49,8 @@ final class StatusKeeper {
     }
 
     private InterfaceStatus before(String decisions) {
-        return new InterfaceStatus(new Applied(decisions, hasOwnRules, false), withoutRules(), null, null, List.of());
+        return new InterfaceStatus(
+                new Applied(decisions, "", hasOwnRules, false), withoutRules(), null, null, List.of());
     }
 
     private InterfaceStatus.Rules withoutRules() {
@@ -87,7 +88,7 @@ final class StatusKeeper {
         InterfaceStatus.Rules bound =
                 result.isInPlace(Feature.ACCESS) ? InterfaceStatus.Rules.ENFORCED : InterfaceStatus.Rules.UNABLE;
         status = new InterfaceStatus(
-                new Applied(enforcement.decisions(), hasOwnRules, !unenforced.isEmpty()),
+                enforcement.applied(hasOwnRules, !unenforced.isEmpty()),
                 isBound ? bound : withoutRules(),
                 routing.status(),
                 wish,

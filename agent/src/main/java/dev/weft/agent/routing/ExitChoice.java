@@ -1,6 +1,7 @@
 package dev.weft.agent.routing;
 
 import dev.weft.agent.os.MachineException;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.SecretFiles;
 import java.io.IOException;
@@ -37,6 +38,12 @@ public final class ExitChoice {
 
     public @Nullable NodeId get() {
         return chosen;
+    }
+
+    /** The chosen member or, if it has been replaced, its successor. */
+    public @Nullable NodeId in(View view) {
+        NodeId exit = chosen;
+        return exit == null ? null : view.inPlaceOf(exit);
     }
 
     /** @param exit null for none */

@@ -2,6 +2,7 @@ package dev.weft.agent.routing;
 
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Topic;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +19,13 @@ public final class Statements {
      * @param value null to withdraw the fact
      */
     public static <T> void state(ControlPlane controlPlane, Topic<T> topic, String key, @Nullable T value) {
+        await(controlPlane.governance().state(topic, key, value));
+    }
+
+    /** Returns once the entry is stored, or throws what has kept it from being signed. */
+    public static void await(CompletableFuture<?> signed) {
         try {
-            controlPlane
-                    .governance()
-                    .state(topic, key, value)
-                    .orTimeout(SIGN_WITHIN_SECONDS, TimeUnit.SECONDS)
-                    .join();
+            signed.orTimeout(SIGN_WITHIN_SECONDS, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }

@@ -5,10 +5,10 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
-import dev.weft.controlplane.rules.MemberNames;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,10 +39,7 @@ public record Topology(
         Map<Guest, List<IpPrefix>> guests = new TreeMap<>(Comparator.comparing(Guest::name));
         for (Fact<Guest> fact : Guest.in(view)) {
             Guest guest = fact.value();
-            if (!guest.hasExpired(epochSeconds)
-                    && view.member(guest.gateway())
-                            .filter(MemberNames::isCurrent)
-                            .isPresent()) {
+            if (GuestState.of(fact, view, epochSeconds) == GuestState.VALID) {
                 guests.put(guest, guest.addresses(view));
             }
         }

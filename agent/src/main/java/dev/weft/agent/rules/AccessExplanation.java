@@ -6,6 +6,7 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.AccessMatrix;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
@@ -33,8 +34,15 @@ final class AccessExplanation {
     private final NodeId receiver;
 
     private final Incoming incoming;
+    private final Destination.@Nullable Obstacle obstacle;
 
-    AccessExplanation(Snapshot snapshot, Rulebook rulebook, String from, String to, Map<IpPrefix, NodeId> carriers) {
+    AccessExplanation(
+            Snapshot snapshot,
+            Rulebook rulebook,
+            String from,
+            String to,
+            Map<IpPrefix, NodeId> carriers,
+            long epochSeconds) {
         MemberFinder finder = MemberFinder.in(snapshot.view());
         this.snapshot = snapshot;
         this.rulebook = rulebook;
@@ -45,7 +53,10 @@ final class AccessExplanation {
                 sender,
                 snapshot.view(),
                 rulebook,
-                sender.equals(snapshot.self()) ? carriers : Map.of());
+                sender.equals(snapshot.self()) ? carriers : Map.of(),
+                epochSeconds);
+        this.obstacle = Destination.Obstacle.ofGuest(sender, snapshot.view(), epochSeconds)
+                .orElse(destination.obstacle());
         this.receiver = destination.enforcer();
         this.incoming = destination.incoming();
     }
@@ -57,6 +68,20 @@ final class AccessExplanation {
      * @param protocol null for either
      */
     AccessJson of(int port, @Nullable Protocol protocol) {
+        if (obstacle != null) {
+            return new AccessJson(
+                    names.of(sender),
+                    destination.name(),
+                    port,
+                    protocol == null ? "" : protocol.keyword(),
+                    false,
+                    AccessMatrix.text(PortSet.NONE),
+                    List.of(),
+                    "on an owner: " + obstacle.remedy(),
+                    List.of(),
+                    List.of(),
+                    obstacle.cause());
+        }
         PortSet ports = port == 0 ? PortSet.ALL : PortSet.of(port, port);
         PortSet asked = protocol == null ? ports : ports.only(protocol);
         PortSet granted = incoming.from(sender).intersect(asked);
@@ -76,7 +101,8 @@ final class AccessExplanation {
                 reasons.stream().map(this::json).distinct().toList(),
                 remedy(reasons, port == 0 ? "" : " port " + asked),
                 caveats(asked),
-                destination.path());
+                destination.path(),
+                "");
     }
 
     private ReasonJson json(Incoming.Reason reason) {
@@ -120,10 +146,12 @@ final class AccessExplanation {
         }
         if (!snapshot.view().rules().isEmpty()
                 || applied.filter(Applied::isFailing).isPresent()) {
-            EnforcementJson.reason(member, Applied.digest(snapshot.view()))
+            EnforcementJson.reasons(snapshot.view())
+                    .apply(member)
                     .ifPresent(reason -> caveats.add("packets may meet other rules than these at "
                             + new EnforcementJson.WaitingJson("", name, reason).text()));
         }
+        Disagreements.note(snapshot.view(), member::equals).ifPresent(caveats::add);
         for (AuthorRules ruleSet : incoming.ruleSets()) {
             rulebook.namesakes(ruleSet).forEach((namesake, others) -> {
                 if (namesake.equals(sender) || namesake.equals(receiver)) {

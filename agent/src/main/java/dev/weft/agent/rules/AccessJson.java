@@ -16,6 +16,7 @@ import java.util.Objects;
  * @param wayOut how to change the outcome
  * @param path for an address behind a router or an exit, and for a guest: how packets get there, and on whose word
  * @param caveats why packets may fare differently, as far as this machine knows
+ * @param obstacle why no packet gets there, whatever the rules say; empty if the rules decide
  */
 public record AccessJson(
         String from,
@@ -27,9 +28,11 @@ public record AccessJson(
         List<ReasonJson> reasons,
         String wayOut,
         List<String> caveats,
-        List<String> path) {
-    /** An older agent omits the protocol, the caveats and the path. */
+        List<String> path,
+        String obstacle) {
+    /** An older agent omits the protocol, the caveats, the path and the obstacle. */
     public AccessJson {
+        obstacle = Objects.requireNonNullElse(obstacle, "");
         protocol = Objects.requireNonNullElse(protocol, "");
         path = Objects.requireNonNullElse(path, List.of());
         caveats = Objects.requireNonNullElse(caveats, List.of());

@@ -2,12 +2,14 @@ package dev.weft.agent.rules;
 
 import dev.weft.agent.hosts.GivenNames;
 import dev.weft.agent.hosts.NamedHost;
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
@@ -18,7 +20,10 @@ import dev.weft.controlplane.rules.Rulebook;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What somebody asks to reach: a member, a guest, or a host behind a router or an exit, by address or by given name.
@@ -26,23 +31,56 @@ import java.util.stream.Collectors;
  * @param name as a rule would name it
  * @param enforcer the member that applies the rules: the receiver itself, or its router or gateway
  * @param path how packets get there; empty for a member
+ * @param obstacle null unless no packet gets there, whatever the rules say
  */
-record Destination(String name, NodeId enforcer, Incoming incoming, List<String> path) {
+record Destination(
+        String name,
+        NodeId enforcer,
+        Incoming incoming,
+        List<String> path,
+        @Nullable Obstacle obstacle) {
+    /** Why no packet gets there, and the command that changes that. */
+    record Obstacle(String cause, String remedy) {
+        /** Empty unless the node is a guest that cannot connect. */
+        static Optional<Obstacle> ofGuest(NodeId node, View view, long epochSeconds) {
+            return guest(node, view)
+                    .flatMap(fact -> Optional.of(GuestState.of(fact, view, epochSeconds))
+                            .filter(state -> state != GuestState.VALID)
+                            .map(state -> new Obstacle(state.cause(fact.value()), state.remedy(fact.value(), view))));
+        }
+    }
+
+    private static Optional<Fact<Guest>> guest(NodeId node, View view) {
+        return Guest.in(view).stream()
+                .filter(fact -> fact.value().id().equals(node))
+                .findFirst();
+    }
+
     /**
      * @param carriers the sender's router for each range, as far as it is known
      * @throws IllegalArgumentException if nothing leads there
      */
-    static Destination of(String word, NodeId sender, View view, Rulebook rulebook, Map<IpPrefix, NodeId> carriers) {
+    static Destination of(
+            String word,
+            NodeId sender,
+            View view,
+            Rulebook rulebook,
+            Map<IpPrefix, NodeId> carriers,
+            long epochSeconds) {
         if (!word.matches("[0-9.]+\\.[0-9]+|.*:.*")) {
             String label = MemberFinder.withoutDomain(word);
-            boolean isTaken = Guest.withMembers(view).stream()
-                    .anyMatch(member -> MemberNames.isCurrent(member) && MemberFinder.couldMean(label, member));
             for (Fact<NamedHost> given : view.facts().of(GivenNames.TOPIC)) {
-                if (!isTaken && given.key().equals(label)) {
-                    return of(given.value().addresses().get(0).getHostAddress(), sender, view, rulebook, carriers);
+                if (given.key().equals(label)) {
+                    return of(
+                            given.value().addresses().get(0).getHostAddress(),
+                            sender,
+                            view,
+                            rulebook,
+                            carriers,
+                            epochSeconds);
                 }
             }
-            return named(MemberFinder.in(view).find(word), view, rulebook);
+            return named(MemberFinder.in(view).find(word), view, rulebook, epochSeconds);
         }
         IpPrefix host = Ranges.parse(word);
         return Guest.withMembers(view).stream()
@@ -50,41 +88,38 @@ record Destination(String name, NodeId enforcer, Incoming incoming, List<String>
                         && (host.address().equals(member.meshIp4())
                                 || host.address().equals(member.meshIp6())))
                 .findFirst()
-                .map(member -> named(member.id(), view, rulebook))
+                .map(member -> named(member.id(), view, rulebook, epochSeconds))
                 .orElseGet(() -> routed(host, sender, view, rulebook, carriers));
     }
 
-    private static Destination named(NodeId id, View view, Rulebook rulebook) {
+    private static Destination named(NodeId id, View view, Rulebook rulebook, long epochSeconds) {
         MemberNames names = new MemberNames(view);
-        for (Fact<Guest> fact : Guest.in(view)) {
-            Guest guest = fact.value();
-            if (guest.id().equals(id)) {
-                if (!rulebook.isMember(guest.gateway())) {
-                    throw new IllegalArgumentException("the gateway of " + guest.name() + " is no longer a member");
-                }
-                return new Destination(
+        return guest(id, view)
+                .map(fact -> new Destination(
                         names.of(id),
-                        guest.gateway(),
+                        fact.value().gateway(),
                         rulebook.into(id),
-                        List.of("Path: through its gateway " + names.label(guest.gateway()) + ", as "
-                                + names.label(fact.author()) + " decided (" + fact.entry() + ")."));
-            }
-        }
-        return new Destination(names.of(id), id, rulebook.into(id), List.of());
+                        List.of("Path: through its gateway "
+                                + names.label(fact.value().gateway()) + ", as " + names.label(fact.author())
+                                + " decided (" + fact.entry() + ")."),
+                        Obstacle.ofGuest(id, view, epochSeconds).orElse(null)))
+                .orElseGet(() -> new Destination(names.of(id), id, rulebook.into(id), List.of(), null));
     }
 
     private static Destination routed(
             IpPrefix host, NodeId sender, View view, Rulebook rulebook, Map<IpPrefix, NodeId> carriers) {
         MemberNames names = new MemberNames(view);
         boolean isPublic = !Ranges.isPrivate(host) && Ranges.UNROUTABLE.stream().noneMatch(host::overlaps);
+        Guest guest = guest(sender, view).map(Fact::value).orElse(null);
+        Function<Offer, @Nullable NodeId> carrier =
+                offer -> guest != null ? guest.gateway() : carriers.get(offer.range());
         List<OfferedRoute> covering = OfferedRoute.in(view).stream()
                 .filter(route -> route.offer().isExit()
                         ? isPublic
                         : route.offer().range().contains(host))
                 .sorted(Comparator.comparing((OfferedRoute route) -> !route.isApproved())
                         .thenComparingInt(route -> -route.offer().range().prefixLength())
-                        .thenComparing(route -> !route.router()
-                                .equals(carriers.get(route.offer().range()))))
+                        .thenComparing(route -> !route.router().equals(carrier.apply(route.offer()))))
                 .toList();
         if (covering.isEmpty()) {
             throw new IllegalArgumentException(
@@ -98,6 +133,33 @@ record Destination(String name, NodeId enforcer, Incoming incoming, List<String>
         if (approval == null) {
             throw new IllegalArgumentException(
                     "no route leads to " + Ranges.text(host) + ": " + offers + ", but no owner has approved that");
+        }
+        if (offer.isExit() && guest != null && !(guest.exit() && route.router().equals(guest.gateway()))) {
+            String gateway = names.of(guest.gateway());
+            return new Destination(
+                    Ranges.text(host),
+                    route.router(),
+                    rulebook.behind(route.router(), offer, host),
+                    List.of(),
+                    guest.exit()
+                            ? new Obstacle(
+                                    "the exit of a guest is its gateway, and " + gateway + " is no approved exit",
+                                    "weft exit approve " + gateway)
+                            : new Obstacle(
+                                    "the guest " + guest.name()
+                                            + " uses no exit, so its own connection leads to the internet",
+                                    "weft guest renew " + guest.name() + " --via " + names.of(route.router())
+                                            + " --exit"));
+        }
+        List<IpPrefix> own = offer.isExit() ? List.of() : ownAddresses(route, view);
+        if (own.contains(host)) {
+            return new Destination(
+                    names.of(route.router()),
+                    route.router(),
+                    rulebook.into(route.router()),
+                    List.of("Path: " + Ranges.text(host) + " is the address of " + router
+                            + " itself, so the rules for that member apply, and not those for its network."),
+                    null);
         }
         String others = covering.stream()
                 .skip(1)
@@ -113,12 +175,26 @@ record Destination(String name, NodeId enforcer, Incoming incoming, List<String>
                                 + (offer.isExit()
                                         ? ", if " + names.label(sender)
                                                 + " uses that exit, and unless the address is in one of the exit's own networks"
-                                        : "")
+                                        : own.isEmpty()
+                                                ? ", unless that is its own address, for which the rules of the member apply"
+                                                : "")
                                 + (offer.range().equals(offer.lan())
                                         ? ""
                                         : ", which translates it into " + Ranges.text(offer.lan()))
                                 + (others.isEmpty() ? "" : "; also offered by " + others) + ".",
                         "Approval: " + offers + " (" + route.offered() + "), and " + names.label(approval.author())
-                                + " approved it (" + approval + ")."));
+                                + " approved it (" + approval + ")."),
+                null);
+    }
+
+    /** The addresses that the router announces in its network, as the members would address them. */
+    private static List<IpPrefix> ownAddresses(OfferedRoute route, View view) {
+        Offer offer = route.offer();
+        return view.member(route.router()).stream()
+                .flatMap(router -> router.endpoints().stream())
+                .map(Endpoint::address)
+                .filter(offer.lan()::contains)
+                .map(offer::addressFor)
+                .toList();
     }
 }

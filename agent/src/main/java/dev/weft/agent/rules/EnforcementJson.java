@@ -1,16 +1,20 @@
 package dev.weft.agent.rules;
 
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.MemberNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
- * Which members have confirmed that the revocations and rules known to this machine are in force on theirs.
+ * Which members have confirmed that the decisions known to this machine are in force on theirs.
  *
  * @param machines the number of members, including this one
  * @param inForce how many have confirmed it
@@ -47,29 +51,63 @@ public record EnforcementJson(int machines, int inForce, List<WaitingJson> waiti
         }
     }
 
-    /** Compares what each member has announced with the view. */
+    /**
+     * Compares what each member has announced with the view. An agent of version 0.3 passes on its rules and
+     * revocations.
+     */
     public static EnforcementJson of(View view) {
-        String digest = Applied.digest(view);
+        return of(view, reasons(view));
+    }
+
+    /** The same after a change of guests, routes or roles, which an agent of version 0.3 cannot confirm. */
+    public static EnforcementJson ofAll(View view) {
+        Function<Member, Optional<String>> reasons = reasons(view);
+        return of(
+                view,
+                member -> confirmsFacts(member) ? reasons.apply(member) : Optional.of(silence(member, UNREPORTED)));
+    }
+
+    /** @param aware the members that have confirmed that this machine has left */
+    public static EnforcementJson ofLeave(View view, Set<NodeId> aware) {
+        return of(
+                view, member -> aware.contains(member.id()) ? Optional.empty() : Optional.of(silence(member, PENDING)));
+    }
+
+    private static EnforcementJson of(View view, Function<Member, Optional<String>> reasons) {
         MemberNames names = new MemberNames(view);
         List<Member> members =
                 view.members().stream().filter(MemberNames::isCurrent).toList();
         List<WaitingJson> waiting = members.stream()
-                .flatMap(member -> reason(member, digest).stream()
+                .flatMap(member -> reasons.apply(member).stream()
                         .map(reason -> new WaitingJson(member.id().toString(), names.label(member.id()), reason)))
                 .sorted(Comparator.comparing(WaitingJson::name))
                 .toList();
         return new EnforcementJson(members.size(), members.size() - waiting.size(), waiting);
     }
 
-    /** Empty if the member has confirmed. */
-    static Optional<String> reason(Member member, String digest) {
-        Applied applied = Applied.by(member).orElse(null);
-        if (applied != null && applied.isFailing()) {
-            return Optional.of(FAILING);
-        }
-        if (applied != null && applied.decisions().equals(digest)) {
-            return Optional.empty();
-        }
-        return Optional.of(member.status() == MemberStatus.DEAD ? OFFLINE : applied == null ? UNREPORTED : PENDING);
+    /** For each member, why it has not confirmed; empty if it has. */
+    public static Function<Member, Optional<String>> reasons(View view) {
+        String digest = Applied.digest(view);
+        String facts = Applied.factsDigest(view);
+        return member -> {
+            Applied applied = Applied.by(member).orElse(null);
+            if (applied == null) {
+                return Optional.of(silence(member, UNREPORTED));
+            } else if (applied.isFailing()) {
+                return Optional.of(FAILING);
+            }
+            return applied.decisions().equals(digest)
+                            && (!confirmsFacts(member) || applied.facts().equals(facts))
+                    ? Optional.empty()
+                    : Optional.of(silence(member, PENDING));
+        };
+    }
+
+    private static boolean confirmsFacts(Member member) {
+        return FeatureLevel.of(member) >= FeatureLevel.LASTING_DECISIONS;
+    }
+
+    private static String silence(Member member, String whileRunning) {
+        return member.status() == MemberStatus.DEAD ? OFFLINE : whileRunning;
     }
 }

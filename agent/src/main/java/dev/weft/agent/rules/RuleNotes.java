@@ -5,6 +5,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.Applied;
@@ -62,7 +63,15 @@ final class RuleNotes {
                 .map(AuthorRules::signer)
                 .distinct()
                 .toList();
-        if (!ruleSet.isSettings() && signers.size() > 1) {
+        if (rulebook.of(ruleSet.author()).size() > 1
+                && !ruleSet.isSettings()
+                && view.rules().stream()
+                        .anyMatch(signed ->
+                                signed.author().equals(ruleSet.author()) && RulesText.isBeside(signed.text()))) {
+            warnings.add(
+                    "a revocation has kept the rules of a revoked owner beside the earlier ones, so only what both allow gets"
+                            + " in. 'weft rules' shows them; to replace both: on an owner, 'weft rules apply FILE'");
+        } else if (!ruleSet.isSettings() && signers.size() > 1) {
             warnings.add(
                     list(signers)
                             + " changed the network's rules at the same time, so only what all their versions allow gets in. 'weft rules' shows them; to merge them: on an owner, 'weft rules apply FILE'");
@@ -101,6 +110,7 @@ final class RuleNotes {
     List<String> ofDraft(AuthorRules draft) {
         List<String> notes = new ArrayList<>(warnings(draft));
         unbound(draft).ifPresent(notes::add);
+        Disagreements.note(view, draft.file()).ifPresent(notes::add);
         for (Rule rule : draft.file().rules()) {
             if (rule.allows() && rule.to() instanceof Party.Offering service && !rule.isPinned()) {
                 notes.add("line " + rule.line() + " opens whichever port a member announces for the service '"
@@ -109,9 +119,7 @@ final class RuleNotes {
             if (rule.to() instanceof Party.Range to
                     && OfferedRoute.in(view).stream()
                             .map(OfferedRoute::offer)
-                            .noneMatch(offer -> offer.isExit()
-                                    ? !Ranges.isPrivate(to.range())
-                                    : offer.range().overlaps(to.range()))) {
+                            .noneMatch(offer -> offer.leadsInto(to.range()))) {
                 notes.add("line " + rule.line() + " has no effect yet, because no member offers a route to "
                         + Ranges.text(to.range()) + "; a network with '--as' is named by that range");
             }

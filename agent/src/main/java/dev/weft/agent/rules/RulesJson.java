@@ -9,8 +9,14 @@ import java.util.Objects;
  * @param rules by author
  * @param trouble why this machine does not enforce the rules that bind it; empty if it does
  * @param open members that are bound by rules but do not report enforcing them
+ * @param unconfirmed the ids of the members that have not confirmed these rules, those that are offline included
  */
-public record RulesJson(List<SignedJson> rules, String trouble, List<String> open) {
+public record RulesJson(List<SignedJson> rules, String trouble, List<String> open, List<String> unconfirmed) {
+    /** An older agent omits the last. */
+    public RulesJson {
+        unconfirmed = Objects.requireNonNullElse(unconfirmed, List.of());
+    }
+
     /**
      * One author's rules.
      *

@@ -7,6 +7,7 @@ import dev.weft.agent.reconcile.AccessControl;
 import dev.weft.agent.reconcile.InterfaceStatus;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.routing.RoutingStatus;
+import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
@@ -18,6 +19,8 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.rules.AccessMatrix;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
@@ -29,19 +32,17 @@ import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.SignedText;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers queries about the access rules that members have signed, and signs this machine's rules. */
 public final class SignedRulesControl implements RulesControl {
-    private static final long SIGN_WITHIN_SECONDS = 15;
 
     private final ControlPlane controlPlane;
     private final AccessControl access;
@@ -55,10 +56,13 @@ public final class SignedRulesControl implements RulesControl {
         this.access = reconciler.access();
     }
 
-    /** The router that this machine uses for each range. */
-    private Map<IpPrefix, NodeId> carriers() {
+    /** The router that this machine uses for each range, and its exit. */
+    private Map<IpPrefix, NodeId> carriers(View view) {
         RoutingStatus routing = reconciler.status().routing();
-        return routing == null ? Map.of() : routing.carriers();
+        Map<IpPrefix, NodeId> carriers = new HashMap<>(routing == null ? Map.of() : routing.carriers());
+        Optional.ofNullable(reconciler.settings().exit().in(view))
+                .ifPresent(exit -> carriers.put(Offer.EXIT.range(), exit));
+        return carriers;
     }
 
     @Override
@@ -74,7 +78,10 @@ public final class SignedRulesControl implements RulesControl {
                         .map(ruleSet -> json(ruleSet, rulebook, snapshot, names, notes))
                         .toList(),
                 health.evidence(Code.ENFORCEMENT_FAILED),
-                bound(rulebook, snapshot, member -> !enforces(member, snapshot, digest)));
+                bound(rulebook, snapshot, member -> !enforces(member, snapshot, digest)),
+                EnforcementJson.of(snapshot.view()).waiting().stream()
+                        .map(EnforcementJson.WaitingJson::id)
+                        .toList());
     }
 
     /** Returns warnings about rules and revocations that do not work as their authors expect. */
@@ -192,7 +199,11 @@ public final class SignedRulesControl implements RulesControl {
         Incoming own = then.into(snapshot.self());
         MemberNames names = new MemberNames(view);
         return new RulesCheckJson(
-                new AccessMatrix(view, now, then, names).rows(),
+                new AccessMatrix(view, now, then, names)
+                        .rows().stream()
+                                .map(row -> new RulesCheckJson.RowJson(
+                                        row.to(), row.from(), row.others(), row.ports(), row.before()))
+                                .toList(),
                 bound(then, snapshot, member -> ignoresRules(member, snapshot)),
                 access.connections(view).stream()
                         .filter(Connection::isIncoming)
@@ -229,14 +240,10 @@ public final class SignedRulesControl implements RulesControl {
     }
 
     private void sign(String text, long trialSeconds, boolean onlyOwn) {
-        try {
-            CompletableFuture<?> signed = onlyOwn
-                    ? controlPlane.governance().signOwnRules(text, trialSeconds * 1_000)
-                    : controlPlane.signRules(text, trialSeconds * 1_000);
-            signed.orTimeout(SIGN_WITHIN_SECONDS, TimeUnit.SECONDS).join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        Statements.await(
+                onlyOwn
+                        ? controlPlane.governance().signOwnRules(text, trialSeconds * 1_000)
+                        : controlPlane.signRules(text, trialSeconds * 1_000));
     }
 
     @Override
@@ -258,6 +265,8 @@ public final class SignedRulesControl implements RulesControl {
     @Override
     public AccessJson explain(String from, String to, int port, @Nullable Protocol protocol) {
         Snapshot snapshot = controlPlane.snapshot();
-        return new AccessExplanation(snapshot, access.rulebook(snapshot), from, to, carriers()).of(port, protocol);
+        return new AccessExplanation(
+                        snapshot, access.rulebook(snapshot), from, to, carriers(snapshot.view()), access.epochSeconds())
+                .of(port, protocol);
     }
 }

@@ -29,7 +29,8 @@ public final class FakeRules implements RulesControl {
                         false,
                         List.of("these rules do not bind node3"))),
                 "nft is not installed",
-                List.of("node2"));
+                List.of("node2"),
+                List.of());
     }
 
     @Override
@@ -69,6 +70,7 @@ public final class FakeRules implements RulesControl {
                 List.of(new AccessJson.ReasonJson("node1", ENTRY, SINCE, false, 0, "no line allows it")),
                 "add to the rules of node1: allow " + from + " to " + to + " port " + port,
                 List.of(),
-                List.of("Path: through node2."));
+                List.of("Path: through node2."),
+                "");
     }
 }

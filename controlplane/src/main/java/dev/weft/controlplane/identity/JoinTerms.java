@@ -6,6 +6,7 @@ import dev.weft.controlplane.encoding.MalformedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -25,18 +26,14 @@ public record JoinTerms(List<String> tags, long ephemeralSeconds) {
 
     private static final Duration MIN_EPHEMERAL = Duration.ofMinutes(1);
     private static final Duration MAX_EPHEMERAL = Duration.ofDays(30);
+    /** A replacement travels as a tag, because version 0.3 accepts any tag, and only from an owner. */
+    private static final String PREDECESSOR = "for-";
+
     private static final Pattern TAG = Pattern.compile("[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?");
 
     public JoinTerms {
-        tags = tags.stream().distinct().sorted().toList();
-        for (String tag : tags) {
-            if (!TAG.matcher(tag).matches()) {
-                throw new IllegalArgumentException(
-                        "'" + tag + "' is not a valid name for a tag: use up to 32 lower-case"
-                                + " letters, digits and '-', and no '-' at the start or the end");
-            }
-        }
-        if (tags.size() > MAX_TAGS || String.join("", tags).length() > MAX_TAG_CHARACTERS) {
+        tags = checkTags(tags.stream().distinct().sorted().toList());
+        if (!fits(tags)) {
             throw new IllegalArgumentException(
                     "an invite has at most " + MAX_TAGS + " tags, with " + MAX_TAG_CHARACTERS + " characters in all");
         }
@@ -44,6 +41,53 @@ public record JoinTerms(List<String> tags, long ephemeralSeconds) {
                 && (ephemeralSeconds < MIN_EPHEMERAL.toSeconds() || ephemeralSeconds > MAX_EPHEMERAL.toSeconds())) {
             throw new IllegalArgumentException("an ephemeral member may be absent for 1 minute to 30 days");
         }
+    }
+
+    /** The terms of a machine that takes a member's place. They repeat that member's tags where these fit. */
+    public static JoinTerms replacing(NodeId predecessor, List<String> tags) {
+        List<String> all = new ArrayList<>(tags);
+        all.add(PREDECESSOR + predecessor);
+        return new JoinTerms(fits(all) ? all : List.of(PREDECESSOR + predecessor), 0);
+    }
+
+    /** Returns the tags if they are few enough and each is a valid name. */
+    public static List<String> checkTags(List<String> tags) {
+        for (String tag : tags) {
+            if (!TAG.matcher(tag).matches()) {
+                throw new IllegalArgumentException(
+                        "'" + tag + "' is not a valid name for a tag: use up to 32 lower-case"
+                                + " letters, digits and '-', and no '-' at the start or the end");
+            }
+        }
+        if (tags.size() > MAX_TAGS) {
+            throw new IllegalArgumentException("a machine has at most " + MAX_TAGS + " tags");
+        }
+        return tags;
+    }
+
+    private static boolean fits(List<String> tags) {
+        return tags.size() <= MAX_TAGS && String.join("", tags).length() <= MAX_TAG_CHARACTERS;
+    }
+
+    /** The member whose place the machine takes. */
+    public Optional<NodeId> predecessor() {
+        return tags.stream().flatMap(tag -> predecessorIn(tag).stream()).findFirst();
+    }
+
+    private static Optional<NodeId> predecessorIn(String tag) {
+        try {
+            return tag.startsWith(PREDECESSOR)
+                    ? Optional.of(NodeId.parse(tag.substring(PREDECESSOR.length())))
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The tags for access rules, and the lifetime. */
+    public JoinTerms withoutPredecessor() {
+        return new JoinTerms(
+                tags.stream().filter(tag -> predecessorIn(tag).isEmpty()).toList(), ephemeralSeconds);
     }
 
     public boolean isEphemeral() {
@@ -78,7 +122,11 @@ public record JoinTerms(List<String> tags, long ephemeralSeconds) {
 
     /** The terms as words to append to a sentence about an invite; empty if there are none. */
     public String text() {
-        return (tags.isEmpty() ? "" : ", tagged " + String.join(" and ", tags))
+        List<String> given = withoutPredecessor().tags();
+        return predecessor()
+                        .map(member -> ", in place of " + member.shortText())
+                        .orElse("")
+                + (given.isEmpty() ? "" : ", tagged " + String.join(" and ", given))
                 + (isEphemeral() ? ", ephemeral (" + ephemeralSeconds + " s)" : "");
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.ledger;
 
+import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Ledger {
     private final NetworkId network;
+    private final NodeId self;
     private final Crypto crypto;
     private final FeedSet feeds;
     private final RebuildPolicy additions;
@@ -70,6 +72,7 @@ public final class Ledger {
     /** @param reach see {@link FeedRules#reach}; unbounded for entries whose nearby checkpoint may be gone */
     Ledger(NetworkId network, Crypto crypto, NodeId self, long reach) {
         this.network = network;
+        this.self = self;
         this.crypto = crypto;
         this.feeds = new FeedSet(new LastingEntries(reach, this::wasPromoted));
         this.trust = new Trust(self, feeds);
@@ -77,7 +80,8 @@ public final class Ledger {
         this.additions = new RebuildPolicy(feeds, records);
         this.inspection = new Inspection(network, crypto, self, feeds, records, trust);
         this.publishedRules = new PublishedRules(feeds, trust);
-        this.facts = new PublishedFacts(feeds, trust, records);
+        this.facts =
+                new PublishedFacts(feeds, trust, records, () -> replacements().heirs());
     }
 
     private boolean wasPromoted(NodeId node) {
@@ -208,14 +212,11 @@ public final class Ledger {
                 || rights().isAnswer(entry);
     }
 
-    /** Whether another machine has taken this member's place. */
-    public boolean isReplaced(NodeId node) {
-        return replacements().isReplaced(node);
-    }
-
-    Replacements replacements() {
+    public Replacements replacements() {
         return new Replacements(
-                records.termsMet().stream().filter(rights()::isByOwner).toList(), records);
+                records.termsMet().stream().filter(rights()::isByOwner).toList(),
+                records,
+                node -> overruledBy(node).isPresent());
     }
 
     /** The numbers of the author's entries that end a text of the network's rules. */
@@ -226,6 +227,10 @@ public final class Ledger {
     /** The text with which this author replaces the network's rules. */
     public String asNetworkRules(NodeId author, String text) {
         return publishedRules.asNetworkRules(author, text);
+    }
+
+    PublishedRules publishedRules() {
+        return publishedRules;
     }
 
     public PublishedFacts facts() {
@@ -316,6 +321,16 @@ public final class Ledger {
     /** Which of an author's entries with access rules still matter. */
     Set<Long> relevantRuleEntries(NodeId author, long wallMillis) {
         return publishedRules.mattering(author, wallMillis);
+    }
+
+    /** The node that keeps this ledger. */
+    public NodeId self() {
+        return self;
+    }
+
+    /** A copy for another thread. */
+    public LedgerCopy copy() {
+        return new LedgerCopy(self, view(), feeds.entries(), outcasts());
     }
 
     /** The network this ledger belongs to. */

@@ -11,6 +11,7 @@ import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
 import dev.weft.controlplane.ledger.trust.Trust;
+import dev.weft.controlplane.routing.Offer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,11 +21,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which of the statements that count is in force for each key. Depends only on the entries that count. */
+/**
+ * Decides which of the statements that count is in force for each key. Depends only on the entries that count.
+ *
+ * <p>A successor has its predecessor's place in the keys of the owners' facts, such as the approval of a route.
+ */
 public final class PublishedFacts {
     /** An owner keeps a removal this long, for nodes that were offline and still hold what it removed. */
     private static final long REMOVAL_KEPT_MILLIS = Duration.ofDays(30).toMillis();
@@ -39,20 +45,37 @@ public final class PublishedFacts {
     private final FeedSet feeds;
     private final Trust trust;
     private final Records records;
+    private final Supplier<Map<NodeId, NodeId>> presentHeirs;
     private final Set<NodeId> authors = new HashSet<>();
     private final Map<NodeId, List<Statement>> byAuthor = new HashMap<>();
     private @Nullable Facts facts;
 
-    private record Statement(Entry entry, Stated stated) {
-        Slot slot() {
-            return new Slot(stated.topic(), stated.key(), stated.byOwners() ? null : entry.author());
-        }
+    /** The heirs for which {@link #facts} holds. */
+    private Map<NodeId, NodeId> heirs = Map.of();
+
+    private record Statement(Entry entry, Stated stated) {}
+
+    private Slot slot(Statement statement) {
+        Stated stated = statement.stated();
+        NodeId author = statement.entry().author();
+        return stated.byOwners()
+                ? new Slot(stated.topic(), Replacements.inText(stated.key(), heirs), null)
+                : new Slot(
+                        stated.topic(),
+                        stated.key(),
+                        isInherited(stated) ? heirs.getOrDefault(author, author) : author);
+    }
+
+    /** The other facts of a member are about the machine itself. */
+    private static boolean isInherited(Stated stated) {
+        return stated.topic().equals(Offer.OFFERED.name());
     }
 
     /** @param member null for the facts that the owners share */
     private record Slot(String topic, String key, @Nullable NodeId member) {}
 
-    PublishedFacts(FeedSet feeds, Trust trust, Records records) {
+    PublishedFacts(FeedSet feeds, Trust trust, Records records, Supplier<Map<NodeId, NodeId>> presentHeirs) {
+        this.presentHeirs = presentHeirs;
         this.feeds = feeds;
         this.trust = trust;
         this.records = records;
@@ -81,7 +104,17 @@ public final class PublishedFacts {
         facts = null;
     }
 
+    private void followHeirs() {
+        Map<NodeId, NodeId> present = authors.isEmpty() ? Map.of() : presentHeirs.get();
+        if (!present.equals(heirs)) {
+            heirs = present;
+            byAuthor.clear();
+            facts = null;
+        }
+    }
+
     Facts all() {
+        followHeirs();
         Facts current = facts;
         if (current == null) {
             current = new Facts(winners().stream()
@@ -89,20 +122,20 @@ public final class PublishedFacts {
                     .filter(winner -> winner.stated().byOwners()
                             || isMember(winner.entry().author()))
                     .sorted(Comparator.comparing(
-                                    (Statement winner) -> winner.stated().key())
+                                    (Statement winner) -> slot(winner).key())
                             .thenComparing(winner -> winner.entry().author()))
                     .collect(Collectors.groupingBy(
                             winner -> new Facts.Shelf(
                                     winner.stated().topic(), winner.stated().byOwners()),
-                            Collectors.mapping(PublishedFacts::fact, Collectors.toUnmodifiableList()))));
+                            Collectors.mapping(this::fact, Collectors.toUnmodifiableList()))));
             facts = current;
         }
         return current;
     }
 
-    private static Fact<Map<String, String>> fact(Statement statement) {
+    private Fact<Map<String, String>> fact(Statement statement) {
         return new Fact<>(
-                statement.stated().key(),
+                slot(statement).key(),
                 statement.stated().fields(),
                 statement.entry().ref());
     }
@@ -113,11 +146,32 @@ public final class PublishedFacts {
                 .isPresent();
     }
 
+    /** The statements with which an heir takes over the offers of its predecessor. */
+    public List<Stated> toInherit(NodeId heir) {
+        followHeirs();
+        return !heirs.containsValue(heir)
+                ? List.of()
+                : winners().stream()
+                        .filter(winner -> heir.equals(slot(winner).member())
+                                && !winner.entry().author().equals(heir))
+                        .map(Statement::stated)
+                        .filter(left -> !left.isRemoval())
+                        .sorted(Comparator.comparing(Stated::key))
+                        .map(left -> new Stated(
+                                left.topic(),
+                                false,
+                                left.key(),
+                                nextVersion(heir, left.topic(), false, left.key()),
+                                left.fields()))
+                        .toList();
+    }
+
     /** The version with which this author supersedes every statement about the key. */
     public long nextVersion(NodeId author, String topic, boolean byOwners, String key) {
+        followHeirs();
         Slot slot = new Slot(topic, key, byOwners ? null : author);
         long latest = statements()
-                .filter(statement -> statement.slot().equals(slot))
+                .filter(statement -> slot(statement).equals(slot))
                 .mapToLong(statement -> statement.stated().version())
                 .max()
                 .orElse(0);
@@ -129,15 +183,16 @@ public final class PublishedFacts {
         if (!authors.contains(author)) {
             return Set.of();
         }
+        followHeirs();
         Set<Slot> contested = statements()
                 .filter(statement -> !statement.entry().author().equals(author))
                 .filter(statement -> !statement.stated().isRemoval())
-                .map(Statement::slot)
+                .map(this::slot)
                 .collect(Collectors.toSet());
         return winners().stream()
                 .filter(winner -> winner.entry().author().equals(author))
                 .filter(winner -> !winner.stated().isRemoval()
-                        || contested.contains(winner.slot())
+                        || contested.contains(slot(winner))
                         || (winner.stated().byOwners()
                                 && HybridTime.wallMillis(winner.entry().time()) + REMOVAL_KEPT_MILLIS > wallMillis))
                 .map(winner -> winner.entry().sequence())
@@ -148,10 +203,10 @@ public final class PublishedFacts {
         return newest(statements());
     }
 
-    private static List<Statement> newest(Stream<Statement> statements) {
+    private List<Statement> newest(Stream<Statement> statements) {
         Map<Slot, Statement> newest = new HashMap<>();
         statements.forEach(statement ->
-                newest.merge(statement.slot(), statement, (one, other) -> Collections.max(List.of(one, other), ORDER)));
+                newest.merge(slot(statement), statement, (one, other) -> Collections.max(List.of(one, other), ORDER)));
         return new ArrayList<>(newest.values());
     }
 

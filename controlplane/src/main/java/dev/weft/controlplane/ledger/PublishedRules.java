@@ -123,6 +123,11 @@ final class PublishedRules {
         return isFounderAlone ? text : RulesText.withEdition(text, edition);
     }
 
+    /** See {@link RulesText#beside}. */
+    String besideNetworkRules(NodeId author, String text) {
+        return RulesText.beside(text, networkRules().next(author).version());
+    }
+
     private boolean isFounder(NodeId author) {
         return author.equals(trust.recoveryKeys().founder());
     }

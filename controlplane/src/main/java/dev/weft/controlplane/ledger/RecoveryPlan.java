@@ -3,7 +3,6 @@ package dev.weft.controlplane.ledger;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Governance.Loss;
 import dev.weft.controlplane.Role;
-import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Cut;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
@@ -48,8 +47,11 @@ public final class RecoveryPlan {
                             : "this machine knows no recovery key for its network; the founder can create one:"
                                     + " weft recover --new-phrase");
         }
-        this.trial =
-                Replay.ofHeld(ledger.network(), crypto, heir, ledger.feeds().held());
+        this.trial = Replay.ofHeld(
+                ledger.network(),
+                NonVerifyingCrypto.CRYPTO,
+                heir,
+                ledger.feeds().held());
         if (known.signer() == null) {
             sign(known.beginning());
         }
@@ -111,8 +113,8 @@ public final class RecoveryPlan {
         return List.copyOf(entries);
     }
 
-    /** The view with these entries. */
-    public View outcome() {
-        return trial.view();
+    /** A copy of the ledger with these entries. */
+    public Ledger outcome() {
+        return trial;
     }
 }

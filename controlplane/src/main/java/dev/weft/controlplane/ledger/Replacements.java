@@ -6,46 +6,82 @@ import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.event.Event.TermsMet;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which members have taken the place of which others: their name, addresses and place in the rules. */
-final class Replacements {
+/**
+ * Which members have taken the place of which others: their name, addresses, tags and place in the rules.
+ *
+ * <p>An invite that names a predecessor takes effect with the admission, so no member sees the newcomer without its
+ * restrictions. An owner's {@link TermsMet} then ties the place to that one machine, because whoever finds a used token
+ * can sign an admission that seems to be earlier. The invites of version 0.3 name nobody, and have only that entry.
+ */
+public final class Replacements {
+    private final Records records;
     private final Map<NodeId, NodeId> successors = new HashMap<>();
     private final Map<NodeId, NodeId> predecessors = new HashMap<>();
+
+    /** The machine that an owner has named for each invite. */
+    private final Map<PublicKey32, NodeId> confirmed = new HashMap<>();
+
+    /** The newcomers whose invite names a predecessor, each with that member, in the order of their admissions. */
+    private final Map<NodeRecord, NodeId> claims = new LinkedHashMap<>();
 
     /**
      * Works out the replacements. A member is replaced once, and replaces one; the earliest entry decides.
      *
      * @param decisions the entries of owners that say so
+     * @param isOut whether a node is revoked, void or forgotten
      */
-    Replacements(Collection<Entry> decisions, Records records) {
+    Replacements(Collection<Entry> decisions, Records records, Predicate<NodeId> isOut) {
+        this.records = records;
         for (Entry entry : decisions.stream()
                 .sorted(Comparator.comparingLong(Entry::time).thenComparingLong(Entry::shortHash))
                 .toList()) {
             if (EventCodec.decode(entry) instanceof TermsMet met && met.replaces() != null) {
-                NodeId old = met.replaces();
-                NodeId heir = met.invitee();
-                boolean isOut = records.of(old)
-                        .filter(record -> record.status() == MemberStatus.REVOKED)
-                        .isPresent();
-                if (isOut
-                        && records.of(heir).isPresent()
-                        && !successors.containsKey(old)
-                        && !predecessors.containsKey(heir)
-                        && !original(old).equals(heir)) {
-                    successors.put(old, heir);
-                    predecessors.put(heir, old);
+                confirmed.putIfAbsent(met.inviteKey(), met.invitee());
+                if (records.of(met.replaces()).isPresent() && isOut.test(met.replaces())) {
+                    link(met.replaces(), met.invitee());
                 }
             }
+        }
+        records.all().stream()
+                .filter(record -> record.terms().predecessor().isPresent())
+                .sorted(Comparator.comparingLong(NodeRecord::admittedAt))
+                .forEach(record ->
+                        claims.put(record, record.terms().predecessor().orElseThrow()));
+        claims.forEach((record, old) -> {
+            if (isOut.test(old)
+                    && confirmed.getOrDefault(inviteKey(record), record.id()).equals(record.id())) {
+                link(old, record.id());
+            }
+        });
+    }
+
+    private static PublicKey32 inviteKey(NodeRecord record) {
+        return Objects.requireNonNull(record.invite()).inviteKey();
+    }
+
+    private void link(NodeId old, NodeId heir) {
+        if (records.of(heir).isPresent()
+                && !successors.containsKey(old)
+                && !predecessors.containsKey(heir)
+                && !follow(predecessors, old).equals(heir)) {
+            successors.put(old, heir);
+            predecessors.put(heir, old);
         }
     }
 
@@ -53,13 +89,52 @@ final class Replacements {
         return successors.isEmpty();
     }
 
-    boolean isReplaced(NodeId node) {
-        return successors.containsKey(node);
+    /** For each replaced member, the machine that now has its place. */
+    Map<NodeId, NodeId> successors() {
+        return ends(successors);
     }
 
-    /** The first machine in the node's place. */
-    NodeId original(NodeId node) {
-        return follow(predecessors, node);
+    /** Like {@link #successors}, without the replacements of version 0.3: an upgrade must not open their routes. */
+    Map<NodeId, NodeId> heirs() {
+        Map<NodeId, NodeId> steps = new HashMap<>();
+        claims.forEach((record, old) -> {
+            if (hasPlace(record)) {
+                steps.put(old, record.id());
+            }
+        });
+        return ends(steps);
+    }
+
+    private static Map<NodeId, NodeId> ends(Map<NodeId, NodeId> steps) {
+        return steps.keySet().stream().collect(Collectors.toMap(old -> old, old -> follow(steps, old)));
+    }
+
+    private boolean hasPlace(NodeRecord newcomer) {
+        return Objects.equals(predecessors.get(newcomer.id()), claims.get(newcomer));
+    }
+
+    /** What an owner still has to sign for the newcomers that have their place. */
+    public List<TermsMet> unconfirmed() {
+        return claims.keySet().stream()
+                .filter(record -> hasPlace(record) && !confirmed.containsKey(inviteKey(record)))
+                .map(record -> new TermsMet(inviteKey(record), record.id(), claims.get(record)))
+                .toList();
+    }
+
+    /** The newcomers that are neither in their place nor out, although an owner has given it to another machine. */
+    public List<NodeId> outrun() {
+        return waiting()
+                .filter(record -> confirmed.containsValue(successors.get(claims.get(record)))
+                        || !confirmed
+                                .getOrDefault(inviteKey(record), record.id())
+                                .equals(record.id()))
+                .map(NodeRecord::id)
+                .toList();
+    }
+
+    private Stream<NodeRecord> waiting() {
+        return claims.keySet().stream()
+                .filter(record -> !hasPlace(record) && !record.hasLeft() && record.status() != MemberStatus.REVOKED);
     }
 
     private static NodeId follow(Map<NodeId, NodeId> steps, NodeId from) {
@@ -72,36 +147,50 @@ final class Replacements {
 
     /** The rules with the id of each replaced member exchanged for that of the machine now in its place. */
     SignedRules inRules(SignedRules rules) {
-        String text = rules.text();
-        for (NodeId old : successors.keySet()) {
-            text = text.replace(old.toString(), follow(successors, old).toString());
-        }
+        String text = inText(rules.text(), successors());
         return new SignedRules(
                 rules.author(), rules.entry(), rules.since(), rules.trialMillis(), text, rules.concurrent());
     }
 
+    static String inText(String text, Map<NodeId, NodeId> successors) {
+        String changed = text;
+        for (Map.Entry<NodeId, NodeId> each : successors.entrySet()) {
+            changed = changed.replace(each.getKey().toString(), each.getValue().toString());
+        }
+        return changed;
+    }
+
     /**
      * The members, each successor in its predecessor's place. The two exchange addresses, so that nobody else's move.
-     * The successor is bound by the rules that bound its predecessor.
+     * The successor is bound by the rules that bound its predecessor. A newcomer whose place is not free is left out,
+     * so it gets no tunnel.
      */
-    List<Member> inMembers(List<Member> members) {
-        if (isEmpty()) {
+    List<Member> inMembers(List<Member> members, NodeId self) {
+        if (isEmpty() && claims.isEmpty()) {
             return members;
         }
         Map<NodeId, Member> byId = members.stream().collect(Collectors.toMap(Member::id, member -> member));
+        Set<NodeId> waiting =
+                waiting().map(NodeRecord::id).filter(id -> !id.equals(self)).collect(Collectors.toSet());
         return members.stream()
+                .filter(member -> !waiting.contains(member.id()))
                 .map(member -> {
-                    NodeId id = member.id();
-                    Member first = Objects.requireNonNull(byId.get(original(id)));
-                    if (isReplaced(id)) {
-                        Member next = Objects.requireNonNull(byId.get(successors.get(id)));
+                    Member first = original(member, byId);
+                    Member next = byId.get(successors.get(member.id()));
+                    if (next != null) {
                         return placed(member, first, next, member.inviter());
                     }
-                    return first.id().equals(id)
+                    return first.id().equals(member.id())
                             ? member
                             : placed(member, first, first, first.inviter() == null ? first.id() : first.inviter());
                 })
                 .toList();
+    }
+
+    /** The first machine in the member's place that is still known. */
+    private Member original(Member member, Map<NodeId, Member> byId) {
+        Member earlier = byId.get(predecessors.get(member.id()));
+        return earlier == null ? member : original(earlier, byId);
     }
 
     private static Member placed(Member member, Member original, Member addressesOf, @Nullable NodeId inviter) {

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Works out what an admin must sign so that a revocation lets nobody back in. A cut voids the target's own revocations
- * and withdrawals beyond it, and those on other branches of a fork. The admin therefore signs them again, and does so
+ * Works out what an admin must sign so that a revocation opens nothing. A cut voids the target's decisions beyond it,
+ * and those on other branches of a fork. The admin therefore signs again those that closed something, and does so
  * first: members accept a feed in order, so the copies are in force before the cut voids the originals.
  */
 public final class RevocationPlan {
@@ -41,13 +41,15 @@ public final class RevocationPlan {
     private final Trust now;
     private final NodeId target;
     private final Cut end;
+    private final long wallMillis;
 
     /**
      * Plans a revocation. The plan is valid until the ledger changes.
      *
      * @param last see {@link Revocation#upTo}
      */
-    public RevocationPlan(Ledger ledger, NodeId target, long last) {
+    public RevocationPlan(Ledger ledger, NodeId target, long last, long wallMillis) {
+        this.wallMillis = wallMillis;
         this.ledger = ledger;
         this.now = ledger.trust();
         this.target = target;
@@ -70,16 +72,59 @@ public final class RevocationPlan {
             }
         }
         return new Readmissions(
-                members, reopened(then).stream().map(Invite::name).collect(Collectors.toSet()));
+                members,
+                reopened(then).stream().map(Invite::name).collect(Collectors.toSet()),
+                closings(memberEvents(Set.of(), Set.of()), Set.of()).keySet());
     }
 
     /**
      * The events to sign, in this order.
      *
-     * @param members those of {@link #readmissions} that may return
-     * @param invites the names of those invites of {@link #readmissions} that may reopen
+     * @param restored those of the {@link #readmissions} that may return
      */
-    public List<Event> events(Set<NodeId> members, Set<String> invites) {
+    public List<Event> events(Readmissions restored) {
+        List<Event> revocation = memberEvents(restored.members().keySet(), restored.invites());
+        List<Event> events = new ArrayList<>(OwnerInvites.withdrawalsOf(ledger, target));
+        closings(revocation, restored.decisions()).values().forEach(events::addAll);
+        requireRoom(events.size());
+        events.addAll(revocation);
+        return events;
+    }
+
+    /** The entries that keep closed what an owner has closed beyond its cut, by the word that would restore each. */
+    private Map<String, List<Event>> closings(List<Event> revocation, Set<String> restored) {
+        Map<String, List<Event>> closings = new LinkedHashMap<>();
+        if (!now.rights().wasOwner(target)) {
+            return closings;
+        }
+        Restatements restatements = new Restatements(ledger, Draft.supposing(ledger, revocation, wallMillis));
+        closings.putAll(restatements.roles((present, later) -> later.compareTo(present) > 0));
+        closings.keySet().removeAll(restored);
+        if (!closings.isEmpty()) {
+            // The roles decide whose facts and rules count.
+            List<Event> events = Stream.concat(closings.values().stream().flatMap(List::stream), revocation.stream())
+                    .toList();
+            restatements = new Restatements(ledger, Draft.supposing(ledger, events, wallMillis));
+        }
+        closings.putAll(restatements.removals());
+        closings.keySet().removeAll(restored);
+        closings.put(
+                Restatements.RULES, restored.contains(Restatements.RULES) ? List.of() : restatements.lapsingRules());
+        closings.values().removeIf(List::isEmpty);
+        return closings;
+    }
+
+    private void requireRoom(int entries) {
+        if (entries > MAX_ENTRIES) {
+            String name = nameOf(target);
+            throw new ControlPlaneException("this cut voids " + entries + " revocations and withdrawals, and at"
+                    + " most " + MAX_ENTRIES + " can be signed again at once: revoke " + name + " without a cut first,"
+                    + " then move the cut back in steps ('weft ledger --author " + name + "')");
+        }
+    }
+
+    /** The revocation, after the entries that keep other members out and invites withdrawn. */
+    private List<Event> memberEvents(Set<NodeId> members, Set<String> invites) {
         Map<NodeId, Cut> cuts = new LinkedHashMap<>(Map.of(target, end));
         Trust then = now.supposing(cuts);
         for (List<NodeId> next = gainers(then, cuts, members); !next.isEmpty(); next = gainers(then, cuts, members)) {
@@ -95,12 +140,7 @@ public final class RevocationPlan {
         }
         cuts.remove(target);
         cuts.forEach((node, cut) -> events.addAll(Revocation.parts(node, cut)));
-        if (events.size() > MAX_ENTRIES) {
-            String name = nameOf(target);
-            throw new ControlPlaneException("this cut voids " + events.size() + " revocations and withdrawals, and at"
-                    + " most " + MAX_ENTRIES + " can be signed again at once: revoke " + name + " without a cut first,"
-                    + " then move the cut back in steps ('weft ledger --author " + name + "')");
-        }
+        requireRoom(events.size());
         precautions(then).forEach(node -> events.addAll(Revocation.parts(node, presentCut(node))));
         events.addAll(Revocation.parts(target, end));
         return events;

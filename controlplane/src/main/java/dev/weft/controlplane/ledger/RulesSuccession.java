@@ -22,7 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides which of an author's texts of access rules replace which. In an unforked feed each replaces all before it.
+ * Decides which of an author's texts of access rules replace which. In an unforked feed each replaces all before it,
+ * unless it says that it stands {@linkplain RulesText#beside beside} them.
  *
  * <p>After a fork, a higher number no longer means later. A text then replaces those from before the fork, those that
  * its hash chain leads back to, and those that it names. Any others are concurrent with it, and apply as well.
@@ -58,7 +59,7 @@ final class RulesSuccession {
                     ? !replaced.contains(text) && (isPermanent || ++trials <= MAX_TRIALS_AFTER_FORK)
                     : !hasPermanent) {
                 standing.add(text);
-                hasPermanent |= isPermanent;
+                hasPermanent |= isPermanent && !RulesText.isBeside(text.text());
             }
         }
         Collections.reverse(standing);
@@ -76,7 +77,10 @@ final class RulesSuccession {
         for (Text text : newestFirst.stream().filter(this::isSinceFork).toList()) {
             List<Text> earlier = new ArrayList<>();
             Entry entry = text.last();
-            while (entry != null && entry.sequence() > forkedAt && earlier.isEmpty()) {
+            while (entry != null
+                    && entry.sequence() > forkedAt
+                    && earlier.isEmpty()
+                    && !RulesText.isBeside(text.text())) {
                 entry = feeds.before(entry).filter(counting::contains).orElse(null);
                 Optional.ofNullable(entry).map(byLastEntry::get).ifPresent(earlier::add);
             }
@@ -106,7 +110,9 @@ final class RulesSuccession {
 
     /** The positions of the earlier standing texts that this one does not replace. */
     Set<Integer> concurrentWith(Text text) {
-        if (!isSinceFork(text)) {
+        if (RulesText.isBeside(text.text())) {
+            return IntStream.range(0, standing.indexOf(text)).boxed().collect(Collectors.toSet());
+        } else if (!isSinceFork(text)) {
             return Set.of();
         }
         Set<Text> replaced = replacedBy(List.of(text));

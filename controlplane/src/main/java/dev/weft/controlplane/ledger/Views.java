@@ -7,6 +7,7 @@ import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.identity.Ipv6Range;
@@ -39,20 +40,24 @@ final class Views {
                 genesis.networkName(),
                 genesis.ipv4Range(),
                 ipv6Range,
-                replacements.inMembers(members.stream()
-                        .map(record -> record.shown(
-                                addresses.get(record.id()),
-                                ipv6Range,
-                                !ledger.contradictions(record.id()).isEmpty(),
-                                ledger.times()))
-                        .toList()),
+                replacements.inMembers(
+                        members.stream()
+                                .map(record -> record.shown(
+                                        addresses.get(record.id()),
+                                        ipv6Range,
+                                        !ledger.contradictions(record.id()).isEmpty(),
+                                        ledger.times()))
+                                .toList(),
+                        ledger.self()),
                 ledger.rules().stream().map(replacements::inRules).toList(),
                 owners(ledger, replacements),
-                ledger.facts().all());
+                ledger.facts().all(),
+                replacements.successors());
     }
 
     private static Owners owners(Ledger ledger, Replacements replacements) {
         RecoveryKeys recovery = ledger.recoveryKeys();
+        List<EntryRef> roleChanges = ledger.rights().changes();
         return new Owners(
                 ledger.founder().orElse(null),
                 ledger.rights().owners().stream()
@@ -62,12 +67,13 @@ final class Views {
                         .toList(),
                 recovery.signer(),
                 recovery.exists(),
-                ledger.rights().hasChanges()
+                !roleChanges.isEmpty()
                         || !replacements.isEmpty()
                         || !ledger.tombstones().isEmpty()
                         || ledger.records().stream()
                                 .anyMatch(record -> !record.terms().isNone()),
-                recovery.isCommitted());
+                recovery.isCommitted(),
+                roleChanges);
     }
 
     static Member member(
@@ -96,6 +102,6 @@ final class Views {
                 services,
                 forked,
                 invite == null ? null : invite.inviterId(),
-                record.terms());
+                record.terms().withoutPredecessor());
     }
 }

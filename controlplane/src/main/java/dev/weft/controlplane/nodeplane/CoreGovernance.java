@@ -4,7 +4,9 @@ import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.Governance.Loss;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.coordinator.Preview;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.identity.RecoveryPhrase;
@@ -12,12 +14,13 @@ import dev.weft.controlplane.nodeplane.core.NodeCore;
 import dev.weft.controlplane.time.Moment;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Hands the decisions of owners to the core's thread. */
-record CoreGovernance(NodeCore core, Loop loop) implements Governance {
+record CoreGovernance(NodeCore core, Loop loop, @Override Set<NodeId> awareOfLeave) implements Governance {
     /** Runs a command on the core's thread. */
     interface Loop {
         <T> CompletableFuture<T> submit(EventLoop.Command<T> command);
@@ -30,7 +33,25 @@ record CoreGovernance(NodeCore core, Loop loop) implements Governance {
 
     @Override
     public CompletableFuture<String> invite(Duration validity, Role role, @Nullable NodeId replaces) {
-        return loop.submit(now -> core.asOwner(now).invite(validity, role, replaces));
+        return replaces == null
+                ? loop.submit(now -> core.invite(validity, role, null, now))
+                : replace(new TrustChange.Replace(new TrustChange.Revoke(replaces)), validity, role);
+    }
+
+    @Override
+    public CompletableFuture<String> replace(TrustChange.Replace replacement, Duration validity, Role role) {
+        return loop.submit(now -> core.invite(validity, role, replacement, now));
+    }
+
+    @Override
+    public CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
+        return decide(now -> core.revoke(revocation, now));
+    }
+
+    /** A long replay on the core's thread would make the members suspect this node. */
+    @Override
+    public CompletableFuture<Preview> preview(List<TrustChange> changes) {
+        return loop.submit(now -> core.rehearsal(changes, now)).thenApplyAsync(rehearsal -> rehearsal.of(changes));
     }
 
     @Override

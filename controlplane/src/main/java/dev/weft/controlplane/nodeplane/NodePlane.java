@@ -11,6 +11,7 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.TunnelProbe;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.feed.Entry;
@@ -41,6 +42,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The decentralized control plane: the protocol core, driven by one thread over UDP, with its ledger on disk. */
@@ -53,6 +55,7 @@ public final class NodePlane implements ControlPlane {
     private final NodePlaneConfig config;
     private volatile PublicKey32 wireguardPublicKey;
     private final NodeCore core;
+    private volatile Set<NodeId> awareOfLeave = Set.of();
     private final Publisher publisher;
     private @Nullable EventLoop loop;
     private boolean closed;
@@ -373,7 +376,9 @@ public final class NodePlane implements ControlPlane {
     @Override
     public CompletableFuture<Snapshot> revoke(NodeId node, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
         return submit(now -> {
-                    core.revoke(node, cut, members, invites, now);
+                    Map<NodeId, String> restored =
+                            members.stream().collect(Collectors.toMap(id -> id, NodeId::shortText));
+                    core.revoke(new TrustChange.Revoke(node, cut, new Readmissions(restored, invites)), now);
                     return publisher;
                 })
                 .thenApply(Publisher::snapshot);
@@ -390,7 +395,7 @@ public final class NodePlane implements ControlPlane {
 
     @Override
     public Governance governance() {
-        return new CoreGovernance(core, this::submit);
+        return new CoreGovernance(core, this::submit, awareOfLeave);
     }
 
     @Override
@@ -404,16 +409,16 @@ public final class NodePlane implements ControlPlane {
                     return running;
                 })
                 .thenCompose(EventLoop::gone)
-                .thenApply(unused -> snapshot());
+                .thenApply(unused -> {
+                    // The core no longer changes.
+                    awareOfLeave = core.awareOfLeave();
+                    return snapshot();
+                });
     }
 
     @Override
     public CompletableFuture<LedgerCopy> ledger() {
-        return submit(now -> new LedgerCopy(
-                core.self(),
-                core.ledgerView(),
-                core.ledger().feeds().entries(),
-                core.ledger().outcasts()));
+        return submit(now -> core.ledger().copy());
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.net.Inet6Address;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param number the last byte of its IPv4 address, from 1 to {@link #MAX_GUESTS}
  * @param expires null if it never does
  * @param exit whether it sends all its traffic through the gateway
+ * @param firstKey the key with which it was added; rules go on meaning the guest when it is renewed
  */
 public record Guest(
         String name,
@@ -37,7 +39,8 @@ public record Guest(
         NodeId gateway,
         @Nullable Instant expires,
         List<String> tags,
-        boolean exit) {
+        boolean exit,
+        PublicKey32 firstKey) {
     public static final int MAX_GUESTS = 254;
 
     /** Fits into any path, also through a relay. */
@@ -46,6 +49,7 @@ public record Guest(
     /** The key is the guest's name. */
     public static final Topic<Guest> TOPIC = new Topic<>("guest", true, Guest::fields, Guest::read);
 
+    private static final String FIRST_KEY = "first-key";
     private static final byte[] ID_DOMAIN = "weft-guest".getBytes(StandardCharsets.US_ASCII);
 
     public Guest {
@@ -56,6 +60,18 @@ public record Guest(
         }
     }
 
+    /** A new guest. */
+    public Guest(
+            String name,
+            PublicKey32 key,
+            int number,
+            NodeId gateway,
+            @Nullable Instant expires,
+            List<String> tags,
+            boolean exit) {
+        this(name, key, number, gateway, expires, tags, exit, key);
+    }
+
     /**
      * The guests by name, expired ones included. If two owners gave out the same address or key at the same time, the
      * first guest has it.
@@ -63,9 +79,12 @@ public record Guest(
     public static List<Fact<Guest>> in(View view) {
         Set<Integer> numbers = new HashSet<>();
         Set<PublicKey32> keys = new HashSet<>();
+        Set<NodeId> ids = new HashSet<>();
         List<Fact<Guest>> guests = new ArrayList<>();
         for (Fact<Guest> guest : view.facts().of(TOPIC)) {
-            if (numbers.add(guest.value().number()) && keys.add(guest.value().key())) {
+            if (numbers.add(guest.value().number())
+                    && keys.add(guest.value().key())
+                    && ids.add(guest.value().id())) {
                 guests.add(guest);
             }
         }
@@ -104,7 +123,7 @@ public record Guest(
 
     /** Stands for the guest in access rules. */
     public NodeId id() {
-        return NodeId.fromBytes(Hashes.sha256(ID_DOMAIN, key.toBytes()));
+        return NodeId.fromBytes(Hashes.sha256(ID_DOMAIN, firstKey.toBytes()));
     }
 
     /** IPv4, then IPv6. */
@@ -123,13 +142,23 @@ public record Guest(
     }
 
     private Map<String, String> fields() {
-        return Map.of(
-                "key", key.toString(),
-                "number", Integer.toString(number),
-                "gateway", gateway.toString(),
-                "expires", expires == null ? "never" : Long.toString(expires.getEpochSecond()),
-                "tags", String.join(",", tags),
-                "exit", Boolean.toString(exit));
+        Map<String, String> fields = new HashMap<>(Map.of(
+                "key",
+                key.toString(),
+                "number",
+                Integer.toString(number),
+                "gateway",
+                gateway.toString(),
+                "expires",
+                expires == null ? "never" : Long.toString(expires.getEpochSecond()),
+                "tags",
+                String.join(",", tags),
+                "exit",
+                Boolean.toString(exit)));
+        if (!firstKey.equals(key)) {
+            fields.put(FIRST_KEY, firstKey.toString());
+        }
+        return fields;
     }
 
     private static Guest read(String name, Map<String, String> fields) {
@@ -145,6 +174,7 @@ public record Guest(
                 Stream.of(Topic.required(fields, "tags").split(","))
                         .filter(tag -> !tag.isEmpty())
                         .toList(),
-                Topic.required(fields, "exit").equals("true"));
+                Topic.required(fields, "exit").equals("true"),
+                PublicKey32.parse(fields.getOrDefault(FIRST_KEY, Topic.required(fields, "key"))));
     }
 }

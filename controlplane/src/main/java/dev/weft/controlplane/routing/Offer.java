@@ -2,8 +2,10 @@ package dev.weft.controlplane.routing;
 
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.AddressBytes;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,22 @@ public record Offer(IpPrefix range, IpPrefix lan, boolean masquerade) {
 
     public boolean isExit() {
         return equals(EXIT);
+    }
+
+    /** Whether it carries any part of these addresses. An exit carries no private ones. */
+    public boolean leadsInto(IpPrefix hosts) {
+        return isExit() ? !Ranges.isPrivate(hosts) : range.overlaps(hosts);
+    }
+
+    /** The address under which the members reach a host of the network. */
+    public IpPrefix addressFor(InetAddress host) {
+        byte[] address = host.getAddress();
+        byte[] real = lan.address().getAddress();
+        byte[] shown = range.address().getAddress();
+        for (int index = 0; index < address.length; index++) {
+            address[index] ^= (byte) (real[index] ^ shown[index]);
+        }
+        return IpPrefix.host(AddressBytes.toAddress(address));
     }
 
     public String key() {

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -29,13 +30,20 @@ public interface MemberFinder {
     static MemberFinder in(View view) {
         List<Member> members =
                 Guest.withMembers(view).stream().filter(MemberNames::isCurrent).toList();
+        ReservedNames reserved = ReservedNames.in(view);
+        Set<NodeId> claimants =
+                reserved.claimants(view).stream().map(Member::id).collect(Collectors.toSet());
         return typed -> {
             String word = withoutDomain(typed);
             for (Predicate<Member> matcher : List.<Predicate<Member>>of(
                     member -> member.id().toString().equals(word),
                     member -> member.name().equals(word),
                     member -> couldMean(word, member))) {
-                List<Member> found = members.stream().filter(matcher).toList();
+                List<Member> found = members.stream()
+                        .filter(matcher)
+                        .filter(member -> !(claimants.contains(member.id())
+                                && member.name().equals(word)))
+                        .toList();
                 if (found.size() > 1) {
                     throw new IllegalArgumentException(found.size() + " members are called '" + word
                             + "': name one by its id, "
@@ -47,7 +55,11 @@ public interface MemberFinder {
                     return found.get(0).id();
                 }
             }
-            throw new IllegalArgumentException(unknown(word, view));
+            throw new IllegalArgumentException(
+                    reserved.hosts().contains(word)
+                            ? "'" + word
+                                    + "' is the name that an owner has given to a host, which is no member; 'weft name' shows its address"
+                            : unknown(word, view));
         };
     }
 

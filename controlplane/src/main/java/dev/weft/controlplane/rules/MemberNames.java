@@ -8,25 +8,30 @@ import dev.weft.controlplane.routing.Guest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** How a person would write members in a rule: by name, or by id where the name could mean something else. */
 public final class MemberNames {
+    private static final int MAX_LISTED = 10;
+
     private final Map<NodeId, String> names = new HashMap<>();
     private final Map<NodeId, Member> members = new HashMap<>();
 
     public MemberNames(View view) {
         List<Member> all = Guest.withMembers(view);
         Map<String, Integer> uses = new HashMap<>(Map.of(Party.Everybody.WORD, 1));
+        List<Member> claimants = ReservedNames.in(view).claimants(view);
         for (Member member : all) {
             members.put(member.id(), member);
             uses.merge(member.id().toString(), 1, Integer::sum);
-            if (isCurrent(member)) {
+            if (isCurrent(member) && !claimants.contains(member)) {
                 uses.merge(member.name(), 1, Integer::sum);
             }
         }
         for (Member member : all) {
-            if (isCurrent(member) && uses.getOrDefault(member.name(), 0) == 1) {
+            if (isCurrent(member) && !claimants.contains(member) && uses.getOrDefault(member.name(), 0) == 1) {
                 names.put(member.id(), member.name());
             }
         }
@@ -50,6 +55,20 @@ public final class MemberNames {
     public String label(NodeId id) {
         Member member = members.get(id);
         return names.getOrDefault(id, member == null ? id.shortText() : withId(member));
+    }
+
+    /** The matching current members, as a list for a message; empty if there are none. */
+    public Optional<String> list(Predicate<Member> matches) {
+        List<String> found = members.values().stream()
+                .filter(member -> isCurrent(member) && matches.test(member))
+                .map(member -> label(member.id()))
+                .sorted()
+                .toList();
+        int more = found.size() - MAX_LISTED;
+        return found.isEmpty()
+                ? Optional.empty()
+                : Optional.of(String.join(", ", found.subList(0, Math.min(found.size(), MAX_LISTED)))
+                        + (more > 0 ? " and " + more + " more" : ""));
     }
 
     /** Renders rules for people. Signing the result gives rules with the same meaning. */

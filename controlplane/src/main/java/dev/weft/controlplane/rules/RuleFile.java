@@ -148,6 +148,17 @@ public record RuleFile(List<Line> lines) {
         return tags;
     }
 
+    /** Adds a line {@code tag NAME =} for each of these tags that has no line yet. */
+    RuleFile declaring(Collection<String> names) {
+        Set<String> declared = tags().keySet();
+        return new RuleFile(Stream.concat(
+                        lines.stream(),
+                        names.stream()
+                                .filter(name -> !declared.contains(name))
+                                .map(name -> new Line(null, new Tag(name, new TreeSet<>()), null, "")))
+                .toList());
+    }
+
     /** The tags that its rules refer to. */
     SortedSet<String> usedTags() {
         return parties(Party.Tagged.class).map(Party.Tagged::tag).collect(Collectors.toCollection(TreeSet::new));

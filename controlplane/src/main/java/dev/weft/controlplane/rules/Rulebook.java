@@ -52,7 +52,7 @@ public final class Rulebook {
      * rules stay.
      */
     public Rulebook(View view, Collection<AuthorRules> ruleSets) {
-        this(new HashMap<>(), new TreeMap<>(), null, view.owners().founder(), GivenTags.in(view));
+        this(new HashMap<>(), new TreeMap<>(), null, view.owners().founder(), Tags.given(view));
         Guest.withMembers(view).forEach(member -> members.put(member.id(), member));
         for (AuthorRules ruleSet : ruleSets) {
             if (isMember(ruleSet.author()) || (isOfNetwork(ruleSet) && !endedBeforeTheUpgrade(ruleSet))) {
@@ -131,8 +131,9 @@ public final class Rulebook {
     }
 
     /**
-     * Parses rules that a member is about to sign. They may go on mentioning the tags and former members that its
-     * present rules mention, so that those can always be signed again.
+     * Parses rules that a member is about to sign. They may go on mentioning the former members and unassigned tags
+     * that its present rules mention, so that those can always be signed again. A tag that only members and guests have
+     * gets its declaration.
      *
      * @throws RuleException when a line is invalid, or names a receiver that the author's rules do not bind
      */
@@ -141,16 +142,20 @@ public final class Rulebook {
         Set<String> tags = new HashSet<>(givenTags.keySet());
         for (AuthorRules present : of(author)) {
             known.addAll(present.file().members());
-            tags.addAll(present.file().usedTags());
+            tags.addAll(unassignedTags(present));
         }
-        above(author).stream()
+        Set<String> inherited = above(author).stream()
                 .skip(1)
                 .flatMap(above -> of(above).stream())
-                .forEach(ruleSet -> tags.addAll(ruleSet.file().tags().keySet()));
+                .flatMap(ruleSet -> ruleSet.file().tags().keySet().stream())
+                .collect(Collectors.toSet());
+        tags.addAll(inherited);
         RuleFile file = RuleFile.parse(text, MemberFinder.in(view).orIdOf(known), tags);
         requireRoutable(file, view);
         requireBound(file, author, new MemberNames(view)::of);
-        return file;
+        return file.declaring(file.usedTags().stream()
+                .filter(tag -> givenTags.containsKey(tag) && !inherited.contains(tag))
+                .toList());
     }
 
     /** Only routers enforce a line about a range, so one about a member's address would protect nothing. */
@@ -269,8 +274,8 @@ public final class Rulebook {
 
     /**
      * The traffic that a router forwards to some hosts. They have the router's restrictions and none of its rights, and
-     * a line that allows anything into a routed network closes the rest of it. The router's settings apply as they
-     * stand.
+     * a line that allows anything into a routed network or an exit closes the rest of it. The router's settings apply
+     * as they stand.
      *
      * @param hosts a part of the route that none of the {@link #namedRanges} divides, or divides only by narrower ones
      */
@@ -297,8 +302,7 @@ public final class Rulebook {
             if (rule.to() instanceof Party.Range to) {
 
                 grants = to.range().contains(hosts);
-                restricts = grants
-                        || (rule.allows() && !route.isExit() && to.range().overlaps(route.range()));
+                restricts = grants || (rule.allows() && route.leadsInto(to.range()));
             } else if (rule.to() instanceof Party.Exit) {
                 grants = route.isExit();
                 restricts = grants;

@@ -24,7 +24,6 @@ final class Scope {
     private final Map<NodeId, SortedSet<NodeId>> namesakes = new TreeMap<>();
     private final Map<String, Set<NodeId>> given;
     private final Map<String, Meaning> tags = new HashMap<>();
-    private final Map<NodeId, Member> members;
 
     /** The members that a party stands for; null means all. */
     record Meaning(@Nullable Set<NodeId> certain, @Nullable Set<NodeId> possible) {
@@ -40,7 +39,7 @@ final class Scope {
     /** @param authors the rule sets that assign tags, in a list for each author */
     Scope(List<List<AuthorRules>> authors, Map<NodeId, Member> members, Map<String, Set<NodeId>> given) {
         this.given = given;
-        this.members = members;
+
         for (List<AuthorRules> ruleSets : authors) {
             List<Map<String, SortedSet<NodeId>>> branches = new ArrayList<>();
             for (AuthorRules ruleSet : ruleSets) {
@@ -80,12 +79,6 @@ final class Scope {
                     .flatMap(Set::stream)
                     .filter(member -> tagged.stream().allMatch(branch -> branch.contains(member)))
                     .forEach(certain::add);
-        }
-        for (Member member : members.values()) {
-            if (member.terms().tags().contains(tag)) {
-                certain.add(member.id());
-                possible.add(member.id());
-            }
         }
         boolean isAssigned = tagsByAuthor.stream().flatMap(List::stream).anyMatch(branch -> branch.containsKey(tag));
         return new Meaning(certain, isAssigned || !possible.isEmpty() ? possible : null);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.StandInCrypto;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The founder revokes an admin from a point before that admin's own revocations and withdrawals. */
@@ -72,7 +75,9 @@ class RevokedAdminTest {
     }
 
     private void restore(OptionalLong cut, Set<NodeId> members, Set<String> invites) {
-        mesh.command(founder, (core, at) -> core.revoke(admin.id, cut, members, invites, at));
+        Readmissions restored =
+                new Readmissions(members.stream().collect(Collectors.toMap(id -> id, NodeId::shortText)), invites);
+        mesh.command(founder, (core, at) -> core.revoke(new TrustChange.Revoke(admin.id, cut, restored), at));
         mesh.run(2_000);
     }
 

@@ -2,18 +2,17 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
-import dev.weft.agent.cli.text.ConfirmationPrompt;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.NamedNodeJson;
+import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.RevocationJson;
-import dev.weft.agent.http.json.RevocationPreviewJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.program.command.CliException;
-import dev.weft.program.command.Terminal;
+import dev.weft.program.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -24,55 +23,45 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Revokes several members with one confirmation. Everything that they have signed so far counts. */
-record BulkRevocation(WeftCommand command, boolean dryRun, boolean yes, boolean json) {
+record BulkRevocation(WeftCommand command, Confirmation confirmation, boolean json) {
     /** The output of {@code --json}. */
     record Outcome(List<NamedNodeJson> members, boolean signed) {}
 
     /** @param deadFor selects the members instead of the names, unless it is null */
     void run(List<String> names, @Nullable Duration deadFor) {
         List<MemberJson> members = deadFor == null ? named(names) : dead(deadFor);
-        // A preview fails for a member that this machine may not revoke, before anything is signed.
-        members.forEach(member -> post("/v1/revocations/preview", member, RevocationPreviewJson.class));
-        String list = members.stream()
-                .map(member -> "  " + member.name() + " (" + member.id() + ")"
-                        + (deadFor == null ? "" : ", dead since " + TimeText.local(member.since())) + "\n")
-                .collect(Collectors.joining());
-        String endingRules = EndingRules.of(
-                command, () -> members.stream().map(MemberJson::id).toList());
-        boolean signs = !dryRun && !members.isEmpty();
-        if (signs) {
-            confirm(list + endingRules, deadFor != null);
-            members.forEach(member -> post("/v1/revocations", member, RevocationJson.class));
-        }
-        if (json) {
-            command.printJson(new Outcome(
-                    members.stream()
-                            .map(member -> new NamedNodeJson(member.id(), member.name()))
-                            .toList(),
-                    signs));
-        } else if (members.isEmpty()) {
-            command.out().println("No member has been dead for that long.");
-        } else {
+        List<NamedNodeJson> named = members.stream()
+                .map(member -> new NamedNodeJson(member.id(), member.name()))
+                .toList();
+        if (members.isEmpty()) {
             command.out()
-                    .println((signs ? "Revoked:\n" : "Would revoke:\n")
-                            + list
-                            + endingRules
-                            + (signs ? EnforcementReport.await(command).text() : "Nothing was signed."));
-        }
-    }
-
-    /** A machine that is cut off sees everybody as dead, so a script has to say that it means the selection. */
-    private void confirm(String list, boolean isSelection) {
-        if (!yes && Terminal.is(Terminal.INPUT)) {
-            ConfirmationPrompt.ask(
-                    command.weft().input(), command.err(), "Revoke these members, for good?\n" + list.stripTrailing());
-        } else if (!yes && isSelection) {
+                    .println(json ? Json.pretty(new Outcome(named, false)) : "No member has been dead for that long.");
+            return;
+        } else if (deadFor != null && confirmation.isUnattended()) {
+            // A machine that is cut off sees everybody as dead, so a script has to say that it means the selection.
             throw new CliException("without a terminal, --dead-for needs --yes; --dry-run shows whom it would revoke");
         }
-    }
-
-    private <T> T post(String path, MemberJson member, Class<T> answer) {
-        return command.ask(agent -> agent.post(path, new RevocationRequestJson(member.id(), null, null, null), answer));
+        String list = members.stream()
+                .map(member -> "\n  " + member.name() + " (" + member.id() + ")"
+                        + (deadFor == null ? "" : ", dead since " + TimeText.local(member.since())))
+                .collect(Collectors.joining());
+        List<RevocationRequestJson> requests = members.stream()
+                .map(member -> new RevocationRequestJson(member.id(), null, null, null))
+                .toList();
+        if (confirmation.ask(
+                command,
+                PreviewRequestJson.of(requests),
+                "Revoke these members, for good:" + list,
+                json ? preview -> confirmation.addTo(new Outcome(named, false)) : null)) {
+            requests.forEach(
+                    request -> command.ask(agent -> agent.post("/v1/revocations", request, RevocationJson.class)));
+            EnforcementReport report = EnforcementReport.await(command);
+            command.out()
+                    .println(
+                            json
+                                    ? Json.pretty(confirmation.addTo(report.addTo(new Outcome(named, true))))
+                                    : "Revoked:" + list + "\n" + report.text());
+        }
     }
 
     private List<MemberJson> named(List<String> names) {

@@ -1,15 +1,20 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
+import dev.weft.agent.http.json.PreviewRequestJson;
+import dev.weft.agent.http.json.RevocationRequestJson;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** Issues an invite. */
 @Command(
@@ -27,6 +32,7 @@ import picocli.CommandLine.Option;
             "  weft invite | ssh root@node2 weft join -",
             "  weft invite --endpoint 203.0.113.7",
             "  weft invite --replace node3",
+            "  weft invite --replace node3 --since \"yesterday 18:00\" --dry-run",
             "  weft invite --uses 1000 --valid 30d --tag ci --ephemeral 10m",
             "  weft invite list",
             "  weft invite withdraw 0badcafe",
@@ -58,8 +64,14 @@ public final class InviteCommand extends WeftCommand {
             names = "--replace",
             paramLabel = "NODE",
             description =
-                    "Revoke this member now; the machine that joins takes over its name, its addresses and its place in the rules, but not its role.")
+                    "Revoke this member now; the machine that joins takes over its name, addresses, tags, routes and place in the rules, but not its role.")
     private @Nullable String replace;
+
+    @Mixin
+    private CutOptions cut;
+
+    @Mixin
+    private Confirmation confirmation;
 
     @Option(
             names = "--tag",
@@ -99,6 +111,11 @@ public final class InviteCommand extends WeftCommand {
 
     @Override
     protected void run() {
+        String replaced = replace;
+        if (replaced == null && (cut.isGiven() || confirmation.isDryRun())) {
+            throw new ParameterException(commandLine(), "--cut, --since, --restore and --dry-run are for --replace");
+        }
+        RevocationRequestJson revocation = cut.request(String.valueOf(replaced), this);
         InviteRequestJson request = new InviteRequestJson(
                 valid.toSeconds(),
                 uses,
@@ -107,22 +124,28 @@ public final class InviteCommand extends WeftCommand {
                 owner ? Boolean.TRUE : null,
                 replace,
                 force ? Boolean.TRUE : null,
-                tags == null
-                        ? null
-                        : tags.stream()
-                                .map(tag -> tag.strip().replaceFirst("^tag:", ""))
-                                .toList(),
-                ephemeral == null ? null : ephemeral.toSeconds());
-        String replaced = replace;
-        String endingRules = replaced == null ? "" : EndingRules.of(this, () -> List.of(replaced));
+                tags,
+                ephemeral == null ? null : ephemeral.toSeconds(),
+                revocation.cut(),
+                revocation.since(),
+                revocation.restore());
+        if (replaced != null
+                && !confirmation.ask(
+                        this,
+                        PreviewRequestJson.of(request),
+                        "Revoke " + replaced + " for good, and let another machine take its place." + cut.text(),
+                        json ? preview -> preview : null)) {
+            return;
+        }
         InviteJson invite = ask(agent -> agent.post("/v1/invites", request, InviteJson.class));
-        err().print(endingRules);
-        err().flush();
         if (endpoint != null) {
             invite = invite.withToken(TokenReach.through(invite.token(), endpoint, config().controlPort()));
         }
         if (json) {
-            printJson(invite);
+            printJson(
+                    replaced == null
+                            ? invite
+                            : confirmation.addTo(EnforcementReport.await(this).addTo(invite)));
             TokenReach.warning(invite.token(), command()).ifPresent(err()::println);
             return;
         }
@@ -132,11 +155,12 @@ public final class InviteCommand extends WeftCommand {
         err().println("Invite " + invite.name() + ": valid for " + DurationConverter.text(valid) + ", for " + machines
                 + ". There, run 'weft join' and paste it.");
         if (replaced != null) {
-            err().println(replaced + " is revoked, and the machine that joins takes its place.");
+            err().println(replaced + " is revoked, and the machine that joins takes its place. "
+                    + EnforcementReport.await(this).text());
         }
-        if (owner || replaced != null) {
+        if (owner) {
             err().println(
-                            "Keep this machine's agent running: it signs that decision once the other machine has joined.");
+                            "Keep this machine's agent running: it makes the other machine an owner once that has joined.");
         }
         TokenReach.warning(invite.token(), command()).ifPresent(err()::println);
     }

@@ -2,11 +2,15 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.cli.text.NodeNamesText;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.json.InvitesJson;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -38,17 +42,29 @@ final class InviteListCommand extends WeftCommand {
             out().println("nobody has issued an invite");
             return;
         }
-        Table table = new Table("NAME", "STATE", "USED", "ADMIN", "EXPIRES", "ISSUED BY", "JOINED")
-                .leavingOut("ADMIN", "ISSUED BY", "EXPIRES");
+        Table table = new Table("NAME", "STATE", "USED", "TERMS", "EXPIRES", "ISSUED BY", "JOINED")
+                .leavingOut("ISSUED BY", "EXPIRES");
         invites.invites()
                 .forEach(invite -> table.add(
                         Table.Cell.of(invite.name()),
                         new Table.Cell(invite.state(), invite.state().equals("open") ? Style.GREEN : Style.DIM),
                         Table.Cell.of(invite.used() + " of " + invite.uses()),
-                        Table.Cell.of(invite.admin() ? "yes" : "no"),
+                        Table.Cell.of(terms(invite)),
                         Table.Cell.of(TimeText.local(invite.expiresAt())),
                         Table.Cell.of(invite.issuerName()),
                         Table.Cell.of(NodeNamesText.of(invite.joined()))));
         table.print(output.screen(this));
+    }
+
+    private static String terms(InvitesJson.ItemJson invite) {
+        List<String> terms = new ArrayList<>(List.of(invite.role()));
+        invite.tags().forEach(tag -> terms.add("tag:" + tag));
+        if (invite.ephemeralSeconds() != null) {
+            terms.add("ephemeral " + DurationConverter.text(Duration.ofSeconds(invite.ephemeralSeconds())));
+        }
+        if (invite.replaces() != null) {
+            terms.add("replaces " + invite.replaces().name());
+        }
+        return String.join(", ", terms);
     }
 }

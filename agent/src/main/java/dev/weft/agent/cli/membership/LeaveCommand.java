@@ -2,17 +2,16 @@ package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.NextStep;
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.text.ConfirmationPrompt;
-import dev.weft.agent.http.client.RefusedException;
-import dev.weft.agent.http.json.NamedNodeJson;
-import dev.weft.agent.http.json.RolesJson;
+import dev.weft.agent.cli.rules.EnforcementReport;
+import dev.weft.agent.http.json.LeaveJson;
+import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.instance.Service;
-import dev.weft.program.command.Terminal;
-import java.util.List;
+import dev.weft.program.command.CliException;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** Leaves the network. */
 @Command(
@@ -21,45 +20,40 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "A new invite is needed to come back; the old keys are put aside then. The service does not start any more.",
+            "The command first shows all that would change, and on a terminal it asks. Without one, it needs --yes if the",
+            "network would lose more than a plain member: a role, an invite, rules, a route or a guest's gateway.",
             "",
-            "Example:",
+            "Examples:",
+            "  weft leave --dry-run",
             "  weft leave --yes",
         })
 public final class LeaveCommand extends WeftCommand {
-    @Option(names = "--yes", description = "Do not ask for confirmation.")
-    private boolean yes;
+    @Mixin
+    private Confirmation confirmation;
 
     @Override
     protected void run() {
-        String self =
-                ask(agent -> agent.get("/v1/status", StatusJson.class)).node().id();
-        String rules = EndingRules.of(this, () -> List.of(self)) + lastOwner(self);
-        if (!yes && Terminal.is(Terminal.INPUT)) {
-            ConfirmationPrompt.ask(
-                    weft().input(),
-                    err(),
-                    "Leave the network permanently? This machine needs a new invite to come back.\n" + rules);
-        } else {
-            err().print(rules);
-            err().flush();
+        if (!confirmation.ask(
+                this,
+                PreviewRequestJson.LEAVE,
+                "Leave the network permanently. This machine needs a new invite to come back.",
+                null)) {
+            return;
         }
-        StatusJson status = ask(agent -> agent.post("/v1/leave", Map.of(), StatusJson.class));
+        PreviewJson preview = confirmation.preview();
+        if (confirmation.isUnattended() && (preview == null || preview.changes().size() > 1)) {
+            throw new CliException("nothing was done: without a terminal, this needs --yes");
+        }
+        // An agent of an earlier version does not ask the members.
+        LeaveJson left =
+                preview == null ? null : ask(agent -> agent.post("/v1/leave?confirm=true", Map.of(), LeaveJson.class));
+        StatusJson status =
+                left != null ? left.status() : ask(agent -> agent.post("/v1/leave", Map.of(), StatusJson.class));
         NextStep.ownService(paths()).ifPresent(Service::disable);
         out().println("Left network " + status.network().name() + " ("
                 + status.network().id() + "). To join again, ask for a new invite: " + command() + " join");
-    }
-
-    private String lastOwner(String self) {
-        try {
-            RolesJson roles = ask(agent -> agent.get("/v1/roles", RolesJson.class));
-            return roles.owners().stream().map(NamedNodeJson::id).toList().equals(List.of(self))
-                    ? "This is the only owner: nobody can change the network's rules or roles afterwards"
-                            + (roles.recoverable() ? " without the recovery phrase" : "")
-                            + ". 'weft role set NODE owner' makes another.\n"
-                    : "";
-        } catch (RefusedException e) {
-            // An agent that has not been restarted since the update knows no roles.
-            return "";
+        if (left != null && left.known().machines() > 0) {
+            out().println(EnforcementReport.text("Known on", left.known()));
         }
     }
 }

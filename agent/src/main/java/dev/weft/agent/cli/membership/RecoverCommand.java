@@ -1,10 +1,11 @@
 package dev.weft.agent.cli.membership;
 
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.text.ConfirmationPrompt;
+import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.HiddenInput;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.RecoveryJson;
 import dev.weft.agent.http.json.RecoveryKeyRequestJson;
 import dev.weft.agent.http.json.RecoveryRequestJson;
@@ -65,11 +66,8 @@ public final class RecoverCommand extends WeftCommand {
                     "Its last entry that counts, against a thief who forges times; 'weft ledger --author NODE' lists them.")
     private @Nullable Long cut;
 
-    @Option(names = "--dry-run", description = "Show what would happen, and sign nothing.")
-    private boolean dryRun;
-
-    @Option(names = "--yes", description = "Do not ask for confirmation.")
-    private boolean yes;
+    @Mixin
+    private Confirmation confirmation;
 
     @Option(names = "--force", description = "Go ahead although some members are too old to follow a recovery.")
     private boolean force;
@@ -94,20 +92,28 @@ public final class RecoverCommand extends WeftCommand {
                     commandLine(),
                     "--recovery-file is for --new-phrase; to read the phrase from a file: weft recover NODE < FILE");
         }
-        boolean isTerminal = Terminal.is(Terminal.INPUT);
-        String phrase = readPhrase(isTerminal);
-        if (isTerminal && !yes && !dryRun) {
-            ConfirmationPrompt.ask(weft().input(), err(), text(recover(phrase, true)) + "This cannot be undone.");
+        String phrase = readPhrase(Terminal.is(Terminal.INPUT));
+        RecoveryRequestJson trial = request(phrase, true);
+        String question = "Make this machine the most senior owner"
+                + (nodes.isEmpty() ? "" : ", and revoke " + String.join(", ", nodes)) + ". This cannot be undone.";
+        if (!json && (confirmation.isDryRun() || Terminal.is(Terminal.INPUT))) {
+            // A revoked machine may not know all that has happened, so the whole list helps to find a stranger.
+            question +=
+                    "\nThe members afterwards: " + RoleCommand.names(post(trial).members());
         }
-        RecoveryJson outcome = recover(phrase, dryRun);
+        if (!confirmation.ask(
+                this,
+                PreviewRequestJson.of(trial),
+                question,
+                json ? preview -> confirmation.addTo(post(trial)) : null)) {
+            return;
+        }
+        RecoveryJson outcome = post(request(phrase, false));
+        EnforcementReport report = EnforcementReport.awaitAll(this);
         if (json) {
-            printJson(outcome);
+            printJson(confirmation.addTo(report.addTo(outcome)));
         } else {
-            out().print(text(outcome));
-            out().println(
-                            dryRun
-                                    ? "Nothing was signed."
-                                    : "Signed with the recovery key. 'weft members' shows who has heard of it and is alive again.");
+            out().println(text(outcome) + "Signed with the recovery key. " + report.text());
         }
     }
 
@@ -123,9 +129,12 @@ public final class RecoverCommand extends WeftCommand {
         }
     }
 
-    private RecoveryJson recover(String phrase, boolean onlyTry) {
-        RecoveryRequestJson request = new RecoveryRequestJson(
+    private RecoveryRequestJson request(String phrase, boolean onlyTry) {
+        return new RecoveryRequestJson(
                 phrase, nodes, cut, since == null ? null : since.time().toString(), onlyTry, force);
+    }
+
+    private RecoveryJson post(RecoveryRequestJson request) {
         return ask(agent -> agent.post("/v1/recovery", request, RecoveryJson.class));
     }
 
@@ -137,7 +146,7 @@ public final class RecoverCommand extends WeftCommand {
     }
 
     private void createPhrase() {
-        if (!nodes.isEmpty() || since != null || cut != null || dryRun) {
+        if (!nodes.isEmpty() || since != null || cut != null || confirmation.isDryRun()) {
             throw new ParameterException(commandLine(), "--new-phrase recovers nothing: use it by itself");
         }
         RolesJson roles = ask(agent -> newPhrase.use(

@@ -134,7 +134,7 @@ public final class ExitCommand extends RoutesCommand {
 
         @Override
         protected void run() {
-            show(post(PATH + "/remove", of(node)), true);
+            remove(of(node), true);
         }
     }
 }

@@ -2,22 +2,37 @@ package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.rules.EnforcementReport;
+import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
+import dev.weft.controlplane.rules.MemberFinder;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Lists and removes guests. */
+/** Lists, changes and removes guests. */
 @Command(
         name = "guest",
-        description = "List, add or remove phones and other devices with the stock WireGuard app.",
-        subcommands = {GuestAddCommand.class, GuestCommand.Remove.class},
+        description = "List, add, change or remove phones and other devices with the stock WireGuard app.",
+        subcommands = {
+            GuestConfigurationCommand.Add.class,
+            GuestConfigurationCommand.Renew.class,
+            GuestCommand.Change.class,
+            GuestCommand.Remove.class
+        },
         footer = {
             "",
             "Only a guest's gateway knows its last handshake.",
@@ -74,6 +89,95 @@ public final class GuestCommand extends WeftCommand {
         table.print(screen);
     }
 
+    /** Makes a change, and says where it is in force. A gateway that has not confirmed treats its guest as before. */
+    private static void change(
+            String typed,
+            String verb,
+            Function<AgentClient, GuestsJson> request,
+            OutputOptions output,
+            WeftCommand command) {
+        String name = MemberFinder.withoutDomain(typed.toLowerCase(Locale.ROOT));
+        List<GuestJson> before =
+                command.ask(agent -> agent.get(PATH, GuestsJson.class)).guests();
+        GuestsJson answer = command.ask(request);
+        EnforcementReport report = EnforcementReport.awaitAll(command);
+        if (output.isJson()) {
+            command.printJson(report.addTo(answer));
+            return;
+        }
+        command.out().println(verb + " " + name + ". " + report.text());
+        before.stream()
+                .filter(guest -> guest.name().equals(name)
+                        && report.waitsFor(guest.gateway().id()))
+                .forEach(guest -> command.out()
+                        .println("Until its gateway " + guest.gateway().name() + " has applied that, " + name
+                                + " may reach what it reached before."));
+        if (!answer.guests().isEmpty()) {
+            show(answer, output, command);
+        }
+    }
+
+    @Command(
+            name = "set",
+            description = "Change a guest's tags or its expiry; its configuration stays valid.",
+            footer = {
+                "",
+                "Only an owner can do that.",
+                "",
+                "Examples:",
+                "  weft guest set anna --expires 30d",
+                "  weft guest set anna --tag family"
+            })
+    static final class Change extends WeftCommand {
+        @Parameters(paramLabel = "NAME", description = "As 'weft guest' lists it.")
+        private String name;
+
+        @Option(
+                names = "--expires",
+                paramLabel = "DURATION",
+                converter = DurationConverter.class,
+                description = "After how long, from now, it stops working.")
+        private @Nullable Duration expires;
+
+        @Option(names = "--no-expiry", description = "Let it work for good.")
+        private boolean noExpiry;
+
+        @Option(
+                names = "--tag",
+                paramLabel = "TAG",
+                split = ",",
+                description = "Its tags, in place of the present ones; may be repeated.")
+        private @Nullable List<String> tags;
+
+        @Option(names = "--no-tags", description = "Take all its tags away.")
+        private boolean noTags;
+
+        @Mixin
+        private OutputOptions output;
+
+        @Override
+        protected void run() {
+            if ((noExpiry && expires != null)
+                    || (noTags && tags != null)
+                    || (!noExpiry && !noTags && expires == null && tags == null)) {
+                throw new ParameterException(
+                        commandLine(),
+                        "say what to change: either --expires or --no-expiry, and either --tag or --no-tags");
+            }
+            // To the agent, 0 means never.
+            Long seconds = expires != null
+                    ? Long.valueOf(Math.max(1, expires.toSeconds()))
+                    : noExpiry ? Long.valueOf(0) : null;
+            GuestsJson.Change request = new GuestsJson.Change(seconds, noTags ? List.of() : tags);
+            change(
+                    name,
+                    "Changed",
+                    agent -> agent.post(PATH + "/" + piece(name, "guest"), request, GuestsJson.class),
+                    output,
+                    this);
+        }
+    }
+
     @Command(
             name = "remove",
             description = "Remove a guest; its configuration stops working.",
@@ -87,7 +191,12 @@ public final class GuestCommand extends WeftCommand {
 
         @Override
         protected void run() {
-            show(ask(agent -> agent.delete(PATH + "/" + piece(name, "guest"), GuestsJson.class)), output, this);
+            change(
+                    name,
+                    "Removed",
+                    agent -> agent.delete(PATH + "/" + piece(name, "guest"), GuestsJson.class),
+                    output,
+                    this);
         }
     }
 }

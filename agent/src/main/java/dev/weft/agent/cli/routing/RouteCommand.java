@@ -103,7 +103,7 @@ public final class RouteCommand extends RoutesCommand {
         @Override
         protected void run() {
             String node = words.size() > 1 ? words.get(0) : null;
-            show(post(PATH + "/remove", new RoutesJson.Request(words.get(words.size() - 1), node, null, null)), false);
+            remove(new RoutesJson.Request(words.get(words.size() - 1), node, null, null), false);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.http.json.NamedNodeJson;
@@ -25,6 +26,19 @@ abstract class RoutesCommand extends WeftCommand {
 
     final RoutesJson list() {
         return ask(agent -> agent.get(PATH, RoutesJson.class));
+    }
+
+    /** Withdraws an offer or an approval. A withdrawn approval closes the route only where it is confirmed. */
+    final void remove(RoutesJson.Request request, boolean onlyExits) {
+        RoutesJson answer = post(PATH + "/remove", request);
+        EnforcementReport report = request.node() == null ? null : EnforcementReport.awaitAll(this);
+        if (report != null && output.isJson()) {
+            printJson(report.addTo(answer));
+            return;
+        } else if (report != null) {
+            out().println("Withdrawn. " + report.text());
+        }
+        show(answer, onlyExits);
     }
 
     /** @param onlyExits whether to leave out the routes to networks */

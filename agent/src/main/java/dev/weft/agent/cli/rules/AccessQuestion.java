@@ -47,6 +47,11 @@ public final class AccessQuestion {
         String what = access.to()
                 + (access.port() > 0 ? " on port " + access.port() : "")
                 + (access.protocol().isEmpty() ? "" : " by " + access.protocol().toUpperCase(Locale.ROOT));
+        if (!access.obstacle().isEmpty()) {
+            out.println(access.from() + " cannot reach " + what + ", because " + access.obstacle() + ".");
+            out.println("To change it, " + access.wayOut());
+            return;
+        }
         out.println(access.from()
                 + (access.allowed() ? " may reach " : " may not reach ")
                 + what

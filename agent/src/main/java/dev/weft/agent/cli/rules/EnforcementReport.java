@@ -11,13 +11,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for the members to confirm a revocation or new rules, and says which of them have. */
+/** Waits for the members to confirm a decision, and says which of them have. */
 public final class EnforcementReport {
     /** Members that answer confirm within about a second. */
     private static final long WAIT_MILLIS = 5_000;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int MAX_NAMED = 10;
+    private static final String PATH = "/v1/enforcement";
 
     /** Null if the running agent is too old to know. */
     private final @Nullable EnforcementJson state;
@@ -28,8 +29,12 @@ public final class EnforcementReport {
 
     /** The state at this moment. */
     static EnforcementReport now(WeftCommand command) {
+        return now(command, PATH);
+    }
+
+    private static EnforcementReport now(WeftCommand command, String path) {
         try {
-            return new EnforcementReport(command.ask(agent -> agent.get("/v1/enforcement", EnforcementJson.class)));
+            return new EnforcementReport(command.ask(agent -> agent.get(path, EnforcementJson.class)));
         } catch (RefusedException e) {
             return new EnforcementReport(null);
         }
@@ -37,19 +42,34 @@ public final class EnforcementReport {
 
     /** The state once no confirmation is to be expected soon. */
     public static EnforcementReport await(WeftCommand command) {
+        return await(command, PATH);
+    }
+
+    /** The same after a change of guests, routes or roles. */
+    public static EnforcementReport awaitAll(WeftCommand command) {
+        return await(command, PATH + "/all");
+    }
+
+    private static EnforcementReport await(WeftCommand command, String path) {
         Clock clock = Clock.system();
         long end = clock.monotonicMillis() + WAIT_MILLIS;
-        EnforcementReport report = now(command);
+        EnforcementReport report = now(command, path);
         while (report.waiting().stream().anyMatch(member -> member.reason().equals(EnforcementJson.PENDING))
                 && clock.monotonicMillis() < end) {
             LockSupport.parkNanos(PAUSE.toNanos());
-            report = now(command);
+            report = now(command, path);
         }
         return report;
     }
 
     private List<EnforcementJson.WaitingJson> waiting() {
         return state == null ? List.of() : state.waiting();
+    }
+
+    /** Whether the member is among those that have not confirmed. */
+    public boolean waitsFor(String id) {
+        return state == null
+                || waiting().stream().anyMatch(member -> member.id().equals(id));
     }
 
     boolean isComplete() {
@@ -61,12 +81,17 @@ public final class EnforcementReport {
         if (state == null) {
             return "This machine's agent is too old to know where that is in force: restart it.";
         }
-        int more = waiting().size() - MAX_NAMED;
-        return "In force on " + state.inForce() + " of " + state.machines()
+        return text("In force on", state);
+    }
+
+    /** The same sentence with another beginning. */
+    public static String text(String beginning, EnforcementJson state) {
+        int more = state.waiting().size() - MAX_NAMED;
+        return beginning + " " + state.inForce() + " of " + state.machines()
                 + (state.machines() == 1 ? " machine" : " machines")
-                + (isComplete()
+                + (state.waiting().isEmpty()
                         ? "."
-                        : waiting().stream()
+                        : state.waiting().stream()
                                 .limit(MAX_NAMED)
                                 .map(EnforcementJson.WaitingJson::text)
                                 .collect(Collectors.joining(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public record GuestsJson(List<GuestJson> guests, List<String> notes) {
 
     /**
-     * A guest to add.
+     * A guest to add or to renew. A renewal keeps what is left out.
      *
      * @param endpoint HOST or HOST:PORT at which the guest reaches the gateway; null for what that announces
      * @param dns false if the device keeps its own DNS servers
@@ -23,6 +23,14 @@ public record GuestsJson(List<GuestJson> guests, List<String> notes) {
             @Nullable Boolean exit,
             @Nullable String endpoint,
             @Nullable Boolean dns) {}
+
+    /**
+     * What to change about a guest; what is left out stays.
+     *
+     * @param expiresSeconds from now; 0 for never
+     */
+    public record Change(
+            @Nullable Long expiresSeconds, @Nullable List<String> tags) {}
 
     /** @param configuration for WireGuard's apps, complete but for the private key, which the agent never sees */
     public record Added(GuestJson guest, String configuration, List<String> notes) {}

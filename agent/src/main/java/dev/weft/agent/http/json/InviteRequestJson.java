@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param force whether to go ahead although some agents are too old to follow these two, or the next two
  * @param tags the tags of those who join with it
  * @param ephemeralSeconds after how long an absence they are removed; they are permanent when left out
+ * @param cut like {@code since} and {@code restore}: for the member to be replaced, as in {@link RevocationRequestJson}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL) // An older agent may still be running and not know every field.
 public record InviteRequestJson(
@@ -27,11 +28,14 @@ public record InviteRequestJson(
         @Nullable String replace,
         @Nullable Boolean force,
         @Nullable List<String> tags,
-        @Nullable Long ephemeralSeconds) {
+        @Nullable Long ephemeralSeconds,
+        @Nullable Long cut,
+        @Nullable String since,
+        @Nullable List<String> restore) {
     public static final long DEFAULT_VALIDITY_SECONDS = 3600;
 
     /** An invite without further terms. */
     public InviteRequestJson(long validitySeconds, int uses, boolean admin) {
-        this(validitySeconds, uses, admin, null, null, null, null, null, null);
+        this(validitySeconds, uses, admin, null, null, null, null, null, null, null, null, null);
     }
 }

@@ -1,9 +1,14 @@
 package dev.weft.agent.http.json;
 
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.Invites;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The invites that members have issued.
@@ -25,6 +30,10 @@ public record InvitesJson(List<ItemJson> invites) {
      * @param state {@code open}, {@code used-up}, {@code expired}, {@code withdrawn}, or {@code void} when no admin
      *     issued it
      * @param joined who joined with it
+     * @param role what those who join become: {@code member}, {@code admin} or {@code owner}
+     * @param tags their tags in the access rules
+     * @param ephemeralSeconds after how long an absence they are removed; null if they are permanent
+     * @param replaces the member whose place the machine takes; null for none
      */
     public record ItemJson(
             String name,
@@ -36,8 +45,20 @@ public record InvitesJson(List<ItemJson> invites) {
             int used,
             boolean admin,
             String state,
-            List<NamedNodeJson> joined) {
+            List<NamedNodeJson> joined,
+            String role,
+            List<String> tags,
+            @Nullable Long ephemeralSeconds,
+            @Nullable NamedNodeJson replaces) {
+        /** An older agent omits the terms. */
+        public ItemJson {
+            role = Objects.requireNonNullElse(role, (admin ? Role.ADMIN : Role.MEMBER).word());
+            tags = Objects.requireNonNullElse(tags, List.of());
+        }
+
         public static ItemJson of(Invites.Item item, LedgerCopy ledger) {
+            JoinTerms terms = item.invite().terms();
+            NodeId replaced = item.replaces();
             return new ItemJson(
                     item.invite().name(),
                     item.invite().inviterId().toString(),
@@ -50,7 +71,11 @@ public record InvitesJson(List<ItemJson> invites) {
                     item.state().word(),
                     item.joined().stream()
                             .map(node -> NamedNodeJson.of(node, ledger))
-                            .toList());
+                            .toList(),
+                    item.role().word(),
+                    item.tags(),
+                    terms.isEphemeral() ? Long.valueOf(terms.ephemeralSeconds()) : null,
+                    replaced == null ? null : NamedNodeJson.of(replaced, ledger));
         }
     }
 }

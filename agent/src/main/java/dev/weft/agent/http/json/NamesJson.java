@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param tooOld the members whose agents do not know such names, as text; null if there are none
  */
 public record NamesJson(List<NameJson> names, @Nullable String tooOld) {
-    /** @param hidden whether a member or a guest has this name, and so wins */
+    /** @param hidden true only from an agent of version 0.3, where a member or a guest of this name wins */
     public record NameJson(String name, List<String> addresses, boolean hidden, NamedNodeJson givenBy) {}
 
     /** The request to give a name. */

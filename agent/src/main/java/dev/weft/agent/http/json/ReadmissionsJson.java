@@ -1,13 +1,45 @@
 package dev.weft.agent.http.json;
 
+import dev.weft.controlplane.Readmissions;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Machines and invites that a revoked admin has revoked or withdrawn in entries that no longer count.
  *
  * @param members ordered by name
  * @param invites their names, in order
+ * @param decisions what it removed, changed or took away as an owner, such as {@code guest:phone} or {@code rules}, in
+ *     order
  */
-public record ReadmissionsJson(List<NamedNodeJson> members, List<String> invites) {
-    public static final ReadmissionsJson NONE = new ReadmissionsJson(List.of(), List.of());
+public record ReadmissionsJson(List<NamedNodeJson> members, List<String> invites, List<String> decisions) {
+    public static final ReadmissionsJson NONE = new ReadmissionsJson(List.of(), List.of(), List.of());
+
+    /** An older agent omits the decisions. */
+    public ReadmissionsJson {
+        decisions = Objects.requireNonNullElse(decisions, List.of());
+    }
+
+    public static ReadmissionsJson of(Readmissions some) {
+        return new ReadmissionsJson(
+                some.members().entrySet().stream()
+                        .map(each -> new NamedNodeJson(each.getKey().toString(), each.getValue()))
+                        .sorted(Comparator.comparing(NamedNodeJson::name).thenComparing(NamedNodeJson::id))
+                        .toList(),
+                some.invites().stream().sorted().toList(),
+                some.decisions().stream().sorted().toList());
+    }
+
+    /** All of them, for people; empty if there are none. */
+    public String text() {
+        return Stream.of(
+                        members.stream().map(member -> member.name() + " (" + member.id() + ")"),
+                        invites.stream().map(name -> "the invite " + name),
+                        decisions.stream())
+                .flatMap(words -> words)
+                .collect(Collectors.joining(", "));
+    }
 }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param node name or id
  * @param cut number of its last entry that counts; the last known one when left out
  * @param since RFC 3339: the last entry that counts is the last one not later than this
- * @param restore names or ids of machines, and names of invites, that it revoked or withdrew after the cut and that may
- *     return
+ * @param restore names or ids of machines, names of invites, and the words of {@link ReadmissionsJson#decisions}, that
+ *     it revoked or withdrew after the cut and that may return
  */
 public record RevocationRequestJson(
         @Nullable String node,

@@ -7,14 +7,12 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What the requests about routes and guests have in common. */
 final class Decisions {
-    private static final int MAX_NAMES = 10;
 
     private Decisions() {}
 
@@ -41,15 +39,8 @@ final class Decisions {
     }
 
     static Optional<String> tooOld(View view) {
-        List<String> names = view.members().stream()
-                .filter(member -> MemberNames.isCurrent(member) && member.incarnation() > 1 && isTooOld(member))
-                .map(Member::name)
-                .sorted()
-                .toList();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of("these members are too old to take part in routes, exits and guests: "
-                        + String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())))
-                        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : ""));
+        return new MemberNames(view)
+                .list(member -> member.incarnation() > 1 && isTooOld(member))
+                .map(names -> "these members are too old to take part in routes, exits and guests: " + names);
     }
 }

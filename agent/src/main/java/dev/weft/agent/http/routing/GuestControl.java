@@ -9,6 +9,8 @@ import dev.weft.agent.routing.GuestEndpoint;
 import dev.weft.agent.routing.GuestMapping;
 import dev.weft.agent.routing.Statements;
 import dev.weft.agent.routing.Topology;
+import dev.weft.agent.rules.Disagreements;
+import dev.weft.agent.rules.EnforcementJson;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fact;
@@ -19,9 +21,12 @@ import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.ReservedNames;
+import dev.weft.controlplane.rules.Tags;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,18 +38,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists, adds and removes guests. Invalid input is an {@link IllegalArgumentException}. */
+/** Lists, adds, changes and removes guests. Invalid input is an {@link IllegalArgumentException}. */
 public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
     private static final long GATEWAY_WITHIN_SECONDS = 20;
     private static final long MAX_EXPIRES_SECONDS = Duration.ofDays(3_650).toSeconds();
-    private static final int MAX_TAGS = 8;
-    private static final Pattern TAG = Pattern.compile("[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?");
+
+    private static final String EXPIRY = "a guest expires after 1 s to 10 years, or never";
 
     public GuestsJson list() {
         List<GuestJson> guests = guests();
@@ -57,11 +61,19 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
                                 Flow.Duty.GUESTS,
                                 "the gateway " + Decisions.named(view, gateway).name())
                         .stream());
+        Stream<String> remedies = Guest.in(view).stream().flatMap(fact -> {
+            GuestState state = GuestState.of(fact, view, machine.epochSeconds());
+            return state == GuestState.VALID || state == GuestState.EXPIRED
+                    ? Stream.empty()
+                    : Stream.of(state.cause(fact.value()) + "; on an owner: " + state.remedy(fact.value(), view));
+        });
         return new GuestsJson(
                 guests,
                 guests.isEmpty()
                         ? List.of()
-                        : Stream.concat(faults, Decisions.tooOld(view).stream()).toList());
+                        : Stream.of(remedies, faults, Decisions.tooOld(view).stream())
+                                .flatMap(notes -> notes)
+                                .toList());
     }
 
     public List<GuestJson> guests() {
@@ -70,9 +82,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         Map<PublicKey32, Long> handshakes = machine.guestHandshakes();
         return guests.stream()
                 .map(guest -> json(
-                        guest.value(),
-                        snapshot.view(),
-                        handshakes.get(guest.value().key())))
+                        guest, snapshot.view(), handshakes.get(guest.value().key())))
                 .toList();
     }
 
@@ -80,10 +90,9 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         return controlPlane.snapshot().view();
     }
 
-    private GuestJson json(Guest guest, View view, @Nullable Long handshakeSeconds) {
+    private GuestJson json(Fact<Guest> fact, View view, @Nullable Long handshakeSeconds) {
+        Guest guest = fact.value();
         Instant expires = guest.expires();
-        boolean hasGateway =
-                view.member(guest.gateway()).filter(MemberNames::isCurrent).isPresent();
         return new GuestJson(
                 guest.name(),
                 guest.key().toString(),
@@ -92,7 +101,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
                 guest.tags(),
                 guest.exit(),
                 expires == null ? null : expires.toString(),
-                guest.hasExpired(machine.epochSeconds()) ? "expired" : hasGateway ? "valid" : "orphaned",
+                GuestState.of(fact, view, machine.epochSeconds()).word(),
                 handshakeSeconds == null
                         ? null
                         : handshakeSeconds > 0
@@ -102,18 +111,83 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
 
     /** Signs the guest, and waits for the gateway to confirm where it receives it. */
     public GuestsJson.Added add(GuestsJson.Request request) {
-        Snapshot snapshot = controlPlane.snapshot();
-        Member gateway = Decisions.member(
-                snapshot.view(),
-                Objects.requireNonNullElse(request.gateway(), snapshot.self().toString()));
-        Guest guest = guest(request, gateway, snapshot.view());
+        View view = view();
+        String name = NodeName.check(Decisions.required("name", request.name()).toLowerCase(Locale.ROOT));
+        if (ReservedNames.in(view).hosts().contains(name)) {
+            throw new ControlPlaneException("an owner has given the name '" + name
+                    + "' to a host: choose another, or first run: weft name remove " + name);
+        } else if (Guest.withMembers(view).stream()
+                .anyMatch(other -> MemberNames.isCurrent(other) && other.name().equals(name))) {
+            throw new ControlPlaneException("a member or a guest is called '" + name
+                    + "' already: choose another name, or give that guest a new configuration with: weft guest renew "
+                    + name);
+        }
+        PublicKey32 key = freeKey(request, name, view);
+        Guest blank = new Guest(
+                name, key, freeNumber(view, key), controlPlane.snapshot().self(), null, List.of(), false);
+        return configure(changed(blank, key, request), null, request);
+    }
+
+    /** Gives a guest a new key, and perhaps another gateway. Its name, addresses and place in the rules stay. */
+    public GuestsJson.Added renew(String name, GuestsJson.Request request) {
+        Guest before = find(name).value();
+        Guest guest = changed(before, freeKey(request, before.name(), view()), request);
+        if (guest.hasExpired(machine.epochSeconds())) {
+            throw new ControlPlaneException(
+                    guest.name() + " has expired: say with --expires for how long it is to be valid");
+        }
+        return configure(guest, before, request);
+    }
+
+    /** Changes a guest's tags or its expiry, which leaves its configuration valid. */
+    public GuestsJson set(String name, GuestsJson.Change change) {
+        Guest before = find(name).value();
+        state(
+                before,
+                new Guest(
+                        before.name(),
+                        before.key(),
+                        before.number(),
+                        before.gateway(),
+                        expiry(before, change.expiresSeconds()),
+                        tags(before, change.tags()),
+                        before.exit(),
+                        before.firstKey()));
+        machine.catchUp();
+        return list();
+    }
+
+    private Fact<Guest> find(String typed) {
+        String name = MemberFinder.withoutDomain(typed.toLowerCase(Locale.ROOT));
+        return view().facts().of(Guest.TOPIC).stream()
+                .filter(fact -> fact.key().equals(name))
+                .findFirst()
+                .orElseThrow(
+                        () -> new ControlPlaneException("no guest is called '" + typed + "'; 'weft guest' lists them"));
+    }
+
+    /** @param after null to remove the guest */
+    private void state(Guest before, @Nullable Guest after) {
+        if (view().owners().contains(controlPlane.snapshot().self())) {
+            List<String> lost = before.tags().stream()
+                    .filter(tag -> after == null || !after.tags().contains(tag))
+                    .toList();
+            Tags.declaration(lost, view()).ifPresent(rules -> Statements.await(controlPlane.signRules(rules, 0)));
+        }
+        Statements.state(controlPlane, Guest.TOPIC, before.name(), after);
+    }
+
+    /** @param before what to go back to if the gateway does not confirm; null for a new guest */
+    private GuestsJson.Added configure(Guest guest, @Nullable Guest before, GuestsJson.Request request) {
+        Member gateway = view().member(guest.gateway()).orElseThrow();
         GuestEndpoint endpoint = GuestEndpoint.of(request.endpoint(), gateway);
-        Statements.state(controlPlane, Guest.TOPIC, guest.name(), guest);
+        state(Objects.requireNonNullElse(before, guest), guest);
         Gateway receiving = awaitGateway(guest).orElse(null);
         if (receiving == null) {
-            Statements.state(controlPlane, Guest.TOPIC, guest.name(), null);
+            Statements.state(controlPlane, Guest.TOPIC, guest.name(), before);
             throw new ControlPlaneException(gateway.name() + " has not opened its port for guests within "
-                    + GATEWAY_WITHIN_SECONDS + " s, so the guest was not added; 'weft status' there says why");
+                    + GATEWAY_WITHIN_SECONDS + " s, so the guest "
+                    + (before == null ? "was not added" : "keeps its former key") + "; 'weft status' there says why");
         }
         View view = view();
         if (request.endpoint() == null) {
@@ -127,46 +201,93 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
             notes.add(gateway.name() + " runs a version that cannot confirm its port for guests, so " + receiving.port()
                     + " may be out of date: check 'weft status' there, and upgrade it");
         }
+        if (!guest.tags().isEmpty() && Tags.inRules(view).isEmpty()) {
+            notes.add("no rule uses a tag yet, so its tags restrict nothing");
+        }
         Decisions.tooOld(view).ifPresent(notes::add);
+        Disagreements.note(view, member -> true).ifPresent(notes::add);
         return new GuestsJson.Added(
-                json(guest, view, null), configuration.text(receiving, endpoint.text(receiving.port())), notes);
+                json(find(guest.name()), view, null),
+                configuration.text(receiving, endpoint.text(receiving.port())),
+                notes);
     }
 
-    private Guest guest(GuestsJson.Request request, Member gateway, View view) {
-        String name = NodeName.check(Decisions.required("name", request.name()).toLowerCase(Locale.ROOT));
+    private static PublicKey32 freeKey(GuestsJson.Request request, String name, View view) {
         PublicKey32 key = PublicKey32.parse(
                 Decisions.required("publicKey", request.publicKey()).strip());
-        for (Member other : Guest.withMembers(view)) {
-            if (MemberNames.isCurrent(other)
-                    && (other.name().equals(name) || other.wireguardKey().equals(key))) {
-                throw new ControlPlaneException(
-                        other.name().equals(name)
-                                ? "a member or a guest is called '" + name
-                                        + "' already: choose another name, or remove that guest first"
-                                : other.name() + " has that key already");
-            }
-        }
+        Stream.concat(
+                        view.members().stream()
+                                .filter(member -> MemberNames.isCurrent(member)
+                                        && member.wireguardKey().equals(key))
+                                .map(Member::name),
+                        Guest.in(view).stream()
+                                .map(Fact::value)
+                                .filter(other -> !other.name().equals(name)
+                                        && (other.key().equals(key)
+                                                || other.firstKey().equals(key)))
+                                .map(Guest::name))
+                .findFirst()
+                .ifPresent(holder -> {
+                    throw new ControlPlaneException(holder + " has that key already");
+                });
+        return key;
+    }
+
+    /** The guest with what the request gives; the rest stays. */
+    private Guest changed(Guest guest, PublicKey32 key, GuestsJson.Request request) {
+        View view = view();
+        Member gateway = request.gateway() != null
+                ? Decisions.member(view, request.gateway())
+                : view.member(view.inPlaceOf(guest.gateway()))
+                        .filter(MemberNames::isCurrent)
+                        .orElseThrow(() -> new ControlPlaneException(
+                                GuestState.ORPHANED.cause(guest) + ": choose another with --via"));
         if (Decisions.isTooOld(gateway)
                 && !gateway.id().equals(controlPlane.snapshot().self())) {
             throw new ControlPlaneException(gateway.name() + " is too old to receive guests: upgrade Weft there");
+        } else if (gateway.terms().isEphemeral()) {
+            throw new ControlPlaneException(
+                    gateway.name()
+                            + " is ephemeral, and its guests would be cut off when it stops: choose another gateway with --via");
         }
-        boolean exit = Boolean.TRUE.equals(request.exit());
+        boolean exit = Objects.requireNonNullElse(request.exit(), guest.exit());
         if (exit && !Topology.of(view, gateway.id(), 0).isExit()) {
             throw new ControlPlaneException("a guest's exit is its gateway, and " + gateway.name()
                     + " is no approved exit; there: weft exit offer");
         }
         Long seconds = request.expiresSeconds();
-        if (seconds != null && (seconds < 1 || seconds > MAX_EXPIRES_SECONDS)) {
-            throw new IllegalArgumentException("a guest expires after 1 s to 10 years, or never");
+        if (seconds != null && seconds == 0) {
+            throw new IllegalArgumentException(EXPIRY);
         }
         return new Guest(
-                name,
+                guest.name(),
                 key,
-                freeNumber(view, key),
+                guest.number(),
                 gateway.id(),
-                seconds == null ? null : Instant.ofEpochSecond(machine.epochSeconds() + seconds),
-                tags(request.tags()),
-                exit);
+                expiry(guest, seconds),
+                tags(guest, request.tags()),
+                exit,
+                guest.firstKey());
+    }
+
+    /** @param seconds null to leave it as it is, 0 for never */
+    private @Nullable Instant expiry(Guest guest, @Nullable Long seconds) {
+        if (seconds == null) {
+            return guest.expires();
+        } else if (seconds < 0 || seconds > MAX_EXPIRES_SECONDS) {
+            throw new IllegalArgumentException(EXPIRY);
+        }
+        return seconds == 0 ? null : Instant.ofEpochSecond(machine.epochSeconds() + seconds);
+    }
+
+    /**
+     * The first guests may get their tags before any rule has one; a misspelling then shows when the rules are signed.
+     */
+    private List<String> tags(Guest guest, @Nullable List<String> typed) {
+        if (typed == null) {
+            return guest.tags();
+        }
+        return Tags.inRules(view()).isEmpty() ? Tags.parse(typed) : Tags.parse(typed, view());
     }
 
     /** The search begins at a number that follows from the key, so that two owners rarely give out the same one. */
@@ -183,23 +304,13 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
                         "a network has at most " + Guest.MAX_GUESTS + " guests: remove one first"));
     }
 
-    private static List<String> tags(@Nullable List<String> given) {
-        List<String> tags = Objects.requireNonNullElse(given, List.<String>of()).stream()
-                .map(tag -> String.valueOf(tag).toLowerCase(Locale.ROOT).replaceFirst("^tag:", ""))
-                .distinct()
-                .toList();
-        if (tags.size() > MAX_TAGS || !tags.stream().allMatch(TAG.asMatchPredicate())) {
-            throw new IllegalArgumentException(
-                    "a guest has at most " + MAX_TAGS + " tags, each of up to 32 letters, digits and '-'");
-        }
-        return tags;
-    }
-
+    /** A renewed guest keeps its number, so the gateway must also have confirmed the decision itself. */
     private Optional<Gateway> awaitGateway(Guest guest) {
         CompletableFuture<Optional<Gateway>> found = new CompletableFuture<>();
         ControlPlane.Subscription subscription =
                 controlPlane.subscribe((snapshot, events) -> Gateway.of(guest.gateway(), snapshot.view())
                         .filter(gateway -> gateway.received() == null || gateway.receives(guest))
+                        .filter(gateway -> isUpToDate(guest, snapshot.view()))
                         .ifPresent(gateway -> found.complete(Optional.of(gateway))));
         try {
             return found.completeOnTimeout(Optional.empty(), GATEWAY_WITHIN_SECONDS, TimeUnit.SECONDS)
@@ -209,12 +320,18 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         }
     }
 
+    private static boolean isUpToDate(Guest guest, View view) {
+        return view.facts().of(Guest.TOPIC).stream()
+                        .anyMatch(fact -> fact.value().equals(guest))
+                && view.member(guest.gateway())
+                        .flatMap(EnforcementJson.reasons(view))
+                        .filter(reason ->
+                                reason.equals(EnforcementJson.PENDING) || reason.equals(EnforcementJson.OFFLINE))
+                        .isEmpty();
+    }
+
     public GuestsJson remove(String typed) {
-        String name = MemberFinder.withoutDomain(typed.toLowerCase(Locale.ROOT));
-        if (view().facts().of(Guest.TOPIC).stream().noneMatch(fact -> fact.key().equals(name))) {
-            throw new ControlPlaneException("no guest is called '" + typed + "'; 'weft guest' lists them");
-        }
-        Statements.state(controlPlane, Guest.TOPIC, name, null);
+        state(find(typed).value(), null);
         machine.catchUp();
         return list();
     }

@@ -11,6 +11,7 @@ import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.TunnelJson;
 import dev.weft.agent.http.routing.GuestControl;
+import dev.weft.agent.rules.Disagreements;
 import dev.weft.controlplane.ControlPlaneStatus;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
@@ -132,6 +133,9 @@ public final class Views {
                 new Diagnosis(snapshot).add(Code.AGENT_STUCK, agent.failures()).controlPlane(status);
         agent.diagnose(diagnosis);
         diagnosis.add(Code.MEMBERS_TOO_OLD, OwnerNotes.warning(snapshot.view()).orElse(""));
+        diagnosis.add(
+                Code.MEMBERS_TOO_OLD,
+                Disagreements.note(snapshot.view(), member -> true).orElse(""));
         diagnosis.add(OwnerNotes.advice(snapshot, agent.recoveryPhraseFile()));
         return diagnosis.findings().stream().map(FindingJson::of).toList();
     }

@@ -70,7 +70,9 @@ public record RoutingLayout(
                                         inputs.tunnels().carriers().get(range)))
                                 .findFirst()
                                 .orElse(offers.get(0).router())));
-        NodeId chosen = inputs.settings().exit();
+        NodeId chosen = Optional.ofNullable(inputs.settings().exit())
+                .map(view::inPlaceOf)
+                .orElse(null);
         Exit exit = chosen == null
                 ? null
                 : new Exit(chosen, topology.isExit(chosen) ? Topology.meshAddresses(view, chosen) : List.of());

@@ -3,9 +3,6 @@ package dev.weft.agent.cli.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.cli.CommandRun;
-import dev.weft.agent.cli.membership.Invited;
-import dev.weft.agent.http.json.InvitesJson;
-import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.ExitCode;
 import java.io.ByteArrayInputStream;
@@ -114,34 +111,6 @@ class TypedTextTest {
 
         assertThat(run.exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(run.err()).startsWith("weft explain: say which member: the name is empty");
-    }
-
-    @Test
-    void inviteesAfterTheCutAreTracedTransitively() {
-        InvitesJson invites = new InvitesJson(List.of(
-                invite("a", "2026-01-01T00:00:00Z", "b"),
-                invite("a", "2026-01-03T00:00:00Z", "c"),
-                invite("c", "2026-01-01T12:00:00Z", "d"),
-                invite("b", "2026-01-05T00:00:00Z", "e")));
-
-        assertThat(Invited.after(invites, "a", Instant.parse("2026-01-02T00:00:00Z")))
-                .containsExactly("node-c", "node-d");
-        assertThat(Invited.after(invites, "a", Instant.parse("2026-01-04T00:00:00Z")))
-                .isEmpty();
-    }
-
-    private static InvitesJson.ItemJson invite(String issuer, String issuedAt, String joined) {
-        return new InvitesJson.ItemJson(
-                "name",
-                issuer,
-                "node-" + issuer,
-                issuedAt,
-                issuedAt,
-                1,
-                1,
-                true,
-                "used-up",
-                List.of(new NamedNodeJson(joined, "node-" + joined)));
     }
 
     @Test

@@ -38,7 +38,7 @@ public final class EventCodec {
     public static final int ROLE_SET = 13;
     public static final int RECOVERY_KEY = 14;
     public static final int RECOVERY_BEGUN = 15;
-    static final int INVITE_TERMS = 16;
+    public static final int INVITE_TERMS = 16;
     public static final int TERMS_MET = 17;
     public static final int FORGOTTEN = 18;
     public static final int ADDRESSES_KEPT = 19;

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
@@ -42,6 +43,11 @@ public final class RulesText {
     /** Begins the line that makes an owner's text the network's rules. */
     private static final String NETWORK = "#weft: network";
 
+    /**
+     * The line of a text that replaces none. Version 0.3 lets it replace the earlier ones of its signer all the same.
+     */
+    private static final String BESIDE = "#weft: beside";
+
     private static final Pattern NETWORK_LINE = Pattern.compile("\n" + NETWORK + " ([0-9]{1,9})([ 0-9a-f]*)\n");
     private static final int HASH_DIGITS = 16;
 
@@ -64,6 +70,24 @@ public final class RulesText {
                 .sorted()
                 .map(hash -> " " + HexFormat.of().toHexDigits(hash))
                 .collect(Collectors.joining("", text + "\n" + NETWORK + " " + edition.version(), "\n"));
+    }
+
+    /** Makes the text one of the network's that applies beside all earlier ones. */
+    public static String beside(String text, int version) {
+        return withEdition(text + "\n" + BESIDE, new Edition(version, Set.of()));
+    }
+
+    /** Whether {@link #beside} made the text. */
+    public static boolean isBeside(String text) {
+        return text.contains("\n" + BESIDE + "\n");
+    }
+
+    /** The text without the lines that give it a place among others. */
+    public static String withoutPlace(String text) {
+        return text.lines()
+                .filter(line -> Stream.of(NETWORK, REPLACES, BESIDE).noneMatch(line::startsWith))
+                .collect(Collectors.joining("\n"))
+                .strip();
     }
 
     /** What {@link #withEdition} added to the text. */

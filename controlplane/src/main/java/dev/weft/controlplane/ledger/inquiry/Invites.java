@@ -1,13 +1,16 @@
 package dev.weft.controlplane.ledger.inquiry;
 
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.ledger.NonVerifyingCrypto;
 import dev.weft.controlplane.ledger.event.Event.InviteIssued;
+import dev.weft.controlplane.ledger.event.Event.InviteTerms;
 import dev.weft.controlplane.ledger.event.EventCodec;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Lists all invites that members have published. */
 public final class Invites {
@@ -42,10 +46,28 @@ public final class Invites {
      * @param issuerName the issuer's name
      * @param joined the members that joined with it, unless they have been forgotten, ordered by id
      * @param state as of the requested time
+     * @param makesOwner whether the machine that joins becomes an owner
+     * @param replaces the member whose place that machine takes; null for none
      */
-    public record Item(Invite invite, Instant issuedAt, String issuerName, List<NodeId> joined, State state) {
+    public record Item(
+            Invite invite,
+            Instant issuedAt,
+            String issuerName,
+            List<NodeId> joined,
+            State state,
+            boolean makesOwner,
+            @Nullable NodeId replaces) {
         public Item {
             joined = List.copyOf(joined);
+        }
+
+        /** The role of those who join with it. */
+        public Role role() {
+            return makesOwner ? Role.OWNER : invite.admin() ? Role.ADMIN : Role.MEMBER;
+        }
+
+        public List<String> tags() {
+            return invite.terms().withoutPredecessor().tags();
         }
     }
 
@@ -60,6 +82,14 @@ public final class Invites {
     public static List<Item> of(LedgerCopy copy, Instant now) {
         Ledger ledger = NonVerifyingCrypto.ledger(copy);
         Map<PublicKey32, List<NodeId>> joined = joined(ledger);
+        Map<List<Object>, InviteTerms> terms = new HashMap<>();
+        for (Entry entry : ledger.feeds().entries()) {
+            if (entry.kind() == EventCodec.INVITE_TERMS
+                    && EventCodec.decode(entry) instanceof InviteTerms stated
+                    && ledger.rights().wasOwner(entry.author())) {
+                terms.put(List.of(entry.author(), stated.inviteKey()), stated);
+            }
+        }
         Set<Invite> seen = new HashSet<>();
         return ledger.feeds().entries().stream()
                 .filter(entry -> entry.kind() == EventCodec.INVITE_ISSUED)
@@ -68,12 +98,17 @@ public final class Invites {
                 .map(entry -> {
                     Invite invite = inviteOf(entry);
                     List<NodeId> members = joined.getOrDefault(invite.inviteKey(), List.of());
+                    InviteTerms stated = terms.getOrDefault(
+                            List.of(entry.author(), invite.inviteKey()),
+                            new InviteTerms(invite.inviteKey(), false, null));
                     return new Item(
                             invite,
                             ledger.times().at(entry),
                             copy.nameOf(entry.author()),
                             members,
-                            state(ledger, invite, now));
+                            state(ledger, invite, now),
+                            stated.owner(),
+                            invite.terms().predecessor().orElse(stated.replaces()));
                 })
                 .toList();
     }

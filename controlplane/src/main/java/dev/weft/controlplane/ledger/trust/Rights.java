@@ -2,6 +2,7 @@ package dev.weft.controlplane.ledger.trust;
 
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.identity.Hashes;
 import dev.weft.controlplane.identity.Invite;
@@ -56,9 +57,11 @@ public final class Rights {
         return appointments.promoted().contains(node);
     }
 
-    /** Whether any role has been set. */
-    public boolean hasChanges() {
-        return !appointments.changes().isEmpty();
+    /** The entries that have set a role, and count. */
+    public List<EntryRef> changes() {
+        return appointments.changes().stream()
+                .map(change -> change.entry().ref())
+                .toList();
     }
 
     /** Whether the entry has the authority of an owner. */

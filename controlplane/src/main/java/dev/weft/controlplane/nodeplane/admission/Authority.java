@@ -2,11 +2,14 @@ package dev.weft.controlplane.nodeplane.admission;
 
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.FeedWriter;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
+import dev.weft.controlplane.ledger.OwnerInvites;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.controlplane.ledger.RevocationPlan;
 import dev.weft.controlplane.ledger.event.Event;
@@ -14,36 +17,31 @@ import dev.weft.controlplane.ledger.event.Event.InviteIssued;
 import dev.weft.controlplane.ledger.event.Event.InviteWithdrawn;
 import dev.weft.controlplane.ledger.event.Event.Revoked;
 import dev.weft.controlplane.ledger.event.EventCodec;
-import dev.weft.controlplane.nodeplane.replication.EntryIntake;
+import dev.weft.controlplane.nodeplane.step.CoreClock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Revokes members and withdraws invites on behalf of an admin. */
 public final class Authority {
     private final NodeId self;
     private final Ledger ledger;
-    private final EntryIntake intake;
+    private final FeedWriter feed;
+    private final CoreClock clock;
 
-    public Authority(NodeId self, Ledger ledger, EntryIntake intake) {
-        this.self = self;
+    public Authority(Ledger ledger, FeedWriter feed, CoreClock clock) {
+        this.self = ledger.self();
         this.ledger = ledger;
-        this.intake = intake;
+        this.feed = feed;
+        this.clock = clock;
     }
 
-    /**
-     * Revokes a node.
-     *
-     * @param cut its last entry that counts (the nearest earlier one if that is not held here); if empty, its newest
-     *     entry
-     * @param members see {@link RevocationPlan#events}
-     * @param invites see {@link RevocationPlan#events}
-     */
-    public void revoke(NodeId target, OptionalLong cut, Set<NodeId> members, Set<String> invites) {
-        plan(target, cut).ifPresent(plan -> plan.events(members, invites).forEach(intake::publish));
+    /** Revokes a node. If the entry at the cut is not held here, the nearest earlier one is the cut. */
+    public void revoke(TrustChange.Revoke revocation) {
+        plan(revocation.member(), revocation.cut())
+                .ifPresent(plan -> plan.events(revocation.restored()).forEach(feed::publish));
     }
 
     /** What {@link #revoke} could restore. */
@@ -86,7 +84,7 @@ public final class Authority {
         if (cause.isPresent() && head <= last && !isMoreExact) {
             return Optional.empty();
         }
-        RevocationPlan plan = new RevocationPlan(ledger, target, last);
+        RevocationPlan plan = new RevocationPlan(ledger, target, last, clock.wallMillis());
         if (plan.wouldDepose(self)) {
             throw new ControlPlaneException(
                     "this cut would void the appointment that makes this machine an owner, so it"
@@ -110,15 +108,9 @@ public final class Authority {
         if (ledger.withdrawal(invite).isPresent()) {
             throw new ControlPlaneException("this invite has already been withdrawn");
         }
-        List<NodeId> admitted = ledger.records().stream()
-                // A withdrawal names only the key.
-                .filter(record -> Optional.ofNullable(record.invite())
-                        .filter(with -> with.inviteKey().equals(invite.inviteKey()))
-                        .isPresent())
-                .map(NodeRecord::id)
-                .toList();
-        InviteWithdrawn.of(invite.inviteKey(), admitted).forEach(intake::publish);
-        return admitted.size();
+        List<InviteWithdrawn> parts = OwnerInvites.withdrawal(ledger, invite.inviteKey());
+        parts.forEach(feed::publish);
+        return parts.stream().mapToInt(part -> part.admitted().size()).sum();
     }
 
     private Invite find(String name) {

@@ -71,9 +71,7 @@ public final class Inviter {
             throw new ControlPlaneException(
                     "only an owner can give tags, because they have rights under the network's rules");
         }
-        if (!intake.hasRoom()) {
-            throw new ControlPlaneException("this node has written too much lately: try again later");
-        }
+        requireRoom();
         PrivateKey32 inviteKey = PrivateKey32.random(random);
         Invite invite = Invite.sign(
                         crypto,
@@ -86,6 +84,12 @@ public final class Inviter {
                 .signedWith(request.terms(), crypto, keys.signing());
         intake.publish(new InviteIssued(invite));
         return new InviteToken(invite, inviteKey, contacts(own));
+    }
+
+    void requireRoom() {
+        if (!intake.hasRoom()) {
+            throw new ControlPlaneException("this node has written too much lately: try again later");
+        }
     }
 
     /**

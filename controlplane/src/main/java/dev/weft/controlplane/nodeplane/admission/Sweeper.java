@@ -148,7 +148,7 @@ public final class Sweeper {
         return record.terms().isEphemeral()
                 && !record.isAdmin()
                 && !ledger.rights().wasPromoted(record.id())
-                && !ledger.isReplaced(record.id());
+                && !ledger.view().successors().containsKey(record.id());
     }
 
     private boolean isAbsent(NodeRecord record, List<NodeRecord> permanent) {

@@ -6,7 +6,9 @@ import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.InviteRequest;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot.Standing;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.detector.FailureDetector;
 import dev.weft.controlplane.feed.Entry;
@@ -30,8 +32,10 @@ import dev.weft.controlplane.nodeplane.admission.LeaveAnnouncement;
 import dev.weft.controlplane.nodeplane.admission.OwnStanding;
 import dev.weft.controlplane.nodeplane.admission.OwnerDecisions;
 import dev.weft.controlplane.nodeplane.admission.RecoverySpread;
+import dev.weft.controlplane.nodeplane.admission.Rehearsal;
 import dev.weft.controlplane.nodeplane.admission.RulesWriter;
 import dev.weft.controlplane.nodeplane.admission.Sweeper;
+import dev.weft.controlplane.nodeplane.admission.TermsKeeper;
 import dev.weft.controlplane.nodeplane.delivery.ActiveRole;
 import dev.weft.controlplane.nodeplane.delivery.AddressBook;
 import dev.weft.controlplane.nodeplane.delivery.GossipQueue;
@@ -66,6 +70,7 @@ import dev.weft.controlplane.nodeplane.wire.Message.Refused;
 import dev.weft.controlplane.nodeplane.wire.SealedDatagrams;
 import dev.weft.controlplane.time.Moment;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -110,6 +115,7 @@ public final class NodeCore {
     private final Authority authority;
     private final RulesWriter rulesWriter;
     private final OwnerDecisions ownerDecisions;
+    private final TermsKeeper termsKeeper;
     private final Sweeper sweeper;
     private final RecoverySpread recoverySpread;
     private final GossipRounds gossip;
@@ -170,7 +176,7 @@ public final class NodeCore {
                 transmitter::reply,
                 outbox);
         this.intake = new EntryIntake(clock, ledger, ownFeed, news, dialogue, outbox, new News());
-        this.authority = new Authority(self, ledger, intake);
+        this.authority = new Authority(ledger, intake, clock);
         this.rulesWriter = new RulesWriter(self, ledger, intake);
         this.expulsion = new Expulsion(self, ledger);
         this.standing = new OwnStanding(self, ledger, members, expulsion);
@@ -181,10 +187,12 @@ public final class NodeCore {
         this.gossip = new GossipRounds(config, activeRole, ledger, members, news, transmitter, random);
         this.announcer = new Announcer(self, clock, ledger, ownFeed, intake, gossip, outbox);
         this.inviter = new Inviter(self, clock, crypto, keys, ledger, members, intake, announcer, random);
-        this.ownerDecisions = new OwnerDecisions(self, ledger, intake, inviter, authority);
+        this.ownerDecisions = new OwnerDecisions(ledger, intake, clock);
+        this.termsKeeper = new TermsKeeper(ledger, intake, inviter, ownerDecisions);
         this.sweeper = new Sweeper(self, clock, config, activeRole, ledger, members, intake, outbox);
         this.recoverySpread = new RecoverySpread(self, ledger, transmitter, random);
-        this.leaveAnnouncement = new LeaveAnnouncement(self, ledger, members, this.contacts.keySet(), gossip, random);
+        this.leaveAnnouncement =
+                new LeaveAnnouncement(self, ledger, members, this.contacts.keySet(), gossip, transmitter, random);
         this.detector = new FailureDetector(
                 self,
                 config.detector(),
@@ -329,6 +337,9 @@ public final class NodeCore {
     public void holdsAllOf(@Nullable NodeId source) {
         if (members.holdsAllOf(source)) {
             outbox.viewChanged();
+            if (phase == Phase.RUNNING) {
+                termsKeeper.ledgerChanged();
+            }
         }
     }
 
@@ -388,20 +399,37 @@ public final class NodeCore {
 
     /** Revokes a node and restores nothing. */
     public void revoke(NodeId target, OptionalLong cut, Moment at) {
-        revoke(target, cut, Set.of(), Set.of(), at);
+        revoke(new TrustChange.Revoke(target, cut, Readmissions.NONE), at);
     }
 
     /** See {@code Authority#revoke}. */
-    public void revoke(NodeId target, OptionalLong cut, Set<NodeId> members, Set<String> invites, Moment at) {
+    public void revoke(TrustChange.Revoke revocation, Moment at) {
         clock.set(at);
         standing.require(phase == Phase.RUNNING, "it cannot revoke anybody");
-        authority.revoke(target, cut, members, invites);
+        authority.revoke(revocation);
     }
 
     /** See {@code Authority#readmissions}. */
     public Readmissions readmissions(NodeId target, OptionalLong cut) {
         standing.require(phase == Phase.RUNNING, "it cannot revoke anybody");
         return authority.readmissions(target, cut);
+    }
+
+    /** For previews of these changes. Any running node may leave, and an expelled one may recover the network. */
+    public Rehearsal rehearsal(List<TrustChange> changes, Moment at) {
+        if (changes.stream().allMatch(TrustChange.Leave.class::isInstance)) {
+            standing.requireRunning(phase == Phase.RUNNING);
+        } else if (!(isExpelled && changes.stream().allMatch(TrustChange.Recover.class::isInstance))) {
+            standing.require(phase == Phase.RUNNING, "it cannot decide anything");
+        }
+        return new Rehearsal(ledger, crypto, at);
+    }
+
+    /** See {@code TermsKeeper#invite}. */
+    public String invite(Duration validity, Role role, TrustChange.@Nullable Replace replacement, Moment at) {
+        clock.set(at);
+        standing.require(phase == Phase.RUNNING, "it cannot invite");
+        return termsKeeper.invite(validity, role, replacement);
     }
 
     /** See {@code Authority#withdraw}. */
@@ -447,7 +475,7 @@ public final class NodeCore {
         }
         RecoveryPlan plan = new RecoveryPlan(ledger, crypto, phrase, self, losses, at.wallMillis());
         if (dryRun) {
-            return plan.outcome();
+            return plan.outcome().view();
         }
         Map<Entry, Verdict> refused = intake.takeFound(plan.entries());
         if (!refused.isEmpty()) {
@@ -464,6 +492,14 @@ public final class NodeCore {
         intake.publish(new Left());
         detector.stop();
         leaveAnnouncement.begin(clock.millis(), LeaveAnnouncement.LEAVE_MILLIS);
+        if (ledger.record(self).filter(own -> own.terms().isEphemeral()).isEmpty()) {
+            leaveAnnouncement.awaitConfirmations(clock.millis());
+        }
+    }
+
+    /** See {@link Governance#awareOfLeave}. */
+    public Set<NodeId> awareOfLeave() {
+        return leaveAnnouncement.aware();
     }
 
     /** Publishes the leave again, so that this run's session is newer than the previous run's. */
@@ -598,7 +634,7 @@ public final class NodeCore {
         recoverySpread.running(clock.millis());
         sweeper.ledgerChanged();
         if (members.isSynced()) {
-            ownerDecisions.applyTerms();
+            termsKeeper.ledgerChanged();
         }
     }
 
@@ -705,6 +741,7 @@ public final class NodeCore {
                 startup.reported(sender, introduced.headSequence(), clock.millis());
                 recoverOwnFeed();
             }
+            leaveAnnouncement.reported(sender, introduced.headSequence());
             transmitter.welcomed(clock.millis());
             if (phase == Phase.RUNNING && introduced.digest() != ledger.digest() && joining.asksAtOnce()) {
                 dialogue.startJoined(sender, from, introduced.digest());

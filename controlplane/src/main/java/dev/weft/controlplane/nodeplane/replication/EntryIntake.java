@@ -6,6 +6,7 @@ import dev.weft.controlplane.feed.FeedSet;
 import dev.weft.controlplane.feed.Pruning;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Checkpoints;
+import dev.weft.controlplane.ledger.FeedWriter;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.Verdict;
@@ -27,7 +28,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Adds local and remote entries to the ledger, and reports which nodes they affect. */
-public final class EntryIntake {
+public final class EntryIntake implements FeedWriter {
     /** The kinds of entries that may forbid traffic. */
     private static final Set<Integer> CLOSING_KINDS = Set.of(
             EventCodec.REVOKED,
@@ -114,6 +115,7 @@ public final class EntryIntake {
     }
 
     /** Writes an entry to this node's feed and spreads it. */
+    @Override
     public Entry publish(Event event) {
         if (ledger.feeds().isTooFar(ownFeed.self(), ownFeed.nextSequence(clock.wallMillis()))) {
             // An earlier version wrote more entries without a checkpoint than are accepted now.

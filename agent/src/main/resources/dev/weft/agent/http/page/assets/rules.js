@@ -10,6 +10,7 @@ const lists = (names, member) => names.some((name) => name === member.name || (n
 export function access(member, rules) {
   if (rules === null || words.isGone(member)) return '';
   if (lists(rules.open, member) || (member.self && rules.trouble !== '')) return 'Not enforced';
+  if (rules.rules.length > 0 && rules.unconfirmed.includes(member.id)) return 'Not confirmed';
   return rules.rules.some((signed) => lists(signed.binds, member) || (member.self && signed.entry === '')) ? 'Enforced' : 'None';
 }
 

@@ -1,6 +1,7 @@
 package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.cli.text.PathConverter;
 import dev.weft.agent.http.json.GuestsJson;
@@ -15,35 +16,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Adds a guest. Its private key is made here and shown once; no agent ever sees it. */
-@Command(
-        name = "add",
-        description = "Add a guest, and show its configuration as a QR code.",
-        footer = {
-            "",
-            "Only an owner can do that. The guest must be able to reach its gateway, which can read all of its traffic.",
-            "The configuration holds the guest's private key and is shown only this once.",
-            "",
-            "Examples:",
-            "  weft guest add phone --via node1",
-            "  weft guest add anna --via node1 --expires 30d --tag visitors --output anna.conf",
-        })
+/** Gives a guest a configuration. Its private key is made here and shown once; no agent ever sees it. */
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
-final class GuestAddCommand extends WeftCommand {
+abstract class GuestConfigurationCommand extends WeftCommand {
     @Parameters(paramLabel = "NAME", description = "Letters, digits and '-'; it becomes NAME.weft.")
     private String name;
 
     @Option(
             names = "--via",
             paramLabel = "GATEWAY",
-            description = "The member that it connects to (default: this one).")
+            description = "The member that it connects to (default: its present gateway, or else this machine).")
     private @Nullable String gateway;
 
     @Option(
@@ -57,7 +45,7 @@ final class GuestAddCommand extends WeftCommand {
             names = "--expires",
             paramLabel = "DURATION",
             converter = DurationConverter.class,
-            description = "After how long it stops working, such as 12h or 30d (default: never).")
+            description = "After how long it stops working, such as 12h or 30d (default: as before, or else never).")
     private @Nullable Duration expires;
 
     @Option(
@@ -65,10 +53,13 @@ final class GuestAddCommand extends WeftCommand {
             paramLabel = "TAG",
             split = ",",
             description = "A tag for the access rules; may be repeated.")
-    private List<String> tags = new ArrayList<>();
+    private @Nullable List<String> tags;
 
-    @Option(names = "--exit", description = "Send all of its traffic through the gateway, which must be an exit.")
-    private boolean exit;
+    @Option(
+            names = "--exit",
+            negatable = true,
+            description = "Send all of its traffic through the gateway, which must be an exit.")
+    private @Nullable Boolean exit;
 
     @Option(
             names = "--public-key",
@@ -89,6 +80,15 @@ final class GuestAddCommand extends WeftCommand {
 
     @Option(names = "--json", description = "Print JSON, with the configuration in it.")
     private boolean json;
+
+    /** Sends the request to the agent. */
+    abstract GuestsJson.Added send(String name, GuestsJson.Request request);
+
+    /** Such as "Added". */
+    abstract String verb();
+
+    /** What else to say at the end. */
+    void conclude() {}
 
     @Override
     protected void run() {
@@ -111,7 +111,7 @@ final class GuestAddCommand extends WeftCommand {
                 noDns ? false : null);
         GuestsJson.Added added;
         try {
-            added = ask(agent -> agent.post(GuestCommand.PATH, request, GuestsJson.Added.class));
+            added = send(name, request);
         } catch (RuntimeException e) {
             if (target != null && !target.toFile().delete()) {
                 err().println("The empty file " + target + " is left.");
@@ -133,12 +133,13 @@ final class GuestAddCommand extends WeftCommand {
             out().print(isCode ? QrCode.forTerminal(configuration) : configuration);
             out().flush();
         }
-        err().println("Added " + added.guest().name() + ".weft ("
+        err().println(verb() + " " + added.guest().name() + ".weft ("
                 + added.guest().addresses().get(0) + "). "
                 + (isCode
                         ? "Scan the code with the WireGuard app."
                         : "Import the configuration into the WireGuard app."));
         added.notes().forEach(note -> err().println("Note: " + note));
+        conclude();
     }
 
     private static void create(Path file) {
@@ -156,8 +157,63 @@ final class GuestAddCommand extends WeftCommand {
         try {
             Files.writeString(target, configuration);
         } catch (IOException e) {
-            throw new CliException("cannot write " + target + " (" + e.getMessage()
-                    + "); remove the guest, and add it again: " + command() + " guest remove " + name);
+            throw new CliException("cannot write " + target + " (" + e.getMessage() + "); make another configuration: "
+                    + command() + " guest renew " + name);
+        }
+    }
+
+    @Command(
+            name = "add",
+            description = "Add a guest, and show its configuration as a QR code.",
+            footer = {
+                "",
+                "Only an owner can do that. The guest must be able to reach its gateway, which can read all of its traffic.",
+                "The configuration holds the guest's private key and is shown only this once.",
+                "",
+                "Examples:",
+                "  weft guest add phone --via node1",
+                "  weft guest add anna --via node1 --expires 30d --tag visitors --output anna.conf",
+            })
+    static final class Add extends GuestConfigurationCommand {
+        @Override
+        GuestsJson.Added send(String name, GuestsJson.Request request) {
+            return ask(agent -> agent.post(GuestCommand.PATH, request, GuestsJson.Added.class));
+        }
+
+        @Override
+        String verb() {
+            return "Added";
+        }
+    }
+
+    @Command(
+            name = "renew",
+            aliases = "move",
+            description = "Give a guest a new key and configuration, perhaps at another gateway.",
+            footer = {
+                "",
+                "Only an owner can do that. The guest keeps its name, its addresses, its place in the rules and whatever no",
+                "option changes. Its former configuration stops working.",
+                "",
+                "Examples:",
+                "  weft guest renew phone",
+                "  weft guest renew phone --via node3",
+            })
+    static final class Renew extends GuestConfigurationCommand {
+        @Override
+        GuestsJson.Added send(String name, GuestsJson.Request request) {
+            return ask(agent -> agent.post(
+                    GuestCommand.PATH + "/" + piece(name, "guest") + "/renew", request, GuestsJson.Added.class));
+        }
+
+        @Override
+        String verb() {
+            return "Renewed";
+        }
+
+        @Override
+        void conclude() {
+            err().println(EnforcementReport.awaitAll(this).text());
         }
     }
 }

@@ -1,6 +1,5 @@
-package dev.weft.agent.rules;
+package dev.weft.controlplane.rules;
 
-import dev.weft.agent.rules.RulesCheckJson.RowJson;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
@@ -8,11 +7,6 @@ import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
-import dev.weft.controlplane.rules.Incoming;
-import dev.weft.controlplane.rules.MemberNames;
-import dev.weft.controlplane.rules.Party;
-import dev.weft.controlplane.rules.PortSet;
-import dev.weft.controlplane.rules.Rulebook;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -25,24 +19,33 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Which members may reach which, before and after a rule change. Members with the same access share a row. */
-final class AccessMatrix {
+public final class AccessMatrix {
     private final View view;
     private final Rulebook now;
     private final Rulebook then;
     private final MemberNames names;
 
-    AccessMatrix(View view, Rulebook now, Rulebook then, MemberNames names) {
+    public AccessMatrix(View view, Rulebook now, Rulebook then, MemberNames names) {
         this.view = view;
         this.now = now;
         this.then = then;
         this.names = names;
     }
 
+    /**
+     * The access from a group of senders to a group of receivers.
+     *
+     * @param others whether the row covers all senders that no other row names, including future members
+     * @param ports the allowed ports in rule syntax, or {@code all} or {@code none}
+     * @param before the same before the change
+     */
+    public record Row(List<String> to, List<String> from, boolean others, String ports, String before) {}
+
     private record Access(String ports, String before) {}
 
     private record Column(Access others, Map<Access, List<String>> named) {}
 
-    List<RowJson> rows() {
+    public List<Row> rows() {
         Map<Column, List<String>> receivers = new LinkedHashMap<>();
         BiConsumer<String, Function<Rulebook, Incoming>> add = (name, rules) -> {
             Incoming before = rules.apply(now);
@@ -54,7 +57,7 @@ final class AccessMatrix {
             }
         };
         Guest.withMembers(view).stream()
-                .filter(MemberNames::isCurrent)
+                .filter(member -> staysMember(member.id()))
                 .forEach(member -> add.accept(names.of(member.id()), rules -> rules.into(member.id())));
         for (OfferedRoute route : OfferedRoute.in(view)) {
             Offer offer = route.offer();
@@ -64,19 +67,18 @@ final class AccessMatrix {
                             : offer.range().contains(hosts));
             Stream.concat(Stream.of(offer.range()), named)
                     .distinct()
-                    .filter(hosts -> route.isApproved())
+                    .filter(hosts -> route.isApproved() && staysMember(route.router()))
                     .forEach(hosts -> add.accept(
                             (hosts.prefixLength() == 0 ? Party.Exit.WORD : Ranges.text(hosts)) + " via "
                                     + names.of(route.router()),
                             rules -> rules.behind(route.router(), offer, hosts)));
         }
-        List<RowJson> rows = new ArrayList<>();
+        List<Row> rows = new ArrayList<>();
         receivers.forEach((column, to) -> {
             List<String> sorted = to.stream().sorted().toList();
             column.named()
-                    .forEach((access, from) ->
-                            rows.add(new RowJson(sorted, from, false, access.ports(), access.before())));
-            rows.add(new RowJson(
+                    .forEach((access, from) -> rows.add(new Row(sorted, from, false, access.ports(), access.before())));
+            rows.add(new Row(
                     sorted,
                     List.of(),
                     true,
@@ -86,6 +88,10 @@ final class AccessMatrix {
         return rows;
     }
 
+    private boolean staysMember(NodeId node) {
+        return now.isMember(node) && then.isMember(node);
+    }
+
     private Column column(Incoming before, Incoming after) {
         Access others = new Access(text(after.fromOthers()), text(before.fromOthers()));
         Set<NodeId> named = new TreeSet<>(before.named());
@@ -93,7 +99,7 @@ final class AccessMatrix {
         Map<Access, List<String>> byAccess = new LinkedHashMap<>();
         named.stream()
                 .filter(sender -> !sender.equals(after.receiver()))
-                .filter(sender -> then.isMember(sender))
+                .filter(this::staysMember)
                 .sorted(Comparator.comparing(names::of))
                 .forEach(sender -> {
                     Access access = new Access(text(after.from(sender)), text(before.from(sender)));
@@ -105,7 +111,7 @@ final class AccessMatrix {
         return new Column(others, byAccess);
     }
 
-    static String text(PortSet ports) {
+    public static String text(PortSet ports) {
         return ports.isAll() ? "all" : ports.isEmpty() ? "none" : ports.toString();
     }
 }

@@ -1,23 +1,21 @@
-package dev.weft.controlplane.ledger.inquiry;
+package dev.weft.controlplane.ledger;
 
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.ledger.Ledger;
-import dev.weft.controlplane.ledger.Replay;
 
 /**
  * Skips signature checks. Every ledger entry was verified when it was accepted, and verifying a long history again
  * would take seconds.
  */
-final class NonVerifyingCrypto implements Crypto {
-    static final Crypto CRYPTO = new NonVerifyingCrypto();
+public final class NonVerifyingCrypto implements Crypto {
+    public static final Crypto CRYPTO = new NonVerifyingCrypto();
 
     private NonVerifyingCrypto() {}
 
     /** Rebuilds the ledger from a copy, for queries that its view cannot answer. */
-    static Ledger ledger(LedgerCopy copy) {
+    public static Ledger ledger(LedgerCopy copy) {
         return Replay.ofHeld(copy.view().network(), CRYPTO, copy.self(), copy.entries());
     }
 
@@ -31,9 +29,10 @@ final class NonVerifyingCrypto implements Crypto {
         throw new UnsupportedOperationException();
     }
 
+    /** What a {@link Draft} writes passes only here, so it cannot be mistaken for a decision. */
     @Override
     public byte[] sign(PrivateKey32 privateKey, byte[] message) {
-        throw new UnsupportedOperationException();
+        return new byte[SIGNATURE_BYTES];
     }
 
     @Override

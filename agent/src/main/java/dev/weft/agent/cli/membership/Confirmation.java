@@ -1,0 +1,135 @@
+package dev.weft.agent.cli.membership;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.ConfirmationPrompt;
+import dev.weft.agent.http.client.RefusedException;
+import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.http.json.PreviewRequestJson;
+import dev.weft.program.command.CliException;
+import dev.weft.program.command.Terminal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** What every change of trust begins with: the same preview, and the same question. */
+final class Confirmation {
+    /** Of each kind; {@code --json} has all. */
+    private static final int MAX_LINES = 40;
+
+    @Option(names = "--dry-run", description = "Show what would change, and sign nothing.")
+    private boolean dryRun;
+
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
+    private boolean yes;
+
+    /** Null until it is asked for, and if the running agent is too old to give one. */
+    private @Nullable PreviewJson preview;
+
+    boolean isDryRun() {
+        return dryRun;
+    }
+
+    /** Whether nobody is there to ask, and the script has not said {@code --yes} either. */
+    boolean isUnattended() {
+        return !yes && !dryRun && !Terminal.is(Terminal.INPUT);
+    }
+
+    @Nullable
+    PreviewJson preview() {
+        return preview;
+    }
+
+    /**
+     * Shows what would change, and on a terminal asks whether to go on.
+     *
+     * @param json turns the preview into the output of {@code --dry-run --json}; null without {@code --json}
+     * @return false after a dry run
+     * @throws CliException if the answer is no
+     */
+    boolean ask(
+            WeftCommand command,
+            PreviewRequestJson request,
+            String question,
+            @Nullable Function<PreviewJson, Object> json) {
+        preview = fetch(command, request);
+        if (dryRun) {
+            if (preview == null) {
+                throw new CliException(
+                        "the running agent is of an earlier version, and cannot show what would change: restart it");
+            } else if (json != null) {
+                command.printJson(json.apply(preview));
+            } else {
+                command.out().println(text(question) + "\nNothing was signed.");
+            }
+        } else if (yes || !Terminal.is(Terminal.INPUT)) {
+            command.err().println(text(question));
+            command.err().flush();
+        } else {
+            PreviewJson shown;
+            do {
+                // The network may change while the question stands.
+                shown = preview;
+                ConfirmationPrompt.ask(command.weft().input(), command.err(), text(question));
+                preview = fetch(command, request);
+            } while (!Objects.equals(shown, preview));
+        }
+        return !dryRun;
+    }
+
+    private static @Nullable PreviewJson fetch(WeftCommand command, PreviewRequestJson request) {
+        try {
+            return command.ask(agent -> agent.post("/v1/previews", request, PreviewJson.class));
+        } catch (RefusedException e) {
+            if (e.status() == 404 && !String.valueOf(e.getMessage()).startsWith("no member")) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    private String text(String question) {
+        PreviewJson known = preview;
+        List<String> lines = new ArrayList<>(List.of(question));
+        if (known == null) {
+            return question + "\nThe running agent is of an earlier version, and cannot show what would change.";
+        }
+        lines.add(known.changes().isEmpty() ? "Nothing in the network changes." : "This changes, and nothing else:");
+        known.changes().stream()
+                .collect(Collectors.groupingBy(PreviewJson.ChangeJson::kind, LinkedHashMap::new, Collectors.toList()))
+                .forEach((kind, changes) -> {
+                    changes.stream().limit(MAX_LINES).forEach(change -> lines.add(line(change)));
+                    if (changes.size() > MAX_LINES) {
+                        lines.add("  %-6s  and %d more, which --dry-run --json lists"
+                                .formatted(kind, changes.size() - MAX_LINES));
+                    }
+                });
+        if (!known.keptOut().text().isEmpty()) {
+            lines.add("What it closed after the cut stays closed, unless you name it now with --restore: "
+                    + known.keptOut().text());
+        }
+        if (!known.restored().text().isEmpty()) {
+            lines.add("To be restored: " + known.restored().text());
+        }
+        known.notes().forEach(note -> lines.add("Note: " + note + "."));
+        return String.join("\n", lines);
+    }
+
+    private static String line(PreviewJson.ChangeJson change) {
+        return "  %-6s  %s: %s -> %s".formatted(change.kind(), change.subject(), change.before(), change.after())
+                + (change.remedy().isEmpty() ? "" : "\n          remedy: " + change.remedy());
+    }
+
+    /** A command's JSON output with the field {@code changes} added. */
+    Object addTo(Object answer) {
+        return new Output(answer, preview == null ? null : preview.changes());
+    }
+
+    /** See {@link #addTo}. */
+    record Output(@JsonUnwrapped Object answer, @Nullable List<PreviewJson.ChangeJson> changes) {}
+}

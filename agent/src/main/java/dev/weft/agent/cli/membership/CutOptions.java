@@ -1,0 +1,54 @@
+package dev.weft.agent.cli.membership;
+
+import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.TimeConverter;
+import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.json.RevocationRequestJson;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** Says up to where a revoked member's decisions count. */
+final class CutOptions {
+    @Option(
+            names = "--cut",
+            paramLabel = "NUMBER",
+            description = "Its last entry that counts; 'weft ledger --author NODE' lists them.")
+    private @Nullable Long cut;
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            converter = TimeConverter.class,
+            description = "Its last entry that counts is the last one not later than this, by its own clock: "
+                    + TimeText.EXAMPLES + ".")
+    private TimeConverter.@Nullable Moment since;
+
+    @Option(
+            names = "--restore",
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "Something that it closed after the cut, and that may return; --dry-run lists the names. Can be repeated.")
+    private @Nullable List<String> restore;
+
+    boolean isGiven() {
+        return cut != null || since != null || restore != null;
+    }
+
+    RevocationRequestJson request(String node, WeftCommand command) {
+        if (cut != null && since != null) {
+            throw new ParameterException(command.commandLine(), "--cut and --since exclude each other");
+        }
+        return new RevocationRequestJson(
+                node, cut, since == null ? null : since.time().toString(), restore);
+    }
+
+    /** A line that repeats the time as it was understood; empty if there is no doubt. */
+    String text() {
+        return since == null || since.shown().isEmpty()
+                ? ""
+                : "\nThis voids everything that it signed after " + since.shown() + ".";
+    }
+}

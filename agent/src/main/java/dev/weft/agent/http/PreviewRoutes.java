@@ -1,0 +1,161 @@
+package dev.weft.agent.http;
+
+import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.http.json.PreviewRequestJson;
+import dev.weft.agent.http.json.ReadmissionsJson;
+import dev.weft.agent.http.json.RevocationRequestJson;
+import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.rules.Disagreements;
+import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.inquiry.Difference;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.program.http.Problem;
+import dev.weft.program.http.RequestBody;
+import io.javalin.config.RoutesConfig;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Shows what a change of trust would do. */
+final class PreviewRoutes {
+    private static final int MAX_REVOCATIONS = 1_000;
+
+    private final AgentNode agent;
+    private final Clock clock;
+
+    PreviewRoutes(AgentNode agent, Clock clock) {
+        this.agent = agent;
+        this.clock = clock;
+    }
+
+    void register(RoutesConfig routes) {
+        routes.post(
+                "/v1/previews",
+                context -> Answers.json(
+                        context,
+                        preview(RequestBody.read(context, PreviewRequestJson.class, AgentServer.MAX_BODY_BYTES))));
+        routes.post(
+                "/v1/revocations/preview",
+                context -> Answers.json(
+                        context,
+                        preview(PreviewRequestJson.of(List.of(
+                                RequestBody.read(context, RevocationRequestJson.class, AgentServer.MAX_BODY_BYTES))))));
+    }
+
+    private PreviewJson preview(PreviewRequestJson request) {
+        if (Stream.of(
+                                request.revocations(),
+                                request.role(),
+                                request.replacement(),
+                                request.recovery(),
+                                Boolean.TRUE.equals(request.leave()) ? "" : null)
+                        .filter(Objects::nonNull)
+                        .count()
+                != 1) {
+            throw new Problem(400, "give exactly one of revocations, role, replacement, recovery and leave");
+        }
+        TrustRequests requests = new TrustRequests(agent.controlPlane());
+        if (request.revocations() != null) {
+            List<TrustRequests.Revoking> all =
+                    revocations(request.revocations()).map(requests::revocation).toList();
+            return json(
+                    rehearse(all.stream()
+                            .<TrustChange>map(TrustRequests.Revoking::change)
+                            .toList()),
+                    all,
+                    List.of());
+        } else if (request.replacement() != null) {
+            TrustRequests.Revoking revoking = requests.replacement(request.replacement());
+            Governance.Preview preview = rehearse(List.of(new TrustChange.Replace(revoking.change())));
+            return json(
+                    preview,
+                    List.of(revoking),
+                    inheritance(revoking.target(), preview.after().view()));
+        } else if (request.recovery() != null) {
+            Governance.Preview preview = rehearse(List.of(requests.recovery(request.recovery())));
+            requests.requireUpgraded(preview.after().view(), request.recovery());
+            return json(preview, List.of(), List.of());
+        }
+        return json(
+                rehearse(List.of(request.role() != null ? requests.role(request.role()) : new TrustChange.Leave())),
+                List.of(),
+                List.of());
+    }
+
+    private static Stream<RevocationRequestJson> revocations(List<@Nullable RevocationRequestJson> given) {
+        if (given.size() > MAX_REVOCATIONS || given.contains(null)) {
+            throw Problem.ofField("revocations", "give up to " + MAX_REVOCATIONS + " objects, each with a node");
+        }
+        return given.stream().map(Objects::requireNonNull);
+    }
+
+    private Governance.Preview rehearse(List<TrustChange> changes) {
+        return Routes.await(agent.controlPlane().governance().preview(changes));
+    }
+
+    private PreviewJson json(Governance.Preview preview, List<TrustRequests.Revoking> revocations, List<String> given) {
+        List<String> notes = new ArrayList<>(given);
+        View after = preview.after().view();
+        if (after.owners().bySeniority().isEmpty()
+                && !preview.before().view().owners().bySeniority().isEmpty()) {
+            notes.add("no owner would be left, so nobody could change the network's rules or roles"
+                    + (after.owners().isRecoverable() ? " without the recovery phrase" : "")
+                    + "; 'weft role set NODE owner' makes another");
+        }
+        Disagreements.note(after, member -> true).ifPresent(notes::add);
+        return new PreviewJson(
+                Difference.of(preview, Instant.ofEpochSecond(clock.epochSeconds())).stream()
+                        .map(PreviewJson.ChangeJson::of)
+                        .toList(),
+                union(revocations.stream().map(TrustRequests.Revoking::keptOut).toList()),
+                union(revocations.stream()
+                        .map(revoking -> revoking.change().restored())
+                        .toList()),
+                notes);
+    }
+
+    private static ReadmissionsJson union(List<Readmissions> all) {
+        Map<NodeId, String> members = new HashMap<>();
+        Set<String> invites = new HashSet<>();
+        Set<String> decisions = new HashSet<>();
+        for (Readmissions some : all) {
+            members.putAll(some.members());
+            invites.addAll(some.invites());
+            decisions.addAll(some.decisions());
+        }
+        return ReadmissionsJson.of(new Readmissions(members, invites, decisions));
+    }
+
+    /** The successor has no key yet, so the replay cannot show it. */
+    private static List<String> inheritance(Member old, View after) {
+        String routes = after.facts().of(Offer.APPROVED).stream()
+                .filter(approval -> approval.key().equals(approval.value().approvalKey(old.id())))
+                .map(approval -> approval.value().key())
+                .collect(Collectors.joining(", "));
+        List<String> notes = new ArrayList<>(List.of(
+                "the machine that joins inherits the name, the addresses, the tags and the place in the rules of "
+                        + old.name() + (routes.isEmpty() ? "" : ", and its offers with their approvals: " + routes)));
+        if (Guest.in(after).stream().anyMatch(guest -> guest.value().gateway().equals(old.id()))) {
+            notes.add(
+                    "it cannot inherit the key for guests: once it has joined, 'weft guest renew NAME' moves each guest to it");
+        }
+        Disagreements.ofReplacement(after).ifPresent(notes::add);
+        return notes;
+    }
+}

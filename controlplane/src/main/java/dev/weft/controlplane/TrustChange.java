@@ -1,0 +1,34 @@
+package dev.weft.controlplane;
+
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.RecoveryPhrase;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** A change of who belongs to the network, or of who may decide. {@link Governance#preview} shows its outcome. */
+public sealed interface TrustChange {
+    /**
+     * Revokes a member.
+     *
+     * @param cut the number of its last entry that counts; if empty, the last one known here
+     * @param restored those of the {@link ControlPlane#readmissions} that may return
+     */
+    record Revoke(NodeId member, OptionalLong cut, Readmissions restored) implements TrustChange {
+        /** Everything that the member has signed so far counts. */
+        public Revoke(NodeId member) {
+            this(member, OptionalLong.empty(), Readmissions.NONE);
+        }
+    }
+
+    /** Revokes a member, so that another machine can take its place. */
+    record Replace(Revoke revocation) implements TrustChange {}
+
+    /** Promotes or demotes a member. */
+    record SetRole(NodeId member, Role role) implements TrustChange {}
+
+    /** This machine leaves. */
+    record Leave() implements TrustChange {}
+
+    /** See {@link Governance#recover}. */
+    record Recover(RecoveryPhrase phrase, List<Governance.Loss> losses) implements TrustChange {}
+}

@@ -1,0 +1,230 @@
+package dev.weft.controlplane.ledger.inquiry;
+
+import dev.weft.controlplane.Facts;
+import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.SignedRules;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.Hashes;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.GuestState;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.OfferedRoute;
+import dev.weft.controlplane.rules.AccessMatrix;
+import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.ReservedNames;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.RulesInForce;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What differs between two states of a network. It compares what the ledgers say and knows nothing of the command that
+ * leads from one to the other, so it cannot miss a side effect.
+ */
+public final class Difference {
+    /** What can differ, each with the word for its absence. */
+    public enum Kind {
+        MEMBER("out"),
+        ROLE("none"),
+        INVITE("closed"),
+        RULES("not in force"),
+        ACCESS(""),
+        ROUTE("none"),
+        GUEST("none"),
+        NAME("none");
+
+        private final String absent;
+
+        Kind(String absent) {
+            this.absent = absent;
+        }
+
+        /** The name for users and programs. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * One difference, in words for people.
+     *
+     * @param id identifies the subject among those of its kind: a member's id, or a name
+     * @param remedy how to repair what would stop working; empty if none is needed
+     */
+    public record Change(Kind kind, String id, String subject, String before, String after, String remedy) {}
+
+    private record Key(Kind kind, String id) {}
+
+    /** @param ifLost the remedy if the item is gone afterwards */
+    private record Item(String subject, String state, String remedy, String ifLost) {}
+
+    private final View view;
+    private final MemberNames names;
+    private final Rulebook rulebook;
+    private final Map<Key, Item> items = new HashMap<>();
+
+    private Difference(LedgerCopy ledger, Instant now) {
+        this.view = ledger.view();
+        this.names = new MemberNames(view);
+        this.rulebook = new RulesInForce().at(view, now.toEpochMilli(), 0);
+        view.members().stream().filter(MemberNames::isCurrent).forEach(this::add);
+        Invites.of(ledger, now).stream()
+                .filter(invite -> invite.state() == Invites.State.OPEN)
+                .forEach(this::add);
+        rulebook.ruleSets().forEach(this::add);
+        addRoutes();
+        Guest.in(view).forEach(guest -> add(guest.value(), GuestState.of(guest, view, now.getEpochSecond())));
+        view.facts()
+                .shelves()
+                .getOrDefault(new Facts.Shelf(ReservedNames.TOPIC, true), List.of())
+                .forEach(name -> put(
+                        Kind.NAME,
+                        name.key(),
+                        name.key(),
+                        String.join(",", name.value().values())));
+    }
+
+    /** The changes, by kind and subject. */
+    public static List<Change> of(Governance.Preview preview, Instant now) {
+        Difference before = new Difference(preview.before(), now);
+        Difference after = new Difference(preview.after(), now);
+        Set<Key> keys = new HashSet<>(before.items.keySet());
+        keys.addAll(after.items.keySet());
+        Stream<Change> access = new AccessMatrix(after.view, before.rulebook, after.rulebook, after.names)
+                .rows().stream().map(row -> {
+                    String pair = (row.others() ? "all others" : String.join(", ", row.from())) + " to "
+                            + String.join(", ", row.to());
+                    return new Change(Kind.ACCESS, pair, pair, ports(row.before()), ports(row.ports()), "");
+                });
+        return Stream.concat(keys.stream().map(key -> change(key, before.items.get(key), after.items.get(key))), access)
+                .filter(change -> !change.before().equals(change.after()))
+                .sorted(Comparator.comparing(Change::kind)
+                        .thenComparing(Change::subject)
+                        .thenComparing(Change::id))
+                .toList();
+    }
+
+    private static String ports(String text) {
+        return Character.isDigit(text.charAt(0)) ? "port " + text : text.equals("all") ? "all ports" : "no port";
+    }
+
+    private static Change change(Key key, @Nullable Item before, @Nullable Item after) {
+        return new Change(
+                key.kind(),
+                key.id(),
+                Objects.requireNonNullElse(before, after).subject(),
+                before == null ? key.kind().absent : before.state(),
+                after == null ? key.kind().absent : after.state(),
+                after == null ? Objects.requireNonNull(before).ifLost() : after.remedy());
+    }
+
+    private void put(Kind kind, String id, String subject, String state) {
+        items.put(new Key(kind, id), new Item(subject, state, "", ""));
+    }
+
+    private void add(Member member) {
+        String id = member.id().toString();
+        String subject = member.name() + " (" + member.id().shortText() + ")";
+        put(
+                Kind.MEMBER,
+                id,
+                subject,
+                "at "
+                        + Objects.<InetAddress>requireNonNullElse(member.meshIp4(), member.meshIp6())
+                                .getHostAddress() + tagged(member.terms().tags()));
+        Role role = view.owners().roleOf(member);
+        if (role != Role.MEMBER) {
+            put(Kind.ROLE, id, subject, role.word());
+        }
+    }
+
+    private static String tagged(List<String> tags) {
+        return tags.isEmpty() ? "" : ", tagged " + String.join(" and ", tags);
+    }
+
+    private void add(Invites.Item item) {
+        String name = item.invite().name();
+        NodeId replaced = item.replaces();
+        put(
+                Kind.INVITE,
+                name,
+                name + " of " + item.issuerName() + " (" + item.role().word() + tagged(item.tags())
+                        + (replaced == null ? "" : ", in place of " + names.label(replaced)) + ")",
+                "open");
+    }
+
+    /** Rules are the same if their lines are, whoever has signed them. */
+    private void add(AuthorRules ruleSet) {
+        SignedRules signed = Objects.requireNonNull(ruleSet.signed());
+        if (!ruleSet.file().rules().isEmpty()) {
+            byte[] lines = ruleSet.file().write(NodeId::toString).strip().getBytes(StandardCharsets.UTF_8);
+            boolean isOfNetwork = rulebook.isOfNetwork(ruleSet);
+            items.put(
+                    new Key(
+                            Kind.RULES,
+                            ruleSet.author() + "/" + HexFormat.of().formatHex(Hashes.sha256(lines), 0, Long.BYTES)),
+                    new Item(
+                            (isOfNetwork ? "of the network, signed by " : "of ") + names.label(ruleSet.signer())
+                                    + " (entry " + signed.entry().sequence() + ")",
+                            signed.isTrial() ? "on trial" : "in force",
+                            "",
+                            isOfNetwork
+                                    ? ""
+                                    : "save 'weft rules --author " + names.of(ruleSet.author())
+                                            + "' first, for somebody else to sign"));
+        }
+    }
+
+    private void addRoutes() {
+        for (Member router : view.members()) {
+            // An approval without an offer lets the router open the route at any time.
+            view.facts().of(Offer.APPROVED).stream()
+                    .filter(approval -> MemberNames.isCurrent(router)
+                            && approval.key().equals(approval.value().approvalKey(router.id())))
+                    .forEach(approval -> add(approval.value(), router.id(), "approved, but not offered"));
+        }
+        OfferedRoute.in(view)
+                .forEach(route -> add(route.offer(), route.router(), route.isApproved() ? "approved" : "not approved"));
+    }
+
+    private void add(Offer offer, NodeId router, String state) {
+        put(Kind.ROUTE, offer.approvalKey(router), offer.key() + " via " + names.label(router), state);
+    }
+
+    /** The beginning of the key tells two devices of one name apart. */
+    private void add(Guest guest, GuestState state) {
+        Instant expires = guest.expires();
+        String terms = " via "
+                + view.member(guest.gateway())
+                        .map(Member::name)
+                        .orElse(guest.gateway().shortText())
+                + (guest.exit() ? " as its exit" : "")
+                + tagged(guest.tags())
+                + (expires == null ? "" : ", until " + expires)
+                + ", key " + guest.key().toString().substring(0, NodeId.SHORT_LENGTH);
+        items.put(
+                new Key(Kind.GUEST, guest.name()),
+                new Item(
+                        guest.name(),
+                        state.word() + (state == GuestState.ORPHANED ? "" : terms),
+                        state.remedy(guest, view),
+                        ""));
+    }
+}

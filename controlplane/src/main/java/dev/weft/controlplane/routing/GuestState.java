@@ -1,0 +1,54 @@
+package dev.weft.controlplane.routing;
+
+import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
+import java.util.Locale;
+
+/** Whether a guest can connect. The lists, the previews and {@code weft explain} all go by this. */
+public enum GuestState {
+    VALID,
+    EXPIRED,
+    /** Its gateway is no longer a member. */
+    ORPHANED;
+
+    public static GuestState of(Fact<Guest> fact, View view, long epochSeconds) {
+        Guest guest = fact.value();
+        if (guest.hasExpired(epochSeconds)) {
+            return EXPIRED;
+        }
+        return isMember(guest.gateway(), view) ? VALID : ORPHANED;
+    }
+
+    private static boolean isMember(NodeId node, View view) {
+        return view.member(node)
+                .filter(member -> member.status() != MemberStatus.LEFT && member.status() != MemberStatus.REVOKED)
+                .isPresent();
+    }
+
+    /** The name for users and programs. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Why the guest cannot connect; empty if it can. */
+    public String cause(Guest guest) {
+        return switch (this) {
+            case VALID -> "";
+            case EXPIRED -> "the guest " + guest.name() + " has expired";
+            case ORPHANED -> "the gateway of the guest " + guest.name() + " is no longer a member";
+        };
+    }
+
+    /** The command with which an owner lets the guest connect again; empty if it can. */
+    public String remedy(Guest guest, View view) {
+        return switch (this) {
+            case VALID -> "";
+            case EXPIRED -> "weft guest set " + guest.name() + " --expires 30d";
+            case ORPHANED ->
+                "weft guest renew " + guest.name()
+                        + (isMember(view.inPlaceOf(guest.gateway()), view) ? "" : " --via GATEWAY");
+        };
+    }
+}

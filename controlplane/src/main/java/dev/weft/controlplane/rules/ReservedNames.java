@@ -1,0 +1,35 @@
+package dev.weft.controlplane.rules;
+
+import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.Facts;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.routing.Guest;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The names that owners have given, to hosts and to guests. They prevail over what a member calls itself. */
+public record ReservedNames(Set<String> hosts, Set<String> guests) {
+    /** The topic of the facts whose keys are the names of hosts. */
+    public static final String TOPIC = "name";
+
+    public static ReservedNames in(View view) {
+        return new ReservedNames(
+                view.facts().shelves().getOrDefault(new Facts.Shelf(TOPIC, true), List.of()).stream()
+                        .map(Fact::key)
+                        .collect(Collectors.toSet()),
+                Guest.in(view).stream().map(Fact::key).collect(Collectors.toSet()));
+    }
+
+    public boolean contains(String name) {
+        return hosts.contains(name) || guests.contains(name);
+    }
+
+    /** The members that call themselves by one of these names. */
+    public List<Member> claimants(View view) {
+        return view.members().stream()
+                .filter(member -> MemberNames.isCurrent(member) && contains(member.name()))
+                .toList();
+    }
+}
