@@ -223,7 +223,7 @@ public final class Difference {
                 new Key(Kind.GUEST, guest.name()),
                 new Item(
                         guest.name(),
-                        state.word() + (state == GuestState.ORPHANED ? "" : terms),
+                        state.word() + terms,
                         state.remedy(guest, view),
                         ""));
     }
