@@ -240,7 +240,7 @@ class OnlineCommandsTest {
         CommandRun run = succeeds("leave", "--yes");
 
         assertThat(run.out()).contains("Left network office").contains("new invite");
-        assertThat(run.err()).contains("The access rules of node1 end, which bind node2");
+        assertThat(run.err()).contains("Leave the network permanently");
         assertThat(agent.stopped.await(10, TimeUnit.SECONDS)).isTrue();
         assertThat(agent.controlPlane.left).isTrue();
     }

@@ -63,8 +63,8 @@ class TrustCommandsTest {
                 new Readmissions(Map.of(lost, "lost", victim, "victim"), Set.of("0badcafe", "12345678"));
 
         assertThat(print("revoke", "node2", "--cut", "1", "--dry-run"))
-                .contains("would bring back: lost (" + lost + "), victim (" + victim
-                        + "), the invite 0badcafe, the invite 12345678.")
+                .contains("stays closed, unless you name it now with --restore: lost (" + lost + "), victim (" + victim
+                        + "), the invite 0badcafe, the invite 12345678\n")
                 .contains("Nothing was signed.");
         assertThat(agent.controlPlane.revoked).isEmpty();
         assertThat(print("revoke", "node2", "--cut", "1", "--restore", "Victim, 12345678")
@@ -92,13 +92,6 @@ class TrustCommandsTest {
     }
 
     @Test
-    void revokeWarnsAboutRulesThatEnd() {
-        assertThat(CommandRun.in(folder, "revoke", "node2", "--yes").err()).isEmpty();
-        assertThat(CommandRun.in(folder, "revoke", "node1", "--yes").err())
-                .startsWith("The access rules of node1 end, which bind node2: 'weft rules --author node1' prints them");
-    }
-
-    @Test
     void revocationIsPrintedAsJson() throws IOException {
         assertThat(new ObjectMapper()
                         .readTree(print("revoke", "node2", "--cut", "1", "--json"))
@@ -123,10 +116,10 @@ class TrustCommandsTest {
     void invitesAreListedAsTextAndJson() throws IOException {
         List<String> lines = print("invite", "list").lines().toList();
         assertThat(lines).hasSize(2);
-        assertThat(lines.get(0)).matches("NAME +STATE +USED +ADMIN +EXPIRES +ISSUED BY +JOINED");
+        assertThat(lines.get(0)).matches("NAME +STATE +USED +TERMS +EXPIRES +ISSUED BY +JOINED");
         assertThat(lines.get(1))
                 .startsWith(FakeControlPlane.INVITE_NAME
-                        + TimeText.local("  used-up  1 of 1  no     2026-01-02T04:04:05Z  node1"))
+                        + TimeText.local("  used-up  1 of 1  member  2026-01-02T04:04:05Z  node1"))
                 .endsWith("node2");
         assertThat(new ObjectMapper()
                         .readTree(print("invite", "list", "--json"))

@@ -1,5 +1,6 @@
 package dev.weft.agent.diagnosis;
 
+import dev.weft.agent.testing.SampleFacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.finding.Code;
@@ -21,6 +22,17 @@ class MemberFindingsTest {
     @Test
     void healthyMeshHasNoFindings() {
         assertThat(MemberFindings.of(Samples.snapshot(), List.of())).isEmpty();
+    }
+
+    @Test
+    void memberWithAGivenNameIsReported() {
+        Snapshot snapshot = SampleFacts.withName(Samples.snapshot(), "node2", "192.168.1.20");
+
+        assertThat(MemberFindings.of(snapshot, List.of())).singleElement().satisfies(finding -> {
+            assertThat(finding.code()).isEqualTo(Code.NAME_RESERVED);
+            assertThat(finding.evidence())
+                    .contains("an owner has given to a host", "node2-" + Samples.node(2).shortText() + ".weft");
+        });
     }
 
     @Test

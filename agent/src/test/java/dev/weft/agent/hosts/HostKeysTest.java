@@ -72,6 +72,14 @@ class HostKeysTest {
     }
 
     @Test
+    void keyOfAMemberNeverStandsForAGivenName() {
+        Snapshot snapshot = SampleFacts.withName(withKey(Samples.snapshot(), 2, KEY), "node2", "192.168.1.20");
+
+        assertThat(HostKeys.lines(snapshot.view()))
+                .containsExactly(LINE.replace("node2", "node2-" + Samples.node(2).shortText()));
+    }
+
+    @Test
     void fileKeepsOtherNetworksAndIsRemovedWithTheLast() throws IOException {
         KnownHostsKeeper keeper = new KnownHostsKeeper(hosts, wanted, new FakeClock());
         keeper.update(Samples.snapshot());

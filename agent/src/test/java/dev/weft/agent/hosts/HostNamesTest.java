@@ -1,5 +1,6 @@
 package dev.weft.agent.hosts;
 
+import dev.weft.agent.testing.SampleFacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.testing.Samples;
@@ -29,6 +30,24 @@ class HostNamesTest {
                 .containsExactly(
                         String.valueOf(node2.meshIp4()).replaceAll(".*/", "") + " node2.weft node2.office.weft",
                         node2.meshIp6().getHostAddress() + " node2.weft node2.office.weft");
+    }
+
+    @Test
+    void givenNameAndGuestKeepTheirNamesAgainstMembers() {
+        Snapshot snapshot = Samples.snapshot(
+                Samples.member(1, "node1", MemberStatus.ALIVE),
+                Samples.member(2, "nas", MemberStatus.ALIVE),
+                Samples.member(3, "phone", MemberStatus.ALIVE));
+        snapshot = SampleFacts.withName(SampleFacts.withExitAndGuest(snapshot, "node1"), "nas", "192.168.1.20");
+        NamedHost phone = new NamedHost("phone", GivenNames.addresses(List.of("10.254.0.7")));
+
+        HostNames names = HostNames.of(snapshot, new NameDuties(List.of(phone), List.of(), null));
+
+        assertThat(names.lines())
+                .filteredOn(line -> line.contains(" nas.") || line.contains(" phone."))
+                .containsExactly("192.168.1.20 nas.weft nas.office.weft", "10.254.0.7 phone.weft phone.office.weft");
+        assertThat(HostNames.byId(snapshot.view()))
+                .containsEntry(Samples.node(2).toString(), "nas-" + Samples.node(2).shortText() + ".weft");
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.weft.agent.http;
 
+import dev.weft.controlplane.routing.Gateway;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.identity.JoinTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -107,15 +110,7 @@ class OpenApiTest {
         agent.controlPlane.snapshot = SampleFacts.withExitAndGuest(agent.controlPlane.snapshot, "node2");
         agent.controlPlane.snapshot = SampleTerms.onTheOthers(agent.controlPlane.snapshot);
         Set<String> called = new TreeSet<>();
-        for (String[] call : calls()) {
-            String method = call[0];
-            String template = call[1];
-            String path = call[2];
-            String body = call[3];
-            called.add(method + " " + template);
-            HttpReply reply = http.send(method, path, body);
-            check(method, template, path, reply);
-        }
+        call(calls(), called);
         MadeUpMesh mesh = new MadeUpMesh("lab", "node1", SampleLedger.START);
         int unused = mesh.join("node2") + mesh.join("node3");
         String partition = "/v1/ledger?at=" + mesh.cutOffThirdAndHeal();
@@ -126,11 +121,43 @@ class OpenApiTest {
         check("GET", "/v1/ledger", past, http.get(past));
         String explain = "/v1/members/{idOrName}/explain";
         check("GET", explain, "node2", http.get(explain.replace("{idOrName}", "node2")));
+        mesh.state(1, Gateway.TOPIC, Gateway.KEY, new Gateway(Samples.key(7), 51825, null));
+        mesh.invite(Role.MEMBER, JoinTerms.replacing(mesh.id(3), List.of("ci")));
+        mesh.invite(Role.MEMBER, new JoinTerms(List.of(), 600));
+        agent.controlPlane.afterRevoke = plane -> {};
+        agent.controlPlane.follow(mesh);
+        call(decisions(), called);
         called.add("GET /v1/events");
         checkEvents();
 
         assertThat(called).as("every route is called").isEqualTo(new TreeSet<>(server.routes()));
         assertThat(schema.seen).as("everything described occurs").containsAll(describedInAnswers());
+    }
+
+    private void call(List<String[]> calls, Set<String> called) throws IOException {
+        for (String[] call : calls) {
+            called.add(call[0] + " " + call[1]);
+            check(call[0], call[1], call[2], http.send(call[0], call[2], call[3]));
+        }
+    }
+
+    /** Like {@link #calls}, for those that need a ledger which follows them. */
+    private static List<String[]> decisions() {
+        String device = "{\"name\":\"anna\",\"endpoint\":\"gate.test\",\"publicKey\":\"%s\"}";
+        return Stream.of(
+                        "POST|/v1/guests|/v1/guests|" + device.formatted(Samples.key(8)),
+                        "POST|/v1/guests/{name}/renew|/v1/guests/anna/renew|" + device.formatted(Samples.key(9)),
+                        "POST|/v1/guests/{name}/renew|/v1/guests/anna/renew|{}",
+                        "POST|/v1/guests/{name}|/v1/guests/anna|{\"expiresSeconds\":60}",
+                        "POST|/v1/guests/{name}|/v1/guests/nobody|{}",
+                        "GET|/v1/invites|/v1/invites|",
+                        "GET|/v1/enforcement/all|/v1/enforcement/all|",
+                        "POST|/v1/previews|/v1/previews|{}",
+                        "POST|/v1/previews|/v1/previews|{\"leave\":true}",
+                        "POST|/v1/previews|/v1/previews|{\"revocations\":[{\"node\":\"node2\"}]}",
+                        "POST|/v1/leave|/v1/leave?confirm=true|{}")
+                .map(line -> line.split("\\|", -1))
+                .toList();
     }
 
     /** What is there only behind a NAT, or when something is wrong. */
@@ -203,8 +230,6 @@ class OpenApiTest {
                         "POST|/v1/exit|/v1/exit|{\"node\":\"node2\"}",
                         "POST|/v1/exit|/v1/exit|{}",
                         "GET|/v1/guests|/v1/guests|",
-                        "POST|/v1/guests|/v1/guests|{\"name\":\"anna\",\"endpoint\":\"gate.test\",\"publicKey\":\""
-                                + Samples.key(8) + "\"}",
                         "POST|/v1/guests|/v1/guests|{}",
                         "DELETE|/v1/guests/{name}|/v1/guests/phone|",
                         "DELETE|/v1/guests/{name}|/v1/guests/nobody|",
@@ -291,6 +316,8 @@ class OpenApiTest {
                 "NameRequest",
                 "RouteRequest",
                 "GuestRequest",
+                "GuestChange",
+                "PreviewRequest",
                 "RoleRequest",
                 "RecoveryRequest",
                 "RecoveryKeyRequest");

@@ -1,5 +1,11 @@
 package dev.weft.agent.testing;
 
+import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.identity.RecoveryPhrase;
+import java.time.Duration;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
@@ -51,6 +57,9 @@ public final class FakeControlPlane implements ControlPlane {
     public volatile boolean admin = true;
     public volatile boolean left;
     public volatile boolean closed;
+    public volatile Set<NodeId> awareOfLeave = Set.of();
+    private volatile @Nullable MadeUpMesh mesh;
+    private volatile int number = 1;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
     /** Sets the snapshot and notifies the subscribers. */
@@ -87,15 +96,94 @@ public final class FakeControlPlane implements ControlPlane {
         return CompletableFuture.completedFuture(tunnelReports);
     }
 
-    /** Accepts every decision, and changes nothing. */
+    /** From now on, shows this mesh, and previews and signs decisions on its ledger. */
+    public void follow(MadeUpMesh followed) {
+        follow(followed, 1);
+    }
+
+    /** The same for previews on another member. */
+    public void follow(MadeUpMesh followed, int node) {
+        mesh = followed;
+        number = node;
+        ledger = followed.copy();
+        change(new Snapshot(snapshot.version() + 1, followed.id(node), Snapshot.Standing.MEMBER, ledger.view()), List.of());
+    }
+
+    /** Without a mesh to follow, every decision is accepted and changes nothing. */
+    private CompletableFuture<View> decide(Consumer<MadeUpMesh> decision) {
+        MadeUpMesh followed = mesh;
+        if (followed != null) {
+            decision.accept(followed);
+            follow(followed, number);
+        }
+        return CompletableFuture.completedFuture(snapshot.view());
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> signRules(String text, long trialMillis) {
+        return decide(followed -> followed.signRules(text)).thenApply(view -> snapshot);
+    }
+
     @Override
     public Governance governance() {
-        CompletableFuture<View> view = CompletableFuture.completedFuture(snapshot.view());
-        return (Governance) Proxy.newProxyInstance(
-                Governance.class.getClassLoader(),
-                new Class<?>[] {Governance.class},
-                (proxy, method, arguments) ->
-                        method.getName().equals("invite") ? CompletableFuture.completedFuture(TOKEN) : view);
+        return new Decisions();
+    }
+
+    private final class Decisions implements Governance {
+        @Override
+        public CompletableFuture<Preview> preview(List<TrustChange> changes) {
+            MadeUpMesh followed = mesh;
+            return CompletableFuture.supplyAsync(
+                    () -> followed == null ? new Preview(ledger, ledger) : followed.preview(number, changes), Runnable::run);
+        }
+
+        @Override
+        public CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
+            Readmissions some = revocation.restored();
+            return FakeControlPlane.this
+                    .revoke(revocation.member(), revocation.cut(), some.members().keySet(), some.invites())
+                    .thenCompose(before -> decide(followed -> followed.authority().revoke(revocation)));
+        }
+
+        @Override
+        public CompletableFuture<String> replace(TrustChange.Replace replacement, Duration validity, Role role) {
+            return revoke(replacement.revocation()).thenApply(view -> TOKEN);
+        }
+
+        @Override
+        public CompletableFuture<String> invite(Duration validity, Role role, @Nullable NodeId replaces) {
+            return CompletableFuture.completedFuture(TOKEN);
+        }
+
+        @Override
+        public CompletableFuture<View> setRole(NodeId member, Role role) {
+            return decide(followed -> followed.setRole(member, role));
+        }
+
+        @Override
+        public <T> CompletableFuture<View> state(Topic<T> topic, String key, @Nullable T value) {
+            return decide(followed -> followed.state(number, topic, key, value));
+        }
+
+        @Override
+        public CompletableFuture<View> setRecoveryKey(PublicKey32 key) {
+            return CompletableFuture.completedFuture(snapshot.view());
+        }
+
+        @Override
+        public CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun) {
+            return CompletableFuture.completedFuture(snapshot.view());
+        }
+
+        @Override
+        public CompletableFuture<View> signOwnRules(String text, long trialMillis) {
+            return CompletableFuture.completedFuture(snapshot.view());
+        }
+
+        @Override
+        public Set<NodeId> awareOfLeave() {
+            return awareOfLeave;
+        }
     }
 
     @Override
@@ -134,12 +222,14 @@ public final class FakeControlPlane implements ControlPlane {
 
     @Override
     public CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
-        return CompletableFuture.completedFuture(readmissions);
+        MadeUpMesh followed = mesh;
+        return CompletableFuture.completedFuture(followed == null ? readmissions : followed.authority().readmissions(node, cut));
     }
 
     @Override
     public CompletableFuture<Snapshot> leave() {
         left = true;
+        decide(followed -> followed.leave(number)).join();
         snapshot = new Snapshot(snapshot.version() + 1, snapshot.self(), Snapshot.Standing.LEFT, snapshot.view());
         return CompletableFuture.completedFuture(snapshot);
     }

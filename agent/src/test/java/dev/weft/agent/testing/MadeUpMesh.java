@@ -1,5 +1,30 @@
 package dev.weft.agent.testing;
 
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.ledger.Replay;
+import dev.weft.controlplane.ledger.NonVerifyingCrypto;
+import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.rules.SignedText;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.nodeplane.admission.Authority;
+import dev.weft.controlplane.nodeplane.admission.OwnerDecisions;
+import dev.weft.controlplane.nodeplane.admission.Rehearsal;
+import dev.weft.controlplane.nodeplane.step.CoreClock;
+import dev.weft.controlplane.time.Moment;
+import dev.weft.controlplane.Governance;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.rules.Applied;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.HashMap;
+import org.jspecify.annotations.Nullable;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.Service;
@@ -96,6 +121,22 @@ public final class MadeUpMesh {
 
     /** Returns the number of the new member. */
     public int join(String name) {
+        return join(name, invite, inviteKey);
+    }
+
+    /** The same with an invite of its own, which has these terms. */
+    public int join(String name, JoinTerms terms) {
+        PrivateKey32 key = PrivateKey32.random(random);
+        return join(name, issue(1, key, false, terms), key);
+    }
+
+    /** The same for an admin whom this member invites. */
+    public int joinThrough(int inviter, String name) {
+        PrivateKey32 key = PrivateKey32.random(random);
+        return join(name, issue(inviter, key, true, JoinTerms.NONE), key);
+    }
+
+    private int join(String name, Invite invite, PrivateKey32 inviteKey) {
         Feed feed = new Feed();
         feeds.add(feed);
         byte[] proven = invite.admissionBytes(feed.publicKey, feed.wireguardKey, feed.wireguardKey);
@@ -137,6 +178,105 @@ public final class MadeUpMesh {
             after(Duration.ofMillis(50)).announce(node, "node" + node);
         }
         return split;
+    }
+
+    /** The founder issues an invite for one machine; returns its name. */
+    public String invite(Role role, JoinTerms terms) {
+        Invite issued = issue(1, PrivateKey32.random(random), role != Role.MEMBER, terms);
+        if (role == Role.OWNER) {
+            feed(1).write(new Event.InviteTerms(issued.inviteKey(), true, null));
+        }
+        return issued.name();
+    }
+
+    private Invite issue(int node, PrivateKey32 key, boolean admin, JoinTerms terms) {
+        Invite issued = Invite.sign(
+                        CRYPTO, feed(node).key, ledger.network(), CRYPTO.signingPublicKey(key), admin, invite.expiresAtMillis(), 1)
+                .signedWith(terms, CRYPTO, feed(node).key);
+        feed(node).write(new Event.InviteIssued(issued));
+        return issued;
+    }
+
+    /** The members announce an agent of this level, which does not say what it has applied. */
+    public void run(int level, int... nodes) {
+        for (int node : nodes) {
+            announceAgent(node, Map.of(FeatureLevel.ATTRIBUTE, String.valueOf(level)));
+        }
+    }
+
+    /** The members announce an agent of this level, which has applied all that it can confirm. */
+    public void confirm(int level, int... nodes) {
+        String facts = level < FeatureLevel.LASTING_DECISIONS ? "" : Applied.factsDigest(view());
+        String applied = new Applied(Applied.digest(view()), facts, false, false).text();
+        for (int node : nodes) {
+            announceAgent(node, Map.of(FeatureLevel.ATTRIBUTE, String.valueOf(level), Service.MESH_APPLIED, applied));
+        }
+    }
+
+    private void announceAgent(int node, Map<String, String> attributes) {
+        announce(node, view().member(id(node)).orElseThrow().name(), List.of(new Service(Service.MESH, 51820, attributes)));
+    }
+
+    /** A member states a fact, or removes it if the value is null. */
+    public <T> void state(int node, Topic<T> topic, String key, @Nullable T value) {
+        long version = ledger.facts().nextVersion(id(node), topic.name(), topic.byOwners(), key);
+        Map<String, String> fields = value == null ? Map.of() : topic.writer().apply(value);
+        feed(node).write(new Event.Stated(topic.name(), topic.byOwners(), key, version, new TreeMap<>(fields)));
+    }
+
+    /** A member offers a route, and the founder approves it. */
+    public void route(int router, Offer offer) {
+        state(router, Offer.OFFERED, offer.key(), offer);
+        state(1, Offer.APPROVED, offer.approvalKey(id(router)), offer);
+    }
+
+    /** The founder adds a guest. */
+    public void add(Guest guest) {
+        state(1, Guest.TOPIC, guest.name(), guest);
+    }
+
+    /** The founder signs rules that are written as a user writes them. */
+    public void applyRules(String typed) {
+        signRules(SignedText.write(new Rulebook(view(), List.of()).parse(typed, id(1), view()), view()));
+    }
+
+    /** The founder signs this very text. */
+    public void signRules(String text) {
+        RulesText.split(ledger.asNetworkRules(id(1), text), 0).forEach(feed(1)::write);
+    }
+
+    /** A member signs this text for itself and for those who joined through it. */
+    public void signOwnRules(int node, String text) {
+        RulesText.split(text, 0).forEach(feed(node)::write);
+    }
+
+    /** The founder's decisions about members and invites. */
+    public Authority authority() {
+        return new Authority(ledger, feed(1)::write, clock());
+    }
+
+    public void setRole(NodeId member, Role role) {
+        new OwnerDecisions(ledger, feed(1)::write, clock()).setRole(member, role);
+    }
+
+    private CoreClock clock() {
+        CoreClock clock = new CoreClock();
+        clock.set(new Moment(0, now.toEpochMilli()));
+        return clock;
+    }
+
+    /** What would follow if that member made these changes. */
+    public Governance.Preview preview(int node, List<TrustChange> changes) {
+        Ledger its = Replay.ofHeld(ledger.network(), NonVerifyingCrypto.CRYPTO, id(node), ledger.feeds().held());
+        return new Rehearsal(its, CRYPTO, new Moment(0, now.toEpochMilli())).of(changes);
+    }
+
+    public NodeId id(int node) {
+        return NodeId.of(feed(node).publicKey);
+    }
+
+    public View view() {
+        return ledger.view();
     }
 
     public void leave(int node) {
