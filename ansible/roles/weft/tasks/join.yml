@@ -8,6 +8,7 @@
 - name: Get an invite
   ansible.builtin.command:
     argv: "{{ weft_invite + (['--replace', weft_predecessor] if weft_predecessor | default('') else []) }}"
+    stdin: "no terminal" # on one, --replace would ask; an older weft knows no --yes
   delegate_to: "{{ weft_founder }}"
   register: weft_joined
   changed_when: false

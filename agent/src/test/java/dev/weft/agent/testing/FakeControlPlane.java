@@ -1,5 +1,7 @@
 package dev.weft.agent.testing;
 
+import dev.weft.controlplane.coordinator.Preview;
+
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.TrustChange;
@@ -20,7 +22,6 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -63,21 +63,29 @@ public final class Walk {
     /** Returns a summary of what was checked. */
     public String run(int rounds) {
         sign(1);
+        // So that even the first steps have something to undo.
+        List.<Runnable>of(this::offer, this::offer, this::useExit, () -> addGuest(1)).forEach(this::take);
         for (int round = 0; round < rounds; round++) {
             List<Runnable> steps = new ArrayList<>(List.of(
                     this::offer, this::offer, this::useExit, () -> sign(owner()), () -> decide(owner()), () -> decide(owner()),
                     () -> addGuest(owner()), () -> changeGuest(owner()), this::claimName, this::changeRole, this::revoke,
                     this::replace, this::theft, this::theft, this::demoteWhileAway, this::backUp, this::restore));
             Collections.shuffle(steps, random);
-            for (Runnable step : steps) {
-                while (model.machines.size() < HOSTS - 1 || model.router().isEmpty()) {
-                    join(owner());
-                }
-                step.run();
-                check();
-            }
+            steps.forEach(this::take);
+ }
+return machines + " machines, " + configurations + " configurations of guests, " + previews + " previews, " + probes + " connections";
+    }
+
+    private void take(Runnable step) {
+        fill();
+        step.run();
+        check();
+    }
+
+    private void fill() {
+        while (model.machines.size() < HOSTS - 1 || model.router().isEmpty()) {
+            join(owner());
         }
-        return machines + " machines, " + configurations + " configurations of guests, " + previews + " previews, " + probes + " connections";
     }
 
     private void check() {

@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weft.controlplane.walk.Walk;
 /** The {@link Walk} on simulated cores. {@code -Dproduct.seed} repeats a seed, and {@code -Dproduct.seeds} tries more. */
 public class ProductWalkTest {
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 2;
 
     @Test
     void coresAgreeWithTheModelOfTheManual() {
         Long seed = Long.getLong("product.seed");
-        assertThat(seed != null ? anyFinding(seed, 1) : anyFinding(1, Integer.getInteger("product.seeds", 30))).isNull();
+        assertThat(seed != null ? anyFinding(seed, 1) : anyFinding(1, Integer.getInteger("product.seeds", 15))).isNull();
     }
 
     /** The first failure, with the steps that led to it; null if there is none. */

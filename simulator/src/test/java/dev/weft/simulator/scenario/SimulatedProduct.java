@@ -1,5 +1,8 @@
 package dev.weft.simulator.scenario;
 
+import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.Service;
+
 import java.util.ArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -65,7 +68,9 @@ final class SimulatedProduct implements Product {
     private static final Duration VALIDITY = Duration.ofDays(1);
     private static final Topic<String> NAME = new Topic<>(ReservedNames.TOPIC, true, address -> Map.of("addresses", address), (name, fields) -> Topic.required(fields, "addresses"));
 
-    private final VirtualMesh mesh;
+    private static final List<Service> LEVEL = List.of(new Service(Service.MESH, 1, Map.of(FeatureLevel.ATTRIBUTE, Integer.toString(FeatureLevel.CURRENT))));
+
+ private final VirtualMesh mesh;
     private final Crypto crypto = new StandInCrypto();
     private final Random random;
     private final RecoveryPhrase phrase;
@@ -75,7 +80,8 @@ final class SimulatedProduct implements Product {
         this.mesh = new VirtualMesh(seed, 1, 0);
         this.random = new Random(seed);
         this.phrase = RecoveryPhrase.random(random);
-        mesh.bootAll();
+        node(1).services = LEVEL;
+ mesh.bootAll();
         mesh.run(1_000);
         mesh.command(node(1), (core, at) -> core.asOwner(at).setRecoveryKey(crypto.signingPublicKey(phrase.key())));
         register(1, true);
@@ -129,7 +135,8 @@ final class SimulatedProduct implements Product {
             throw new AssertionError(e);
         }
         boolean hasOwnPlace = machine.place() == machine.number();
-        mesh.boot(newcomer);
+        newcomer.services = LEVEL;
+ mesh.boot(newcomer);
         await("machine " + machine.number() + " joins", () -> {
             for (SimulatedNode other : mesh.nodes.subList(0, hasOwnPlace ? 0 : newcomer.index)) {
                 if (other.isRunning() && other.core().standing() == Snapshot.Standing.MEMBER) {
@@ -305,8 +312,8 @@ final class SimulatedProduct implements Product {
         return () -> {
             stop(machine);
             mesh.nodes.set(machine - 1, copy.copyAs(machine - 1));
-            start(machine);
-        };
+            node(machine).services = LEVEL;
+ start(machine); };
     }
 
     @Override

@@ -193,7 +193,7 @@ abstract class GuestConfigurationCommand extends WeftCommand {
             footer = {
                 "",
                 "Only an owner can do that. The guest keeps its name, its addresses, its place in the rules and whatever no",
-                "option changes. Its former configuration stops working.",
+                "option changes, except --endpoint and --no-dns. Its former configuration stops working.",
                 "",
                 "Examples:",
                 "  weft guest renew phone",

@@ -519,11 +519,13 @@ public final class Trust {
                         .map(last -> Fate.cutAt(Cut.at(0), last)));
     }
 
-    /** A newcomer may not have its inviter's promotion yet, so it never judges itself by this. */
+    /**
+     * A newcomer may have a demotion and not yet the promotion after it. So a node never judges itself by this, or
+     * those without whom it would be out: it would fall silent before the rest arrives.
+     */
     private Optional<Fate> voidByRole(NodeId node, Invite invite) {
         NodeId inviter = invite.inviterId();
-        return node.equals(self) || rights().mayInvite(invite, joinedAsAdmin(inviter))
-                ? Optional.empty()
+        return node.equals(self) || rights().mayInvite(invite, joinedAsAdmin(inviter)) || (!appointments.wasAppointed(self) && isAncestor(node, self)) ? Optional.empty()
                 : Optional.of(Fate.cutAt(
                         Cut.at(0),
                         appointments
