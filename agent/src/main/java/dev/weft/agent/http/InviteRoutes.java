@@ -64,7 +64,7 @@ final class InviteRoutes {
 
     private void issue(Context context) throws IOException {
         InviteRequestJson body = RequestBody.read(context, InviteRequestJson.class, AgentServer.MAX_BODY_BYTES);
-        InviteRequest request = request(body, agent.controlPlane().snapshot().view());
+        InviteRequest request = check(body, agent.controlPlane().snapshot().view());
         InviteToken token = read(Routes.await(invite(request, body)));
         Answers.json(
                 context,
@@ -80,22 +80,10 @@ final class InviteRoutes {
         boolean owner = orElse(body.owner(), false);
         String replace = body.replace();
         if (!request.terms().isNone()) {
-            if (owner || replace != null) {
-                throw new Problem(
-                        400,
-                        "an owner or a replacement cannot be invited with tags or as ephemeral;"
-                                + " a replacement gets the tags of its predecessor");
-            }
             TrustRequests.requireUpgraded(agent.controlPlane().snapshot().view(), member -> true, body.force());
-        }
-        if (replace == null && (body.cut() != null || body.since() != null || body.restore() != null)) {
-            throw Problem.ofField("replace", "cut, since and restore are for the member that is replaced");
         }
         if (!owner && replace == null) {
             return agent.controlPlane().invite(request);
-        }
-        if (request.uses() != 1) {
-            throw Problem.ofField("uses", "an invite for an owner or a replacement is for one machine");
         }
         Role role = owner ? Role.OWNER : request.admin() ? Role.ADMIN : Role.MEMBER;
         Governance governance = agent.controlPlane().governance();
@@ -114,6 +102,23 @@ final class InviteRoutes {
         } catch (MalformedException e) {
             throw new IllegalStateException("the control plane issued an invalid token", e);
         }
+    }
+
+    /** Refuses terms that do not go together; a replacement's preview does so too. */
+    static InviteRequest check(InviteRequestJson body, View view) {
+        InviteRequest request = request(body, view);
+        boolean isForOne = orElse(body.owner(), false) || body.replace() != null;
+        if (isForOne && !request.terms().isNone()) {
+            throw new Problem(
+                    400,
+                    "an owner or a replacement cannot be invited with tags or as ephemeral;"
+                            + " a replacement gets the tags of its predecessor");
+        } else if (isForOne && request.uses() != 1) {
+            throw Problem.ofField("uses", "an invite for an owner or a replacement is for one machine");
+        } else if (body.replace() == null && (body.cut() != null || body.since() != null || body.restore() != null)) {
+            throw Problem.ofField("replace", "cut, since and restore are for the member that is replaced");
+        }
+        return request;
     }
 
     private static InviteRequest request(InviteRequestJson body, View view) {

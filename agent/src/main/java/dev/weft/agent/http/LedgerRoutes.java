@@ -87,7 +87,7 @@ final class LedgerRoutes {
         NodeId authorId = author == null ? null : Views.find(snapshot, author).id();
         Integer kind = kind(context.queryParam("kind"));
         EntryRef after = entry(context.queryParam("after"));
-        boolean newest = flag("newest", context.queryParam("newest"));
+        boolean newest = Routes.flag(context, "newest");
         int limit = limit(context.queryParam("limit"));
         LedgerPage.Query query =
                 Routes.checked("limit", () -> new LedgerPage.Query(authorId, kind, at, after, newest, limit));
@@ -150,13 +150,6 @@ final class LedgerRoutes {
             throw Problem.ofField(
                     "after", "'" + text + "' is not an entry; the form is AUTHOR/SEQUENCE with the author's full id");
         }
-    }
-
-    private static boolean flag(String name, @Nullable String text) {
-        if (text != null && !text.equals("true") && !text.equals("false")) {
-            throw Problem.ofField(name, name + " is true or false, not '" + text + "'");
-        }
-        return Boolean.parseBoolean(text);
     }
 
     private static int limit(@Nullable String text) {

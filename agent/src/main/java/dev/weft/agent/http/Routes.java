@@ -114,11 +114,12 @@ final class Routes {
 
     private void leave(Context context) throws IOException {
         RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
+        boolean confirm = flag(context, "confirm");
         Snapshot left = await(agent.controlPlane().leave());
         StatusJson last = Views.status(agent, left);
         end(
                 context,
-                "true".equals(context.queryParam("confirm"))
+                confirm
                         ? new LeaveJson(
                                 last,
                                 EnforcementJson.ofLeave(
@@ -141,6 +142,15 @@ final class Routes {
         context.res().getOutputStream().write(Json.bytes(last));
         context.res().getOutputStream().close();
         agent.stop();
+    }
+
+    /** A parameter of the query that is false unless it is given. */
+    static boolean flag(Context context, String name) {
+        String text = context.queryParam(name);
+        if (text != null && !text.equals("true") && !text.equals("false")) {
+            throw Problem.ofField(name, name + " is true or false, not '" + text + "'");
+        }
+        return Boolean.parseBoolean(text);
     }
 
     static <T> T await(CompletableFuture<T> future) {

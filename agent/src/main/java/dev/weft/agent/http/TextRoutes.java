@@ -54,22 +54,11 @@ final class TextRoutes {
     }
 
     private static boolean isJson(Context context) {
-        return isAsked(context, "json");
+        return Routes.flag(context, "json");
     }
 
     private static boolean hasColour(Context context) {
-        return isAsked(context, "colour");
-    }
-
-    private static boolean isAsked(Context context, String parameter) {
-        String value = context.queryParam(parameter);
-        if (value == null || value.equals("false")) {
-            return false;
-        }
-        if (value.equals("true")) {
-            return true;
-        }
-        throw Problem.ofField(parameter, "true or false");
+        return Routes.flag(context, "colour");
     }
 
     private static int width(Context context) {

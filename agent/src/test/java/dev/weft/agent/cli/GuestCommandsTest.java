@@ -72,6 +72,14 @@ class GuestCommandsTest {
     }
 
     @Test
+    void withdrawnApprovalNamesTheRouterThatHasNotConfirmed() {
+        mesh.route(second, Offer.EXIT);
+        mesh.kill(1, second);
+
+        assertThat(print("exit remove node2")).contains("Withdrawn. In force on", "node2 (offline");
+    }
+
+    @Test
     void mistypedTagIsRefusedForGuestsAndInvitesAlike() {
         mesh.applyRules("deny tag:visitors to node3");
 

@@ -1,5 +1,9 @@
 package dev.weft.agent.cli;
 
+import java.util.Collections;
+import dev.weft.agent.http.json.RevocationRequestJson;
+import dev.weft.agent.http.json.PreviewRequestJson;
+import dev.weft.program.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -61,6 +65,21 @@ class TrustPreviewsTest {
 
     private Guest phone(int gateway) {
         return new Guest("phone", Samples.key(9), 7, mesh.id(gateway), null, List.of(), false);
+    }
+
+    @Test
+    void mostRevocationsThatAPreviewTakesFitIntoOneRequest() {
+        RevocationRequestJson one = new RevocationRequestJson(mesh.id(second).toString(), null, null, null);
+
+        assertThat(Json.bytes(PreviewRequestJson.of(Collections.nCopies(1_000, one)))).hasSizeLessThan(65_536);
+    }
+
+    @Test
+    void guestIsNotTakenForAnAgentThatIsTooOld() {
+        mesh.add(phone(second));
+        mesh.run(FeatureLevel.UNANNOUNCED, third);
+
+        assertThat(runOn(1, "role", "set", "node2", "owner").err()).contains("who is a member: node3. ");
     }
 
     @Test

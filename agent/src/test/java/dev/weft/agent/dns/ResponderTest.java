@@ -1,5 +1,6 @@
 package dev.weft.agent.dns;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.hosts.NameDuties;
@@ -50,9 +51,7 @@ class ResponderTest {
                 Samples.member(4, "node4", MemberStatus.REVOKED),
                 Samples.member(5, "twin", MemberStatus.DEAD),
                 Samples.member(6, "twin", MemberStatus.DEAD));
-        for (String name : List.of("nas", "node1", "phone", "twin")) {
-            snapshot = SampleFacts.withName(snapshot, name, "192.168.1.20,fd00:1::20");
-        }
+        snapshot = SampleFacts.withName(snapshot, "nas", "192.168.1.20,fd00:1::20");
         return SampleFacts.withName(snapshot, "local", "127.0.0.1");
     }
 
@@ -114,6 +113,14 @@ class ResponderTest {
             """)
     void queriesGetTheExpectedAnswers(String name, String type, String expected) throws IOException {
         assertThat(ask(name, Type.value(type))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node1", "twin", "phone"})
+    void givenNamePrevailsOverMembersAndGuests(String name) throws IOException {
+        zone = new Zone(SampleFacts.withName(network(), name, "192.168.1.21"), GUESTS);
+
+        assertThat(ask(name + ".weft", Type.A)).isEqualTo("NOERROR 192.168.1.21");
     }
 
     @Test

@@ -130,6 +130,9 @@ class BadRequestsTest {
                     asked++;
                 }
                 for (String parameter : route.parameters()) {
+                    if (parameter.equals("confirm") && nonsense.equals("true")) {
+                        continue; // makes sense
+                    }
                     String query = route.with("node2") + "?" + parameter + "=" + escape(nonsense);
                     isAnswered(http.send(route.method(), query, ""), query);
                     isAnswered(http.send(route.method(), query + "&" + parameter + "=1", ""), query);

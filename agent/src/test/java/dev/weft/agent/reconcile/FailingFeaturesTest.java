@@ -1,5 +1,6 @@
 package dev.weft.agent.reconcile;
 
+import dev.weft.controlplane.rules.Applied;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.diagnosis.RoutingFindings;
@@ -43,6 +44,21 @@ class FailingFeaturesTest {
 
     private Set<PublicKey32> peers(String name) {
         return kernel.machine().wireguard(name).read().peers().keySet();
+    }
+
+    @Test
+    void removalOfAGuestIsConfirmedOnlyOnceItsPeerIsGone() {
+        TestAgent agent = start(Role.GATEWAY, Role.SECOND_GUEST);
+        String before = Applied.factsDigest(agent.snapshot.view());
+        kernel.fails = change -> change.endsWith("remove");
+
+        agent.assume(Set.of(Role.GATEWAY)).run(1);
+        assertThat(agent.pass.status().status().applied().facts()).isEqualTo(before);
+
+        kernel.fails = change -> false;
+        assertThat(agent.run(1).pass.status().status().applied().facts())
+                .isEqualTo(Applied.factsDigest(agent.snapshot.view()))
+                .isNotEqualTo(before);
     }
 
     @Test

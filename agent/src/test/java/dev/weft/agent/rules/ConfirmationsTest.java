@@ -1,5 +1,14 @@
 package dev.weft.agent.rules;
 
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import dev.weft.agent.testing.FakeControlPlane;
+import dev.weft.agent.testing.FakeKernel;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.finding.Health;
+import dev.weft.agent.os.Clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.testing.MadeUpMesh;
@@ -33,6 +42,24 @@ class ConfirmationsTest {
         mesh.confirm(FeatureLevel.CURRENT, 1);
 
         assertThat(waiting(EnforcementJson.ofAll(mesh.view()))).containsExactly("node2 " + EnforcementJson.PENDING);
+    }
+
+    @Test
+    void machineThatLostPowerBeforeTheRulesWereSignedIsUnconfirmedOnThePage(@TempDir Path folder) {
+        mesh.confirm(FeatureLevel.CURRENT, 1, second);
+        mesh.kill(1, second);
+        mesh.applyRules("deny node1 to node2");
+        mesh.confirm(FeatureLevel.CURRENT, 1);
+        FakeControlPlane plane = new FakeControlPlane();
+        plane.follow(mesh);
+        InterfaceConfig config =
+                new InterfaceConfig("wg0", 51_820, folder.resolve("key"), 1_420, mesh.wireguardKey(1), 25, false);
+        Health health = new Health();
+        Reconciler reconciler = new Reconciler(
+                new FakeKernel().machine(), Worlds.settings(config), health, Clock.system(), Reconciler.DEFAULT_POLL_MILLIS);
+
+        assertThat(new SignedRulesControl(plane, reconciler, health).state().unconfirmed())
+                .containsExactly(mesh.id(second).toString());
     }
 
     @Test

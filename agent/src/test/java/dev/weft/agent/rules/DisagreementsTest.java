@@ -62,8 +62,11 @@ class DisagreementsTest {
         mesh.route(second, Offer.EXIT);
         mesh.authority().revoke(new TrustChange.Revoke(mesh.id(second)));
 
+        int successor = mesh.join("new", JoinTerms.replacing(mesh.id(second), List.of()));
+
+        // Its agent repeats the offer; the approval passes on by itself.
         disagreesUntilUpgradedAfter(
-                () -> mesh.join("new", JoinTerms.replacing(mesh.id(second), List.of())), "a successor has inherited");
+                () -> mesh.state(successor, Offer.OFFERED, Offer.EXIT_KEY, Offer.EXIT), "a successor has inherited");
     }
 
     @Test

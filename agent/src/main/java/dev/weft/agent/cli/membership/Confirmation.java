@@ -72,11 +72,12 @@ final class Confirmation {
             command.err().flush();
         } else {
             PreviewJson shown;
+            String again = "";
             do {
-                // The network may change while the question stands.
                 shown = preview;
-                ConfirmationPrompt.ask(command.weft().input(), command.err(), text(question));
+                ConfirmationPrompt.ask(command.weft().input(), command.err(), again + text(question));
                 preview = fetch(command, request);
+                again = "The network has changed meanwhile, so nothing is signed yet.\n";
             } while (!Objects.equals(shown, preview));
         }
         return !dryRun;

@@ -154,7 +154,16 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
                         before.exit(),
                         before.firstKey()));
         machine.catchUp();
-        return list();
+        GuestsJson all = list();
+        return new GuestsJson(
+                all.guests(),
+                Stream.concat(idleTags(find(name).value()).stream(), all.notes().stream()).toList());
+    }
+
+    private Optional<String> idleTags(Guest guest) {
+        return guest.tags().isEmpty() || !Tags.inRules(view()).isEmpty()
+                ? Optional.empty()
+                : Optional.of("no rule uses a tag yet, so its tags restrict nothing");
     }
 
     private Fact<Guest> find(String typed) {
@@ -201,9 +210,7 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
             notes.add(gateway.name() + " runs a version that cannot confirm its port for guests, so " + receiving.port()
                     + " may be out of date: check 'weft status' there, and upgrade it");
         }
-        if (!guest.tags().isEmpty() && Tags.inRules(view).isEmpty()) {
-            notes.add("no rule uses a tag yet, so its tags restrict nothing");
-        }
+        idleTags(guest).ifPresent(notes::add);
         Decisions.tooOld(view).ifPresent(notes::add);
         Disagreements.note(view, member -> true).ifPresent(notes::add);
         return new GuestsJson.Added(

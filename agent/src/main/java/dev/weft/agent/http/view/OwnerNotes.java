@@ -17,26 +17,17 @@ import java.util.function.Predicate;
 
 /** What a user should know about how the network is governed. */
 public final class OwnerNotes {
-    private static final int MAX_NAMES = 10;
-
     private OwnerNotes() {}
 
     /** The members whose agents ignore roles, replacements and recoveries; empty if there are none. */
     public static Optional<String> tooOld(View view, Predicate<Member> among) {
-        List<String> names = view.members().stream()
-                .filter(member -> MemberNames.isCurrent(member)
-                        && among.test(member)
+        return new MemberNames(view)
+                .list(member -> among.test(member)
                         // It may not have announced a level yet, but an older agent cannot read such a token.
                         && member.terms().isNone()
-                        && FeatureLevel.of(member) < FeatureLevel.OWNERS)
-                .map(Member::name)
-                .sorted()
-                .toList();
-        int more = names.size() - MAX_NAMES;
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))
-                        + (more > 0 ? " and " + more + " more" : ""));
+                        && FeatureLevel.of(member) < FeatureLevel.OWNERS
+                        // A guest has no agent.
+                        && view.member(member.id()).isPresent());
     }
 
     /** A newcomer has no level until it has announced itself, which its incarnation shows. */
