@@ -81,7 +81,8 @@ final class PreviewRoutes {
                     all,
                     List.of());
         } else if (request.replacement() != null) {
-            InviteRoutes.check(request.replacement(), agent.controlPlane().snapshot().view());
+            InviteRoutes.check(
+                    request.replacement(), agent.controlPlane().snapshot().view());
             TrustRequests.Revoking revoking = requests.replacement(request.replacement());
             Governance.Preview preview = rehearse(List.of(new TrustChange.Replace(revoking.change())));
             return json(

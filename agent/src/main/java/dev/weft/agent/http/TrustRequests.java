@@ -72,8 +72,8 @@ record TrustRequests(ControlPlane controlPlane) {
 
     /** The revocation with which a replacement begins. */
     Revoking replacement(InviteRequestJson request) {
-        Revoking revoking = revocation(
-                new RevocationRequestJson(required("replace", request.replace()), request.cut(), request.since(), request.restore()));
+        Revoking revoking = revocation(new RevocationRequestJson(
+                required("replace", request.replace()), request.cut(), request.since(), request.restore()));
         requireUpgraded(
                 controlPlane.snapshot().view(),
                 member -> !member.id().equals(revoking.target().id()),

@@ -29,7 +29,8 @@ class GuestCommandsTest {
     private final MadeUpMesh mesh = new MadeUpMesh("lab", "node1", SampleLedger.START);
     private final int second = mesh.join("node2");
     private final int third = mesh.join("node3");
-    private final Guest phone = new Guest("phone", Samples.key(9), 7, mesh.id(second), null, List.of("visitors"), false);
+    private final Guest phone =
+            new Guest("phone", Samples.key(9), 7, mesh.id(second), null, List.of("visitors"), false);
     private final Path folder;
 
     @AutoClose
@@ -68,7 +69,11 @@ class GuestCommandsTest {
     }
 
     private boolean mayReach(NodeId sender, int receiver) {
-        return !new RulesInForce().at(mesh.view(), 0, 0).into(mesh.id(receiver)).from(sender).isEmpty();
+        return !new RulesInForce()
+                .at(mesh.view(), 0, 0)
+                .into(mesh.id(receiver))
+                .from(sender)
+                .isEmpty();
     }
 
     @Test
@@ -139,7 +144,8 @@ class GuestCommandsTest {
     void movedGuestKeepsItsAddressItsTagsAndItsPlaceInTheRules() {
         mesh.applyRules("allow phone to node1");
 
-        assertThat(print("guest move phone --via node3 --output -")).contains(Samples.key(20 + third).toString());
+        assertThat(print("guest move phone --via node3 --output -"))
+                .contains(Samples.key(20 + third).toString());
 
         Guest moved = only();
         assertThat(moved.key()).isNotEqualTo(phone.key());

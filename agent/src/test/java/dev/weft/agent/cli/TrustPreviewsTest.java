@@ -1,14 +1,12 @@
 package dev.weft.agent.cli;
 
-import java.util.Collections;
-import dev.weft.agent.http.json.RevocationRequestJson;
-import dev.weft.agent.http.json.PreviewRequestJson;
-import dev.weft.program.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weft.agent.http.AgentServer;
+import dev.weft.agent.http.json.PreviewRequestJson;
+import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.FakeControlPlane;
 import dev.weft.agent.testing.MadeUpMesh;
@@ -21,9 +19,11 @@ import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.program.command.ExitCode;
+import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
@@ -71,7 +71,8 @@ class TrustPreviewsTest {
     void mostRevocationsThatAPreviewTakesFitIntoOneRequest() {
         RevocationRequestJson one = new RevocationRequestJson(mesh.id(second).toString(), null, null, null);
 
-        assertThat(Json.bytes(PreviewRequestJson.of(Collections.nCopies(1_000, one)))).hasSizeLessThan(65_536);
+        assertThat(Json.bytes(PreviewRequestJson.of(Collections.nCopies(1_000, one))))
+                .hasSizeLessThan(65_536);
     }
 
     @Test
@@ -176,7 +177,8 @@ class TrustPreviewsTest {
 
     @Test
     void dryRunRefusesWhatTheReplacementWouldRefuse() {
-        assertThat(runOn(1, "invite", "--replace", "node2", "--uses", "2", "--dry-run").err())
+        assertThat(runOn(1, "invite", "--replace", "node2", "--uses", "2", "--dry-run")
+                        .err())
                 .contains("is for one machine");
     }
 
@@ -184,7 +186,9 @@ class TrustPreviewsTest {
     void changeOfRoleIsPreviewedAndNamesWhoHasNotConfirmed() throws IOException {
         mesh.kill(1, third);
 
-        assertThat(json("role", "set", "node2", "owner", "--dry-run", "--json").at("/changes/0/after").asText())
+        assertThat(json("role", "set", "node2", "owner", "--dry-run", "--json")
+                        .at("/changes/0/after")
+                        .asText())
                 .isEqualTo("owner");
         assertThat(mesh.view().owners().bySeniority()).hasSize(1);
         assertThat(print("role", "set", "node2", "owner")).contains("In force on 0 of 3 machines", "node3 (offline");
@@ -205,8 +209,8 @@ class TrustPreviewsTest {
         String owner = mesh.after(Duration.ofSeconds(1)).invite(Role.OWNER, JoinTerms.NONE);
         String admin = mesh.after(Duration.ofSeconds(1)).invite(Role.ADMIN, JoinTerms.NONE);
         String runner = mesh.after(Duration.ofSeconds(1)).invite(Role.MEMBER, new JoinTerms(List.of("ci"), 600));
-        String successor =
-                mesh.after(Duration.ofSeconds(1)).invite(Role.MEMBER, JoinTerms.replacing(mesh.id(third), List.of("web")));
+        String successor = mesh.after(Duration.ofSeconds(1))
+                .invite(Role.MEMBER, JoinTerms.replacing(mesh.id(third), List.of("web")));
 
         assertThat(print("invite", "list"))
                 .containsPattern(owner + ".* owner ")

@@ -1,6 +1,5 @@
 package dev.weft.agent.reconcile;
 
-import dev.weft.controlplane.rules.Applied;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.diagnosis.RoutingFindings;
@@ -13,6 +12,7 @@ import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.rules.Applied;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

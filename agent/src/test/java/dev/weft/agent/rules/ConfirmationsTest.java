@@ -1,16 +1,14 @@
 package dev.weft.agent.rules;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import dev.weft.agent.testing.FakeControlPlane;
-import dev.weft.agent.testing.FakeKernel;
-import dev.weft.agent.reconcile.Reconciler;
-import dev.weft.agent.reconcile.Worlds;
-import dev.weft.agent.kernel.InterfaceConfig;
-import dev.weft.agent.finding.Health;
-import dev.weft.agent.os.Clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.finding.Health;
+import dev.weft.agent.kernel.InterfaceConfig;
+import dev.weft.agent.os.Clock;
+import dev.weft.agent.reconcile.Reconciler;
+import dev.weft.agent.reconcile.Worlds;
+import dev.weft.agent.testing.FakeControlPlane;
+import dev.weft.agent.testing.FakeKernel;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
@@ -20,9 +18,11 @@ import dev.weft.controlplane.Service;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.rules.Applied;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Which members count as having confirmed a decision. */
 class ConfirmationsTest {
@@ -31,7 +31,9 @@ class ConfirmationsTest {
     private final Guest phone = new Guest("phone", Samples.key(9), 7, mesh.id(second), null, List.of(), false);
 
     private static List<String> waiting(EnforcementJson state) {
-        return state.waiting().stream().map(member -> member.name() + " " + member.reason()).toList();
+        return state.waiting().stream()
+                .map(member -> member.name() + " " + member.reason())
+                .toList();
     }
 
     private void needsConfirmation(Runnable decision) {
@@ -56,7 +58,11 @@ class ConfirmationsTest {
                 new InterfaceConfig("wg0", 51_820, folder.resolve("key"), 1_420, mesh.wireguardKey(1), 25, false);
         Health health = new Health();
         Reconciler reconciler = new Reconciler(
-                new FakeKernel().machine(), Worlds.settings(config), health, Clock.system(), Reconciler.DEFAULT_POLL_MILLIS);
+                new FakeKernel().machine(),
+                Worlds.settings(config),
+                health,
+                Clock.system(),
+                Reconciler.DEFAULT_POLL_MILLIS);
 
         assertThat(new SignedRulesControl(plane, reconciler, health).state().unconfirmed())
                 .containsExactly(mesh.id(second).toString());
@@ -65,7 +71,8 @@ class ConfirmationsTest {
     @Test
     void guestsApprovalsAndRolesEachNeedAConfirmation() {
         needsConfirmation(() -> mesh.add(phone));
-        needsConfirmation(() -> mesh.add(new Guest("phone", phone.key(), 7, phone.gateway(), null, List.of("x"), false)));
+        needsConfirmation(
+                () -> mesh.add(new Guest("phone", phone.key(), 7, phone.gateway(), null, List.of("x"), false)));
         needsConfirmation(() -> mesh.state(1, Guest.TOPIC, "phone", null));
         needsConfirmation(() -> mesh.route(second, Offer.EXIT));
         needsConfirmation(() -> mesh.state(1, Offer.APPROVED, Offer.EXIT.approvalKey(mesh.id(second)), null));
@@ -87,7 +94,10 @@ class ConfirmationsTest {
     @Test
     void secondDigestLeavesTheWordsThatVersion03Reads() {
         Applied applied = new Applied("0123456789ab", "ba9876543210", true, true);
-        mesh.announce(second, "node2", List.of(new Service(Service.MESH, 51820, Map.of(Service.MESH_APPLIED, applied.text()))));
+        mesh.announce(
+                second,
+                "node2",
+                List.of(new Service(Service.MESH, 51820, Map.of(Service.MESH_APPLIED, applied.text()))));
 
         assertThat(applied.text()).isEqualTo("0123456789ab,+ba9876543210,own,failing");
         assertThat(mesh.view().member(mesh.id(second)).flatMap(Applied::by)).contains(applied);

@@ -53,7 +53,8 @@ class DisagreementsTest {
         mesh.applyRules("allow phone to node3");
 
         disagreesUntilUpgradedAfter(
-                () -> mesh.add(new Guest("phone", Samples.key(8), 7, phone.gateway(), null, List.of(), false, phone.key())),
+                () -> mesh.add(
+                        new Guest("phone", Samples.key(8), 7, phone.gateway(), null, List.of(), false, phone.key())),
                 "a renewed guest");
     }
 

@@ -157,7 +157,8 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         GuestsJson all = list();
         return new GuestsJson(
                 all.guests(),
-                Stream.concat(idleTags(find(name).value()).stream(), all.notes().stream()).toList());
+                Stream.concat(idleTags(find(name).value()).stream(), all.notes().stream())
+                        .toList());
     }
 
     private Optional<String> idleTags(Guest guest) {
