@@ -53,7 +53,8 @@ class DisagreementsTest {
         mesh.applyRules("allow phone to node3");
 
         disagreesUntilUpgradedAfter(
-                () -> mesh.add(new Guest("phone", Samples.key(8), 7, phone.gateway(), null, List.of(), false, phone.key())),
+                () -> mesh.add(
+                        new Guest("phone", Samples.key(8), 7, phone.gateway(), null, List.of(), false, phone.key())),
                 "a renewed guest");
     }
 
@@ -62,8 +63,11 @@ class DisagreementsTest {
         mesh.route(second, Offer.EXIT);
         mesh.authority().revoke(new TrustChange.Revoke(mesh.id(second)));
 
+        int successor = mesh.join("new", JoinTerms.replacing(mesh.id(second), List.of()));
+
+        // Its agent repeats the offer; the approval passes on by itself.
         disagreesUntilUpgradedAfter(
-                () -> mesh.join("new", JoinTerms.replacing(mesh.id(second), List.of())), "a successor has inherited");
+                () -> mesh.state(successor, Offer.OFFERED, Offer.EXIT_KEY, Offer.EXIT), "a successor has inherited");
     }
 
     @Test
