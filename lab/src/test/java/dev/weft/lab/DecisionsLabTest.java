@@ -1,0 +1,424 @@
+package dev.weft.lab;
+
+import static dev.weft.lab.Office.DEVICE;
+import static dev.weft.lab.Office.LAN;
+import static dev.weft.lab.Office.MEMBERS;
+import static dev.weft.lab.Office.NAS;
+import static dev.weft.lab.Office.OTHER_SITE;
+import static dev.weft.lab.Office.OWNER;
+import static dev.weft.lab.Office.ROUTER;
+import static dev.weft.lab.Office.SERVER;
+import static dev.weft.lab.Office.SITE;
+import static dev.weft.lab.Office.SPARE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.lab.process.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Owners, replacements, guests, routes and names, used together: no command undoes another's decision, or claims more
+ * than is known. The tests share one {@link Office}, and each begins with three members and no decisions.
+ */
+@Tag("lab")
+@Timeout(180)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SuppressWarnings("NullAway.Init") // JUnit fills the fields before it runs a test
+class DecisionsLabTest {
+    private static final String HOST_KEY = "AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8g";
+
+    @TempDir
+    private static Path scratch;
+
+    private static Office office;
+    private static LivingNetwork network;
+
+    @BeforeAll
+    static void build() throws IOException {
+        office = new Office("decisions", scratch, Launcher.find());
+        network = office.network;
+    }
+
+    @AfterAll
+    static void takeDown() {
+        if (office != null) {
+            office.close();
+        }
+    }
+
+    @BeforeEach
+    void undoAllDecisions() {
+        network.heal();
+        network.powerOff(SPARE);
+        MEMBERS.stream().filter(node -> !network.runs(node)).forEach(network::start);
+        for (JsonNode member : office.list(OWNER, "members")) {
+            String id = member.path("id").asText();
+            if (Set.of("revoked", "left").contains(member.path("status").asText())
+                    || member.path("self").asBoolean()) {
+                continue;
+            }
+            if (MEMBERS.stream().noneMatch(node -> network.identity(node).id().equals(id))) {
+                office.post(OWNER, "/v1/revocations", Map.of("node", id));
+            } else if (!member.path("role").asText().equals("member")) {
+                office.post(OWNER, "/v1/roles", Map.of("node", id, "role", "member"));
+            }
+        }
+        office.routing.removeGuests();
+        office.list(OWNER, "names")
+                .forEach(name -> network.agent(OWNER)
+                        .delete("/v1/names/" + name.path("name").asText(), JsonNode.class));
+        office.post(OWNER, "/v1/rules", Map.of("text", ""));
+        MEMBERS.forEach(node -> office.post(node, "/v1/exit", Map.of()));
+        office.settle();
+        office.routing.withdrawOffers();
+        office.settle();
+    }
+
+    @Test
+    @Order(1)
+    void whatARevokedOwnerClosedAfterTheCutStaysClosed() {
+        office.routing.offer(ROUTER, LAN, true);
+        office.connectDevice("weft guest add phone --via node2", ROUTER);
+        office.joinSpare(office.type(OWNER, "weft invite --owner"), "second");
+        awaitRole(SPARE, "owner");
+        office.awaitReach(DEVICE, office.address(OWNER));
+        office.awaitReach(OWNER, NAS, office.address(SERVER));
+
+        String revoke = "weft revoke second --since " + Instant.now();
+        office.type(SPARE, "weft guest remove phone");
+        office.type(SPARE, "weft route remove node2 " + LAN);
+        office.applyRules(SPARE, "allow node2 to node3");
+        office.settle();
+        office.awaitClosed(OWNER, office.address(SERVER));
+        String preview = office.type(OWNER, revoke + " --dry-run");
+        office.type(OWNER, revoke + " --yes");
+        network.powerOff(SPARE);
+        office.settle();
+
+        office.awaitReach(ROUTER, office.address(SERVER));
+        assertSoftly(all -> {
+            all.assertThat(office.reaches(DEVICE, office.address(OWNER))).as("the guest gets in").isFalse();
+            all.assertThat(office.list(OWNER, "guests")).isEmpty();
+            all.assertThat(office.reaches(OWNER, NAS)).as("the route carries").isFalse();
+            all.assertThat(office.reaches(OWNER, office.address(SERVER))).as("the closed machine answers").isFalse();
+        });
+        assertThat(preview).contains("stays closed", "guest:phone", "route:node2:" + LAN, "rules");
+    }
+
+    private static void awaitRole(int node, String role) {
+        String path = "/v1/members/" + network.identity(node).id();
+        network.await(node, "its role is " + role, () -> office.get(node, path).path("role").asText().equals(role));
+        office.settle();
+    }
+
+    @Test
+    @Order(2)
+    void replacementKeepsItsRestrictionsWhenItsInviterIsDemoted() throws IOException {
+        office.applyRules(OWNER, "tag kiosks =", "deny tag:kiosks to node3 port 7002");
+        office.joinSpare(office.type(OWNER, "weft invite --tag kiosks"), "kiosk");
+        String address = office.address(SPARE);
+        network.powerOff(SPARE);
+        office.type(OWNER, "weft role set node2 owner");
+        office.settle();
+        String invitation = office.type(ROUTER, "weft invite --replace kiosk");
+        office.settle();
+        office.type(OWNER, "weft role set node2 member");
+        office.settle();
+
+        office.enrolSpare(invitation, "name = \"reinstalled\"");
+        ClosedPortWatch watch = new ClosedPortWatch(network, SPARE, SERVER, scratch);
+        network.start(SPARE);
+        office.settle();
+        office.awaitReach(SPARE, office.address(SERVER));
+
+        watch.finish();
+        assertThat(network.status(SPARE).node().name()).isEqualTo("kiosk");
+        assertThat(network.status(SPARE).node().meshIp4()).isEqualTo(address);
+    }
+
+    @Test
+    @Order(3)
+    void allowingOnePublicAddressClosesTheRestOfTheExit() {
+        office.routing.offer(ROUTER, Offer.EXIT_KEY, true);
+        for (int user : List.of(OWNER, SERVER)) {
+            office.routing.useExit(user, ROUTER);
+            office.awaitReach(user, SITE, OTHER_SITE);
+        }
+
+        office.applyRules(OWNER, "allow node3 to " + SITE);
+        office.settle();
+
+        office.awaitReach(SERVER, SITE);
+        assertSoftly(all -> {
+            all.assertThat(office.reaches(SERVER, OTHER_SITE)).as("node3 reaches another address").isFalse();
+            all.assertThat(office.reaches(OWNER, OTHER_SITE)).as("node1 reaches another address").isFalse();
+            all.assertThat(office.reaches(OWNER, SITE)).as("node1 reaches the address of node3").isFalse();
+        });
+    }
+
+    @Test
+    @Order(4)
+    void mistypedTagIsRefusedForAGuestAsForAnInvite() {
+        office.applyRules(OWNER, "tag visitors =", "deny tag:visitors to node3");
+
+        assertThat(office.refused(OWNER, "weft guest add tablet --via node2 --tag visitor --output /run/tablet.conf"))
+                .contains("no tag 'visitor'", "visitors")
+                .isEqualTo(office.refused(OWNER, "weft invite --tag visitor"));
+        assertThat(office.list(OWNER, "guests")).isEmpty();
+    }
+
+    @Test
+    @Order(5)
+    void removingTheLastGuestWithATagRestrictsNobodyElse() {
+        office.connectDevice("weft guest add anna --via node2 --tag visitors", ROUTER);
+        office.applyRules(OWNER, "deny tag:visitors to node3");
+        office.awaitReach(DEVICE, office.address(OWNER));
+        office.awaitClosed(DEVICE, office.address(SERVER));
+
+        office.type(OWNER, "weft guest remove anna");
+        office.settle();
+
+        assertThat(network.reachable(OWNER, List.of(SERVER))).as("the ports of node3 that the owner reaches").hasSize(4);
+    }
+
+    @Test
+    @Order(6)
+    void givenNameBeatsTheNameThatAMemberChooses() throws IOException {
+        office.routing.offer(ROUTER, LAN, true);
+        office.type(OWNER, "weft name add nas " + NAS);
+        Path hostKey = Files.writeString(scratch.resolve("host-key.pub"), "ssh-ed25519 " + HOST_KEY + "\n");
+        office.enrolSpare(office.type(OWNER, "weft invite"), "name = \"nas\"", "sshHostKey = \"" + hostKey + "\"");
+        network.start(SPARE);
+        String knownHosts = "cat /etc/ssh/weft_known_hosts || true";
+        network.await(OWNER, "its address and its host key are known", () ->
+                office.sites.sh(OWNER, knownHosts).contains(HOST_KEY)
+                        && office.sites.sh(OWNER, "cat /etc/hosts").contains(office.address(SPARE) + " "));
+
+        assertSoftly(all -> {
+            all.assertThat(office.sites.sh(OWNER, "getent -s files ahostsv4 nas.weft")).startsWith(NAS + " ");
+            all.assertThat(office.sites.sh(OWNER, knownHosts)).doesNotContain("nas.weft");
+            all.assertThat(office.attempt(OWNER, "weft status").output()).contains("calls itself 'nas'");
+        });
+    }
+
+    @Test
+    @Order(7)
+    void guestCannotTakeAGivenName() {
+        office.routing.offer(ROUTER, LAN, true);
+        office.type(OWNER, "weft name add nas " + NAS);
+
+        assertThat(office.refused(OWNER, "weft guest add nas --via node2 --output /run/nas.conf"))
+                .contains("weft name remove nas");
+    }
+
+    @Test
+    @Order(8)
+    void promotionGivesNoForceToWhatWasSignedWithoutTheRight() {
+        office.applyRules(OWNER, "deny node2 to node1");
+        office.type(OWNER, "weft role set node3 owner");
+        office.settle();
+        // node3 does not hear of its demotion, and goes on deciding. The commands would only wait for confirmations.
+        network.isolate(SERVER);
+        office.post(OWNER, "/v1/roles", Map.of("node", "node3", "role", "member"));
+        office.post(SERVER, "/v1/rules", Map.of("text", ""));
+        office.post(SERVER, "/v1/invites", Map.of());
+        network.heal();
+        office.settle();
+        office.awaitClosed(ROUTER, office.address(OWNER));
+
+        office.type(OWNER, "weft role set node3 owner");
+        awaitRole(SERVER, "owner");
+
+        office.awaitReach(SERVER, office.address(OWNER));
+        assertSoftly(all -> {
+            all.assertThat(office.reaches(ROUTER, office.address(OWNER))).as("node2 reaches node1").isFalse();
+            all.assertThat(office.list(OWNER, "invites"))
+                    .filteredOn(invite -> invite.path("issuerName").asText().equals("node3"))
+                    .extracting(invite -> invite.path("state").asText())
+                    .containsExactly("withdrawn");
+        });
+    }
+
+    @Test
+    @Order(9)
+    void successorInheritsRoutesAndTheUsersOfItsExit() {
+        office.joinSpare(office.type(OWNER, "weft invite"), "node4");
+        office.routing.offer(SPARE, LAN, true);
+        office.routing.offer(SPARE, Offer.EXIT_KEY, true);
+        office.routing.useExit(SERVER, SPARE);
+        office.awaitReach(SERVER, NAS, SITE);
+        network.powerOff(SPARE);
+
+        office.joinSpare(office.type(OWNER, "weft invite --replace node4"), "reinstalled");
+
+        office.awaitReach(SERVER, NAS, SITE);
+        assertThat(office.type(SERVER, "weft exit")).containsPattern("exit +node4 +carrying").doesNotContain("no longer");
+    }
+
+    @Test
+    @Order(10)
+    void guestOfAReplacedGatewayIsRenewedUnderItsNameAndAddress() {
+        office.joinSpare(office.type(OWNER, "weft invite"), "gate");
+        office.connectDevice("weft guest add phone --via gate", SPARE);
+        office.applyRules(OWNER, "tag visitors =", "allow phone to node3", "deny tag:visitors to node1");
+        office.awaitReach(DEVICE, office.address(SERVER));
+        JsonNode addresses = office.list(OWNER, "guests").get(0).path("addresses");
+        network.powerOff(SPARE);
+
+        String invitation = office.type(OWNER, "weft invite --replace gate");
+        office.joinSpare(invitation, "reinstalled");
+        assertSoftly(all -> {
+            all.assertThat(invitation).contains("weft guest renew phone");
+            all.assertThat(office.attempt(OWNER, "weft explain phone --to node3:7001").output())
+                    .contains("cannot reach", "weft guest renew phone");
+        });
+        assertThat(office.type(OWNER, "weft guest")).containsPattern("phone +orphaned");
+
+        office.connectDevice("weft guest renew phone", SPARE);
+        office.awaitReach(DEVICE, office.address(SERVER), office.address(OWNER));
+        assertThat(office.reaches(SPARE, office.address(SERVER))).as("the rule admits only the guest").isFalse();
+
+        office.type(OWNER, "weft guest set phone --tag visitors");
+        office.connectDevice("weft guest move phone --via node2", ROUTER);
+        office.awaitReach(DEVICE, office.address(SERVER));
+        assertThat(office.reaches(DEVICE, office.address(OWNER))).as("a visitor reaches node1").isFalse();
+        assertThat(office.list(OWNER, "guests").get(0).path("addresses")).isEqualTo(addresses);
+    }
+
+    @Test
+    @Order(11)
+    void ephemeralMemberIsNoGateway() {
+        office.joinSpare(office.type(OWNER, "weft invite --ephemeral 10m"), "runner");
+
+        assertThat(office.refused(OWNER, "weft guest add phone --via runner --output /run/phone.conf"))
+                .contains("runner is ephemeral");
+    }
+
+    @Test
+    @Order(12)
+    void removalOfAGuestNamesTheGatewayThatHasNotConfirmed() {
+        office.routing.offer(ROUTER, LAN, true);
+        office.connectDevice("weft guest add phone --via node2", ROUTER);
+        office.awaitReach(DEVICE, NAS);
+        network.stop(ROUTER);
+
+        String answer = office.type(OWNER, "weft guest remove phone");
+
+        office.awaitReach(DEVICE, NAS);
+        assertThat(answer).contains("waiting for: node2", "phone may reach what it reached before");
+        network.start(ROUTER);
+        office.awaitClosed(DEVICE, NAS);
+    }
+
+    @Test
+    @Order(13)
+    void dataOfThePageNameTheMachineThatMissedTheRules() {
+        network.powerOff(SERVER);
+
+        assertThat(office.applyRules(OWNER, "allow node1 to node3")).contains("waiting for: node3");
+
+        Eventually.holds(() -> assertThat(office.get(OWNER, "/v1/rules").path("unconfirmed"))
+                .extracting(JsonNode::asText)
+                .containsExactly(network.identity(SERVER).id()));
+        network.start(SERVER);
+        Eventually.holds(() -> assertThat(office.get(OWNER, "/v1/rules").path("unconfirmed")).isEmpty());
+    }
+
+    @Test
+    @Order(14)
+    void explainKnowsWhatAGuestCannotReach() {
+        office.routing.offer(ROUTER, Offer.EXIT_KEY, true);
+        office.type(OWNER, "weft guest add brief --via node2 --expires 8s --output /run/brief.conf");
+        office.connectDevice("weft guest add phone --via node2", ROUTER);
+        office.awaitReach(DEVICE, office.address(SERVER));
+        assertThat(office.reaches(DEVICE, SITE)).isFalse();
+        network.await(OWNER, "brief expires", () -> office.list(OWNER, "guests").stream()
+                .anyMatch(guest -> guest.path("state").asText().equals("expired")));
+
+        assertSoftly(all -> {
+            all.assertThat(office.attempt(OWNER, "weft explain phone --to " + SITE + ":7001").output())
+                    .contains("cannot reach", "uses no exit");
+            all.assertThat(office.attempt(OWNER, "weft explain brief --to node3:7001").output())
+                    .contains("cannot reach", "expired");
+        });
+    }
+
+    @Test
+    @Order(15)
+    void explainAgreesWithThePacketsOnARoutersOwnAddress() {
+        String own = "192.168.1." + ROUTER;
+        office.routing.offer(ROUTER, LAN, true);
+        office.applyRules(OWNER, "allow node1 to node2", "allow node3 to " + LAN);
+        office.awaitReach(OWNER, own);
+        office.awaitReach(SERVER, NAS);
+        office.awaitClosed(SERVER, own);
+
+        assertSoftly(all -> {
+            all.assertThat(office.attempt(OWNER, "weft explain node1 --to " + own + ":7001").output())
+                    .contains("node1 may reach");
+            all.assertThat(office.attempt(OWNER, "weft explain node3 --to " + own + ":7001").output())
+                    .contains("node3 may not reach");
+        });
+    }
+
+    @Test
+    @Order(16)
+    void listOfInvitesShowsTheirTerms() throws IOException {
+        office.applyRules(OWNER, "tag ci =");
+        for (String terms : List.of("--owner", "--admin", "--tag ci --ephemeral 10m")) {
+            office.type(OWNER, "weft invite " + terms);
+        }
+
+        String table = office.type(OWNER, "weft invite list");
+        JsonNode invites = new ObjectMapper().readTree(office.sites.sh(OWNER, "weft invite list --json")).path("invites");
+
+        assertSoftly(all -> {
+            all.assertThat(table)
+                    .containsPattern("open +0 of 1 +owner")
+                    .containsPattern("open +0 of 1 +admin")
+                    .containsPattern("open +0 of 1 +member, tag:ci, ephemeral 10m");
+            all.assertThat(invites)
+                    .filteredOn(invite -> invite.path("state").asText().equals("open"))
+                    .extracting(invite -> invite.path("role").asText() + " " + invite.path("tags") + " "
+                            + invite.path("ephemeralSeconds").asLong())
+                    .contains("owner [] 0", "admin [] 0", "member [\"ci\"] 600");
+        });
+    }
+
+    @Test
+    @Order(17)
+    void leavingMemberNamesThoseThatDoNotKnow() {
+        office.joinSpare(office.type(OWNER, "weft invite"), "leaver");
+        network.stop(SERVER);
+
+        assertThat(office.type(SPARE, "weft leave")).contains("Left network", "Known on 2 of 3", "waiting for: node3");
+    }
+
+    /** The last test, because the network has no owner if it fails. */
+    @Test
+    @Order(18)
+    void ownerDoesNotLeaveWithoutATerminalOrYes() {
+        assertThat(office.refused(OWNER, "weft leave")).contains("owner -> none", "needs --yes");
+
+        assertThat(network.status(OWNER).node().standing()).isEqualTo("member");
+    }
+}
