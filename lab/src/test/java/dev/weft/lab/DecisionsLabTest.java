@@ -116,17 +116,24 @@ class DecisionsLabTest {
 
         office.awaitReach(ROUTER, office.address(SERVER));
         assertSoftly(all -> {
-            all.assertThat(office.reaches(DEVICE, office.address(OWNER))).as("the guest gets in").isFalse();
+            all.assertThat(office.reaches(DEVICE, office.address(OWNER)))
+                    .as("the guest gets in")
+                    .isFalse();
             all.assertThat(office.list(OWNER, "guests")).isEmpty();
             all.assertThat(office.reaches(OWNER, NAS)).as("the route carries").isFalse();
-            all.assertThat(office.reaches(OWNER, office.address(SERVER))).as("the closed machine answers").isFalse();
+            all.assertThat(office.reaches(OWNER, office.address(SERVER)))
+                    .as("the closed machine answers")
+                    .isFalse();
         });
         assertThat(preview).contains("stays closed", "guest:phone", "route:node2:" + LAN, "rules");
     }
 
     private static void awaitRole(int node, String role) {
         String path = "/v1/members/" + network.identity(node).id();
-        network.await(node, "its role is " + role, () -> office.get(node, path).path("role").asText().equals(role));
+        network.await(
+                node,
+                "its role is " + role,
+                () -> office.get(node, path).path("role").asText().equals(role));
         office.settle();
     }
 
@@ -169,9 +176,15 @@ class DecisionsLabTest {
 
         office.awaitReach(SERVER, SITE);
         assertSoftly(all -> {
-            all.assertThat(office.reaches(SERVER, OTHER_SITE)).as("node3 reaches another address").isFalse();
-            all.assertThat(office.reaches(OWNER, OTHER_SITE)).as("node1 reaches another address").isFalse();
-            all.assertThat(office.reaches(OWNER, SITE)).as("node1 reaches the address of node3").isFalse();
+            all.assertThat(office.reaches(SERVER, OTHER_SITE))
+                    .as("node3 reaches another address")
+                    .isFalse();
+            all.assertThat(office.reaches(OWNER, OTHER_SITE))
+                    .as("node1 reaches another address")
+                    .isFalse();
+            all.assertThat(office.reaches(OWNER, SITE))
+                    .as("node1 reaches the address of node3")
+                    .isFalse();
         });
     }
 
@@ -197,7 +210,9 @@ class DecisionsLabTest {
         office.type(OWNER, "weft guest remove anna");
         office.settle();
 
-        assertThat(network.reachable(OWNER, List.of(SERVER))).as("the ports of node3 that the owner reaches").hasSize(4);
+        assertThat(network.reachable(OWNER, List.of(SERVER)))
+                .as("the ports of node3 that the owner reaches")
+                .hasSize(4);
     }
 
     @Test
@@ -209,12 +224,15 @@ class DecisionsLabTest {
         office.enrolSpare(office.type(OWNER, "weft invite"), "name = \"nas\"", "sshHostKey = \"" + hostKey + "\"");
         network.start(SPARE);
         String knownHosts = "cat /etc/ssh/weft_known_hosts || true";
-        network.await(OWNER, "its address and its host key are known", () ->
-                office.sites.sh(OWNER, knownHosts).contains(HOST_KEY)
+        network.await(
+                OWNER,
+                "its address and its host key are known",
+                () -> office.sites.sh(OWNER, knownHosts).contains(HOST_KEY)
                         && office.sites.sh(OWNER, "cat /etc/hosts").contains(office.address(SPARE) + " "));
 
         assertSoftly(all -> {
-            all.assertThat(office.sites.sh(OWNER, "getent -s files ahostsv4 nas.weft")).startsWith(NAS + " ");
+            all.assertThat(office.sites.sh(OWNER, "getent -s files ahostsv4 nas.weft"))
+                    .startsWith(NAS + " ");
             all.assertThat(office.sites.sh(OWNER, knownHosts)).doesNotContain("nas.weft");
             all.assertThat(office.attempt(OWNER, "weft status").output()).contains("calls itself 'nas'");
         });
@@ -250,7 +268,9 @@ class DecisionsLabTest {
 
         office.awaitReach(SERVER, office.address(OWNER));
         assertSoftly(all -> {
-            all.assertThat(office.reaches(ROUTER, office.address(OWNER))).as("node2 reaches node1").isFalse();
+            all.assertThat(office.reaches(ROUTER, office.address(OWNER)))
+                    .as("node2 reaches node1")
+                    .isFalse();
             all.assertThat(office.list(OWNER, "invites"))
                     .filteredOn(invite -> invite.path("issuerName").asText().equals("node3"))
                     .extracting(invite -> invite.path("state").asText())
@@ -271,7 +291,9 @@ class DecisionsLabTest {
         office.joinSpare(office.type(OWNER, "weft invite --replace node4"), "reinstalled");
 
         office.awaitReach(SERVER, NAS, SITE);
-        assertThat(office.type(SERVER, "weft exit")).containsPattern("exit +node4 +carrying").doesNotContain("no longer");
+        assertThat(office.type(SERVER, "weft exit"))
+                .containsPattern("exit +node4 +carrying")
+                .doesNotContain("no longer");
     }
 
     @Test
@@ -288,19 +310,24 @@ class DecisionsLabTest {
         office.joinSpare(invitation, "reinstalled");
         assertSoftly(all -> {
             all.assertThat(invitation).contains("weft guest renew phone");
-            all.assertThat(office.attempt(OWNER, "weft explain phone --to node3:7001").output())
+            all.assertThat(office.attempt(OWNER, "weft explain phone --to node3:7001")
+                            .output())
                     .contains("cannot reach", "weft guest renew phone");
         });
         assertThat(office.type(OWNER, "weft guest")).containsPattern("phone +orphaned");
 
         office.connectDevice("weft guest renew phone", SPARE);
         office.awaitReach(DEVICE, office.address(SERVER), office.address(OWNER));
-        assertThat(office.reaches(SPARE, office.address(SERVER))).as("the rule admits only the guest").isFalse();
+        assertThat(office.reaches(SPARE, office.address(SERVER)))
+                .as("the rule admits only the guest")
+                .isFalse();
 
         office.type(OWNER, "weft guest set phone --tag visitors");
         office.connectDevice("weft guest move phone --via node2", ROUTER);
         office.awaitReach(DEVICE, office.address(SERVER));
-        assertThat(office.reaches(DEVICE, office.address(OWNER))).as("a visitor reaches node1").isFalse();
+        assertThat(office.reaches(DEVICE, office.address(OWNER)))
+                .as("a visitor reaches node1")
+                .isFalse();
         assertThat(office.list(OWNER, "guests").get(0).path("addresses")).isEqualTo(addresses);
     }
 
@@ -340,7 +367,8 @@ class DecisionsLabTest {
                 .extracting(JsonNode::asText)
                 .containsExactly(network.identity(SERVER).id()));
         network.start(SERVER);
-        Eventually.holds(() -> assertThat(office.get(OWNER, "/v1/rules").path("unconfirmed")).isEmpty());
+        Eventually.holds(() ->
+                assertThat(office.get(OWNER, "/v1/rules").path("unconfirmed")).isEmpty());
     }
 
     @Test
@@ -351,13 +379,18 @@ class DecisionsLabTest {
         office.connectDevice("weft guest add phone --via node2", ROUTER);
         office.awaitReach(DEVICE, office.address(SERVER));
         assertThat(office.reaches(DEVICE, SITE)).isFalse();
-        network.await(OWNER, "brief expires", () -> office.list(OWNER, "guests").stream()
-                .anyMatch(guest -> guest.path("state").asText().equals("expired")));
+        network.await(
+                OWNER,
+                "brief expires",
+                () -> office.list(OWNER, "guests").stream()
+                        .anyMatch(guest -> guest.path("state").asText().equals("expired")));
 
         assertSoftly(all -> {
-            all.assertThat(office.attempt(OWNER, "weft explain phone --to " + SITE + ":7001").output())
+            all.assertThat(office.attempt(OWNER, "weft explain phone --to " + SITE + ":7001")
+                            .output())
                     .contains("cannot reach", "uses no exit");
-            all.assertThat(office.attempt(OWNER, "weft explain brief --to node3:7001").output())
+            all.assertThat(office.attempt(OWNER, "weft explain brief --to node3:7001")
+                            .output())
                     .contains("cannot reach", "expired");
         });
     }
@@ -373,9 +406,11 @@ class DecisionsLabTest {
         office.awaitClosed(SERVER, own);
 
         assertSoftly(all -> {
-            all.assertThat(office.attempt(OWNER, "weft explain node1 --to " + own + ":7001").output())
+            all.assertThat(office.attempt(OWNER, "weft explain node1 --to " + own + ":7001")
+                            .output())
                     .contains("node1 may reach");
-            all.assertThat(office.attempt(OWNER, "weft explain node3 --to " + own + ":7001").output())
+            all.assertThat(office.attempt(OWNER, "weft explain node3 --to " + own + ":7001")
+                            .output())
                     .contains("node3 may not reach");
         });
     }
@@ -389,7 +424,9 @@ class DecisionsLabTest {
         }
 
         String table = office.type(OWNER, "weft invite list");
-        JsonNode invites = new ObjectMapper().readTree(office.sites.sh(OWNER, "weft invite list --json")).path("invites");
+        JsonNode invites = new ObjectMapper()
+                .readTree(office.sites.sh(OWNER, "weft invite list --json"))
+                .path("invites");
 
         assertSoftly(all -> {
             all.assertThat(table)

@@ -1,62 +1,66 @@
 package dev.weft.lab;
 
-import dev.weft.agent.rules.AccessJson;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
 import dev.weft.agent.http.client.AgentClient;
-import java.util.ArrayList;
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import dev.weft.controlplane.identity.Entropy;
-import java.nio.file.Files;
-import dev.weft.agent.routing.GuestConfiguration;
+import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.io.IOException;
 import dev.weft.agent.http.json.InviteJson;
 import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.LedgerJson;
-import java.util.List;
-import java.util.Map;
 import dev.weft.agent.http.json.MembersJson;
 import dev.weft.agent.http.json.NamesJson;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.OptionalLong;
-import java.nio.file.Path;
 import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
-import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.agent.http.json.RecoveryJson;
-import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.agent.http.json.RecoveryRequestJson;
-import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.RevocationJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
-import dev.weft.controlplane.Role;
 import dev.weft.agent.http.json.RoleRequestJson;
 import dev.weft.agent.http.json.RolesJson;
 import dev.weft.agent.http.json.RoutesJson;
+import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.routing.GuestConfiguration;
+import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.identity.BouncyCastleCrypto;
+import dev.weft.controlplane.identity.Entropy;
+import dev.weft.controlplane.identity.PrivateKey32;
+import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.walk.Model;
+import dev.weft.controlplane.walk.Numbering;
+import dev.weft.controlplane.walk.Product;
+import dev.weft.controlplane.walk.Walk;
+import dev.weft.lab.process.Deadline;
+import dev.weft.lab.process.Launcher;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
-import dev.weft.agent.http.json.StatusJson;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
-import java.io.UncheckedIOException;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-import dev.weft.controlplane.walk.Model;
-import dev.weft.controlplane.walk.Product;
-import dev.weft.controlplane.walk.Numbering;
-import dev.weft.controlplane.walk.Walk;
-import java.util.Random;
-import static org.assertj.core.api.Assertions.tuple;
-import dev.weft.lab.process.Launcher;
-import dev.weft.lab.process.Deadline;
-/** Real agents, guests with wg-quick and a LAN, as a {@link Product}. It decides and reads over HTTP, as the commands and the page do. */
+/**
+ * Real agents, guests with wg-quick and a LAN, as a {@link Product}. It decides and reads over HTTP, as the commands
+ * and the page do.
+ */
 final class LabProduct implements Product, AutoCloseable {
     private static final int FIRST_DEVICE = Walk.HOSTS + 1;
     private static final int LAN_HOST = FIRST_DEVICE + Walk.DEVICES;
@@ -127,7 +131,9 @@ final class LabProduct implements Product, AutoCloseable {
 
     @Override
     public String invite(int owner, List<String> tags) {
-        return agent(owner).post("/v1/invites", Map.of("tags", tags), InviteJson.class).token();
+        return agent(owner)
+                .post("/v1/invites", Map.of("tags", tags), InviteJson.class)
+                .token();
     }
 
     @Override
@@ -136,7 +142,11 @@ final class LabProduct implements Product, AutoCloseable {
         Reboot.withoutAgent(network, sites, machine.host());
         network.enrol(machine.host(), token, called("node" + machine.number()));
         network.start(machine.host());
-        network.await(machine.host(), "it has announced itself", () -> String.valueOf(network.status(machine.host()).node().name()).startsWith("node"));
+        network.await(
+                machine.host(),
+                "it has announced itself",
+                () -> String.valueOf(network.status(machine.host()).node().name())
+                        .startsWith("node"));
         register(machine.number(), machine.place() == machine.number());
     }
 
@@ -148,13 +158,25 @@ final class LabProduct implements Product, AutoCloseable {
     public void configure(int owner, Model.Guest guest, boolean exists) {
         PrivateKey32 key = PrivateKey32.random(Entropy.secure());
         String publicKey = new BouncyCastleCrypto().agreementPublicKey(key).toString();
-        GuestsJson.Added added = agent(owner).post(exists ? "/v1/guests/" + guest.name() + "/renew" : "/v1/guests",
-                new GuestsJson.Request(guest.name(), publicKey, word(guest.gateway()), null, guest.tags(), guest.exit(), "198.18.0." + host(guest.gateway()), false),
-                GuestsJson.Added.class);
+        GuestsJson.Added added = agent(owner)
+                .post(
+                        exists ? "/v1/guests/" + guest.name() + "/renew" : "/v1/guests",
+                        new GuestsJson.Request(
+                                guest.name(),
+                                publicKey,
+                                word(guest.gateway()),
+                                null,
+                                guest.tags(),
+                                guest.exit(),
+                                "198.18.0." + host(guest.gateway()),
+                                false),
+                        GuestsJson.Added.class);
         numbering.configuration(publicKey, guest.configuration());
         configurations.put(guest.configuration(), GuestConfiguration.withKey(added.configuration(), key));
         String address = added.guest().addresses().get(0);
-        assertThat(guestAddresses.computeIfAbsent(guest.name(), name -> address)).as("a renewed guest's address").isEqualTo(address);
+        assertThat(guestAddresses.computeIfAbsent(guest.name(), name -> address))
+                .as("a renewed guest's address")
+                .isEqualTo(address);
     }
 
     @Override
@@ -201,9 +223,14 @@ final class LabProduct implements Product, AutoCloseable {
         network.configure(host, called(name));
         network.settle(List.of(host));
         // A successor cannot change its name.
-        String label = agent(machine).get("/v1/members", MembersJson.class).hostNames().get(word(machine));
-        network.await(host, "the hosts file follows", () -> sites.sh(host, "cat /etc/hosts").contains(" " + label + " "));
-        String address = sites.sh(host, "getent ahostsv4 " + name + ".weft | head -n 1 | cut -d ' ' -f 1").strip();
+        String label =
+                agent(machine).get("/v1/members", MembersJson.class).hostNames().get(word(machine));
+        network.await(
+                host,
+                "the hosts file follows",
+                () -> sites.sh(host, "cat /etc/hosts").contains(" " + label + " "));
+        String address = sites.sh(host, "getent ahostsv4 " + name + ".weft | head -n 1 | cut -d ' ' -f 1")
+                .strip();
         network.configure(host, called("node" + machine));
         return address;
     }
@@ -216,7 +243,8 @@ final class LabProduct implements Product, AutoCloseable {
     @Override
     public long lastEntry(int machine) {
         return agent(machine).get("/v1/ledger?limit=1000&author=" + word(machine), LedgerJson.class).entries().stream()
-                .mapToLong(entry -> Long.parseLong(entry.entry().substring(entry.entry().indexOf('/') + 1)))
+                .mapToLong(entry ->
+                        Long.parseLong(entry.entry().substring(entry.entry().indexOf('/') + 1)))
                 .max()
                 .orElseThrow();
     }
@@ -241,9 +269,11 @@ final class LabProduct implements Product, AutoCloseable {
 
     @Override
     public Replacement replace(int owner, int target, OptionalLong cut) {
-        InviteRequestJson request = new InviteRequestJson(600L, 1, false, null, null, word(target), null, null, null, boxed(cut), null, null);
+        InviteRequestJson request = new InviteRequestJson(
+                600L, 1, false, null, null, word(target), null, null, null, boxed(cut), null, null);
         List<Previewed> preview = preview(owner, PreviewRequestJson.of(request));
-        return new Replacement(agent(owner).post("/v1/invites", request, InviteJson.class).token(), preview);
+        return new Replacement(
+                agent(owner).post("/v1/invites", request, InviteJson.class).token(), preview);
     }
 
     @Override
@@ -264,7 +294,8 @@ final class LabProduct implements Product, AutoCloseable {
 
     @Override
     public List<Previewed> recover(int heir, int stolen, long cut) {
-        RecoveryRequestJson request = new RecoveryRequestJson(phrase.reveal(), List.of(word(stolen)), cut, null, null, null);
+        RecoveryRequestJson request =
+                new RecoveryRequestJson(phrase.reveal(), List.of(word(stolen)), cut, null, null, null);
         List<Previewed> preview = preview(heir, PreviewRequestJson.of(request));
         agent(heir).post("/v1/recovery", request, RecoveryJson.class);
         return preview;
@@ -306,7 +337,11 @@ final class LabProduct implements Product, AutoCloseable {
     public void settle(List<Integer> machines) {
         List<String> ids = machines.stream().map(this::word).toList();
         network.settle(machines.stream().map(this::host).toList());
-        network.await(host(machines.get(0)), machines + " confirm", () -> agent(machines.get(0)).get("/v1/rules", RulesJson.class).unconfirmed().stream().noneMatch(ids::contains));
+        network.await(
+                host(machines.get(0)),
+                machines + " confirm",
+                () -> agent(machines.get(0)).get("/v1/rules", RulesJson.class).unconfirmed().stream()
+                        .noneMatch(ids::contains));
         network.settle(machines.stream().map(this::host).toList());
     }
 
@@ -316,15 +351,35 @@ final class LabProduct implements Product, AutoCloseable {
         MembersJson members = agent(machine).get("/v1/members", MembersJson.class);
         members.members().stream()
                 .filter(member -> !List.of("left", "revoked").contains(member.status()))
-                .forEach(member -> lists.put("member " + numbering.of(member.id()),
-                        numbering.memberLine(Role.of(member.role()).orElseThrow(), member.tags(), member.name(), Objects.requireNonNull(member.meshIp4()))));
-        List<GuestJson> guests = agent(machine).get("/v1/guests", GuestsJson.class).guests();
-        assertThat(Objects.requireNonNullElse(members.guests(), List.<GuestJson>of())).as("the page's guests").extracting(GuestJson::name, GuestJson::state)
-                .isEqualTo(guests.stream().map(guest -> tuple(guest.name(), guest.state())).toList());
-        guests.forEach(guest -> lists.put("guest " + guest.name(), numbering.guestLine(guest.state(), guest.publicKey(), guest.tags(), guest.exit())));
-        agent(machine).get("/v1/routes", RoutesJson.class).routes()
-                .forEach(route -> lists.put("route " + numbering.of(route.router().id()) + " " + route.range(), Model.routeLine(route.approvedBy() != null)));
-        agent(machine).get("/v1/names", NamesJson.class).names().forEach(name -> lists.put("name " + name.name(), name.addresses().get(0)));
+                .forEach(member -> lists.put(
+                        "member " + numbering.of(member.id()),
+                        numbering.memberLine(
+                                Role.of(member.role()).orElseThrow(),
+                                member.tags(),
+                                member.name(),
+                                Objects.requireNonNull(member.meshIp4()))));
+        List<GuestJson> guests =
+                agent(machine).get("/v1/guests", GuestsJson.class).guests();
+        assertThat(Objects.requireNonNullElse(members.guests(), List.<GuestJson>of()))
+                .as("the page's guests")
+                .extracting(GuestJson::name, GuestJson::state)
+                .isEqualTo(guests.stream()
+                        .map(guest -> tuple(guest.name(), guest.state()))
+                        .toList());
+        guests.forEach(guest -> lists.put(
+                "guest " + guest.name(),
+                numbering.guestLine(guest.state(), guest.publicKey(), guest.tags(), guest.exit())));
+        agent(machine)
+                .get("/v1/routes", RoutesJson.class)
+                .routes()
+                .forEach(route -> lists.put(
+                        "route " + numbering.of(route.router().id()) + " " + route.range(),
+                        Model.routeLine(route.approvedBy() != null)));
+        agent(machine)
+                .get("/v1/names", NamesJson.class)
+                .names()
+                .forEach(name ->
+                        lists.put("name " + name.name(), name.addresses().get(0)));
         return lists;
     }
 
@@ -336,7 +391,12 @@ final class LabProduct implements Product, AutoCloseable {
     public boolean explains(int machine, Model.Probe probe) {
         UnaryOperator<String> word = party -> isMachine(party) ? word(Integer.parseInt(party)) : party;
         try {
-            return agent(machine).get("/v1/access?protocol=tcp&from=%s&to=%s&port=%d".formatted(word.apply(probe.from()), word.apply(probe.to()), probe.port()), AccessJson.class).allowed();
+            return agent(machine)
+                    .get(
+                            "/v1/access?protocol=tcp&from=%s&to=%s&port=%d"
+                                    .formatted(word.apply(probe.from()), word.apply(probe.to()), probe.port()),
+                            AccessJson.class)
+                    .allowed();
         } catch (RefusedException e) {
             assertThat(e).hasMessageContaining("route");
             return false;
@@ -349,10 +409,14 @@ final class LabProduct implements Product, AutoCloseable {
         Map<Model.Probe, Boolean> all = new HashMap<>(expected);
         for (Model.Guest former : connected.values()) {
             if (model.guests().stream().noneMatch(guest -> guest.device() == former.device())) {
-                model.machines().forEach(machine -> all.put(new Model.Probe(former.name(), String.valueOf(machine.number()), Model.PORTS.get(0)), false));
+                model.machines()
+                        .forEach(machine -> all.put(
+                                new Model.Probe(former.name(), String.valueOf(machine.number()), Model.PORTS.get(0)),
+                                false));
             }
         }
-        Set<Model.Probe> missing = all.keySet().stream().filter(all::get).collect(Collectors.toCollection(HashSet::new));
+        Set<Model.Probe> missing =
+                all.keySet().stream().filter(all::get).collect(Collectors.toCollection(HashSet::new));
         Set<Model.Probe> allowed = Set.copyOf(missing);
         Deadline.of(LabWait.SOON).until(() -> {
             Set<Model.Probe> passed = passing(all.keySet());
@@ -377,31 +441,50 @@ final class LabProduct implements Product, AutoCloseable {
     private void restart(Model.Guest guest) {
         try {
             Path file = Files.writeString(scratch.resolve("guest.conf"), configurations.get(guest.configuration()));
-            sites.sh(FIRST_DEVICE + guest.device(), "wg-quick down /run/weft.conf >/dev/null 2>&1 || true; cp '" + file
-                    + "' /run/weft.conf; wg-quick up /run/weft.conf >/run/wg-quick.log 2>&1 </dev/null");
+            sites.sh(
+                    FIRST_DEVICE + guest.device(),
+                    "wg-quick down /run/weft.conf >/dev/null 2>&1 || true; cp '" + file
+                            + "' /run/weft.conf; wg-quick up /run/weft.conf >/run/wg-quick.log 2>&1 </dev/null");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     private Set<Model.Probe> passing(Set<Model.Probe> probes) {
-        List<CompletableFuture<List<Model.Probe>>> senders = probes.stream().collect(Collectors.groupingBy(Model.Probe::from)).entrySet().stream()
-                .map(sender -> CompletableFuture.supplyAsync(() -> {
-                    Set<String> reached = LabPorts.reachable(network.lab, hostOf(sender.getKey()), sender.getValue().stream().map(this::target).toList());
-                    return sender.getValue().stream().filter(probe -> reached.contains(target(probe))).toList();
-                }, task -> new Thread(task).start()))
-                .toList();
+        List<CompletableFuture<List<Model.Probe>>> senders =
+                probes.stream().collect(Collectors.groupingBy(Model.Probe::from)).entrySet().stream()
+                        .map(sender -> CompletableFuture.supplyAsync(
+                                () -> {
+                                    Set<String> reached = LabPorts.reachable(
+                                            network.lab,
+                                            hostOf(sender.getKey()),
+                                            sender.getValue().stream()
+                                                    .map(this::target)
+                                                    .toList());
+                                    return sender.getValue().stream()
+                                            .filter(probe -> reached.contains(target(probe)))
+                                            .toList();
+                                },
+                                task -> new Thread(task).start()))
+                        .toList();
         return senders.stream().flatMap(sender -> sender.join().stream()).collect(Collectors.toSet());
     }
 
     private int hostOf(String party) {
-        return isMachine(party) ? host(Integer.parseInt(party))
-                : FIRST_DEVICE + connected.values().stream().filter(guest -> guest.name().equals(party)).findFirst().orElseThrow().device();
+        return isMachine(party)
+                ? host(Integer.parseInt(party))
+                : FIRST_DEVICE
+                        + connected.values().stream()
+                                .filter(guest -> guest.name().equals(party))
+                                .findFirst()
+                                .orElseThrow()
+                                .device();
     }
 
     private String target(Model.Probe probe) {
         String to = probe.to();
-        return "tcp " + (isMachine(to) ? identity(Integer.parseInt(to)).meshIp4() : guestAddresses.getOrDefault(to, to)) + " " + probe.port();
+        return "tcp " + (isMachine(to) ? identity(Integer.parseInt(to)).meshIp4() : guestAddresses.getOrDefault(to, to))
+                + " " + probe.port();
     }
 
     @Override

@@ -118,9 +118,8 @@ final class Office implements AutoCloseable {
 
     /** Waits until all running agents agree, and have applied what they know. */
     void settle() {
-        network.settle(Stream.of(OWNER, ROUTER, SERVER, SPARE)
-                .filter(network::runs)
-                .toList());
+        network.settle(
+                Stream.of(OWNER, ROUTER, SERVER, SPARE).filter(network::runs).toList());
     }
 
     /**

@@ -1,14 +1,17 @@
 package dev.weft.lab;
 
+import dev.weft.controlplane.walk.Walk;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
-import dev.weft.controlplane.walk.Walk;
-/** The {@link Walk} on real agents and packets. {@code -Dlab.productRounds} and {@code -Dlab.productSeed} choose another. */
+/**
+ * The {@link Walk} on real agents and packets. {@code -Dlab.productRounds} and {@code -Dlab.productSeed} choose
+ * another.
+ */
 @Tag("lab")
 @Timeout(7_200)
 class ProductWalkLabTest {

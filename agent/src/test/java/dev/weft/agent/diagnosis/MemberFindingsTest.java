@@ -1,10 +1,10 @@
 package dev.weft.agent.diagnosis;
 
-import dev.weft.agent.testing.SampleFacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.finding.Code;
 import dev.weft.agent.finding.Finding;
+import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -31,7 +31,9 @@ class MemberFindingsTest {
         assertThat(MemberFindings.of(snapshot, List.of())).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo(Code.NAME_RESERVED);
             assertThat(finding.evidence())
-                    .contains("an owner has given to a host", "node2-" + Samples.node(2).shortText() + ".weft");
+                    .contains(
+                            "an owner has given to a host",
+                            "node2-" + Samples.node(2).shortText() + ".weft");
         });
     }
 

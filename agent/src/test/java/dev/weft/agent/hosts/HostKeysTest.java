@@ -76,7 +76,8 @@ class HostKeysTest {
         Snapshot snapshot = SampleFacts.withName(withKey(Samples.snapshot(), 2, KEY), "node2", "192.168.1.20");
 
         assertThat(HostKeys.lines(snapshot.view()))
-                .containsExactly(LINE.replace("node2", "node2-" + Samples.node(2).shortText()));
+                .containsExactly(
+                        LINE.replace("node2", "node2-" + Samples.node(2).shortText()));
     }
 
     @Test

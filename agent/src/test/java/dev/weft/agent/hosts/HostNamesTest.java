@@ -1,8 +1,8 @@
 package dev.weft.agent.hosts;
 
-import dev.weft.agent.testing.SampleFacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.testing.SampleFacts;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
@@ -47,7 +47,8 @@ class HostNamesTest {
                 .filteredOn(line -> line.contains(" nas.") || line.contains(" phone."))
                 .containsExactly("192.168.1.20 nas.weft nas.office.weft", "10.254.0.7 phone.weft phone.office.weft");
         assertThat(HostNames.byId(snapshot.view()))
-                .containsEntry(Samples.node(2).toString(), "nas-" + Samples.node(2).shortText() + ".weft");
+                .containsEntry(
+                        Samples.node(2).toString(), "nas-" + Samples.node(2).shortText() + ".weft");
     }
 
     @Test

@@ -1,8 +1,5 @@
 package dev.weft.agent.http;
 
-import dev.weft.controlplane.routing.Gateway;
-import dev.weft.controlplane.Role;
-import dev.weft.controlplane.identity.JoinTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,8 +22,11 @@ import dev.weft.controlplane.Fork;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Reach;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.routing.Gateway;
 import dev.weft.program.client.HttpReply;
 import dev.weft.program.json.Json;
 import java.io.IOException;

@@ -1,13 +1,5 @@
 package dev.weft.agent.testing;
 
-import dev.weft.controlplane.coordinator.Preview;
-
-import dev.weft.controlplane.Topic;
-import dev.weft.controlplane.Role;
-import dev.weft.controlplane.TrustChange;
-import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.identity.RecoveryPhrase;
-import java.time.Duration;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.ControlPlaneStatus;
@@ -18,10 +10,17 @@ import dev.weft.controlplane.LedgerCopy;
 import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Readmissions;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.coordinator.Preview;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.identity.RecoveryPhrase;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -107,7 +106,9 @@ public final class FakeControlPlane implements ControlPlane {
         mesh = followed;
         number = node;
         ledger = followed.copy();
-        change(new Snapshot(snapshot.version() + 1, followed.id(node), Snapshot.Standing.MEMBER, ledger.view()), List.of());
+        change(
+                new Snapshot(snapshot.version() + 1, followed.id(node), Snapshot.Standing.MEMBER, ledger.view()),
+                List.of());
     }
 
     /** Without a mesh to follow, every decision is accepted and changes nothing. */
@@ -135,15 +136,21 @@ public final class FakeControlPlane implements ControlPlane {
         public CompletableFuture<Preview> preview(List<TrustChange> changes) {
             MadeUpMesh followed = mesh;
             return CompletableFuture.supplyAsync(
-                    () -> followed == null ? new Preview(ledger, ledger) : followed.preview(number, changes), Runnable::run);
+                    () -> followed == null ? new Preview(ledger, ledger) : followed.preview(number, changes),
+                    Runnable::run);
         }
 
         @Override
         public CompletableFuture<View> revoke(TrustChange.Revoke revocation) {
             Readmissions some = revocation.restored();
             return FakeControlPlane.this
-                    .revoke(revocation.member(), revocation.cut(), some.members().keySet(), some.invites())
-                    .thenCompose(before -> decide(followed -> followed.authority().revoke(revocation)));
+                    .revoke(
+                            revocation.member(),
+                            revocation.cut(),
+                            some.members().keySet(),
+                            some.invites())
+                    .thenCompose(
+                            before -> decide(followed -> followed.authority().revoke(revocation)));
         }
 
         @Override
@@ -224,7 +231,8 @@ public final class FakeControlPlane implements ControlPlane {
     @Override
     public CompletableFuture<Readmissions> readmissions(NodeId node, OptionalLong cut) {
         MadeUpMesh followed = mesh;
-        return CompletableFuture.completedFuture(followed == null ? readmissions : followed.authority().readmissions(node, cut));
+        return CompletableFuture.completedFuture(
+                followed == null ? readmissions : followed.authority().readmissions(node, cut));
     }
 
     @Override

@@ -1,50 +1,50 @@
 package dev.weft.agent.testing;
 
-import dev.weft.controlplane.routing.Offer;
-import dev.weft.controlplane.routing.Guest;
-import dev.weft.controlplane.ledger.Replay;
-import dev.weft.controlplane.ledger.NonVerifyingCrypto;
-import dev.weft.controlplane.Topic;
-import dev.weft.controlplane.Role;
-import dev.weft.controlplane.identity.JoinTerms;
-import dev.weft.controlplane.ledger.event.RulesText;
-import dev.weft.controlplane.rules.SignedText;
-import dev.weft.controlplane.rules.Rulebook;
-import dev.weft.controlplane.View;
-import dev.weft.controlplane.nodeplane.admission.Authority;
-import dev.weft.controlplane.nodeplane.admission.OwnerDecisions;
-import dev.weft.controlplane.nodeplane.admission.Rehearsal;
-import dev.weft.controlplane.nodeplane.step.CoreClock;
-import dev.weft.controlplane.time.Moment;
-import dev.weft.controlplane.Governance;
-import dev.weft.controlplane.TrustChange;
-import dev.weft.controlplane.FeatureLevel;
-import dev.weft.controlplane.rules.Applied;
-import java.util.Map;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.Service;
+import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.Entry;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Crypto;
 import dev.weft.controlplane.identity.Invite;
 import dev.weft.controlplane.identity.Ipv4Range;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NetworkId;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.ledger.Ledger;
+import dev.weft.controlplane.ledger.NonVerifyingCrypto;
+import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.RulesText;
+import dev.weft.controlplane.nodeplane.admission.Authority;
+import dev.weft.controlplane.nodeplane.admission.OwnerDecisions;
+import dev.weft.controlplane.nodeplane.admission.Rehearsal;
+import dev.weft.controlplane.nodeplane.step.CoreClock;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.Offer;
+import dev.weft.controlplane.rules.Applied;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.SignedText;
+import dev.weft.controlplane.time.Moment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A scripted mesh of any size with a real, signed ledger, seen from its first node. */
 public final class MadeUpMesh {
@@ -189,7 +189,13 @@ public final class MadeUpMesh {
 
     private Invite issue(int node, PrivateKey32 key, boolean admin, JoinTerms terms) {
         Invite issued = Invite.sign(
-                        CRYPTO, feed(node).key, ledger.network(), CRYPTO.signingPublicKey(key), admin, invite.expiresAtMillis(), 1)
+                        CRYPTO,
+                        feed(node).key,
+                        ledger.network(),
+                        CRYPTO.signingPublicKey(key),
+                        admin,
+                        invite.expiresAtMillis(),
+                        1)
                 .signedWith(terms, CRYPTO, feed(node).key);
         feed(node).write(new Event.InviteIssued(issued));
         return issued;
@@ -212,7 +218,10 @@ public final class MadeUpMesh {
     }
 
     private void announceAgent(int node, Map<String, String> attributes) {
-        announce(node, view().member(id(node)).orElseThrow().name(), List.of(new Service(Service.MESH, 51820, attributes)));
+        announce(
+                node,
+                view().member(id(node)).orElseThrow().name(),
+                List.of(new Service(Service.MESH, 51820, attributes)));
     }
 
     /** A member states a fact, or removes it if the value is null. */
@@ -265,7 +274,11 @@ public final class MadeUpMesh {
 
     /** What would follow if that member made these changes. */
     public Governance.Preview preview(int node, List<TrustChange> changes) {
-        Ledger its = Replay.ofHeld(ledger.network(), NonVerifyingCrypto.CRYPTO, id(node), ledger.feeds().held());
+        Ledger its = Replay.ofHeld(
+                ledger.network(),
+                NonVerifyingCrypto.CRYPTO,
+                id(node),
+                ledger.feeds().held());
         return new Rehearsal(its, CRYPTO, new Moment(0, now.toEpochMilli())).of(changes);
     }
 

@@ -1,20 +1,20 @@
 package dev.weft.controlplane.walk;
 
+import dev.weft.controlplane.Role;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.stream.Collectors;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import dev.weft.controlplane.Role;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A network as the manual describes it. It shares no code with the product.
@@ -90,7 +90,8 @@ public final class Model {
     Model cutBackTo(Model atCut) {
         Model both = copy();
         both.machines.keySet().retainAll(atCut.machines.keySet());
-        both.machines.replaceAll((number, machine) -> machine.with(Collections.min(List.of(machine.role(), atCut.machine(number).role()))));
+        both.machines.replaceAll((number, machine) -> machine.with(
+                Collections.min(List.of(machine.role(), atCut.machine(number).role()))));
         both.guests.entrySet().retainAll(atCut.guests.entrySet());
         both.names.entrySet().retainAll(atCut.names.entrySet());
         both.approvals.retainAll(atCut.approvals);
@@ -119,15 +120,29 @@ public final class Model {
     }
 
     boolean carries(String range) {
-        return router().map(router -> new Route(router.place(), range)).filter(offers::contains).filter(approvals::contains).isPresent();
+        return router().map(router -> new Route(router.place(), range))
+                .filter(offers::contains)
+                .filter(approvals::contains)
+                .isPresent();
     }
 
     /** What the lists say, by member, guest, route and name. */
     SortedMap<String, String> lists() {
         SortedMap<String, String> lists = new TreeMap<>();
-        machines().forEach(machine -> lists.put("member " + machine.number(), memberLine(machine.role(), machine.tags(), machine.place(), machine.place())));
-        guests().forEach(guest -> lists.put("guest " + guest.name(), guestLine(machines.containsKey(guest.gateway()) ? "valid" : "orphaned", guest.configuration(), guest.tags(), guest.exit())));
-        offers.forEach(route -> in(route.place()).ifPresent(router -> lists.put("route " + router.number() + " " + route.range(), routeLine(approvals.contains(route)))));
+        machines()
+                .forEach(machine -> lists.put(
+                        "member " + machine.number(),
+                        memberLine(machine.role(), machine.tags(), machine.place(), machine.place())));
+        guests().forEach(guest -> lists.put(
+                "guest " + guest.name(),
+                guestLine(
+                        machines.containsKey(guest.gateway()) ? "valid" : "orphaned",
+                        guest.configuration(),
+                        guest.tags(),
+                        guest.exit())));
+        offers.forEach(route -> in(route.place())
+                .ifPresent(router -> lists.put(
+                        "route " + router.number() + " " + route.range(), routeLine(approvals.contains(route)))));
         names.forEach((name, address) -> lists.put("name " + name, address));
         return lists;
     }
@@ -146,12 +161,14 @@ public final class Model {
 
     /** The connections that are worth trying. The router's own go around the mesh, and so do those without an exit. */
     List<Probe> probes() {
-        List<String> parties = Stream.concat(machines.keySet().stream().map(String::valueOf), guests.keySet().stream()).toList();
+        List<String> parties = Stream.concat(machines.keySet().stream().map(String::valueOf), guests.keySet().stream())
+                .toList();
         List<Probe> probes = new ArrayList<>();
         for (String from : parties) {
             List<String> targets = new ArrayList<>(parties);
             targets.remove(from);
-            if (router().filter(router -> from.equals(String.valueOf(router.number()))).isEmpty()) {
+            if (router().filter(router -> from.equals(String.valueOf(router.number())))
+                    .isEmpty()) {
                 targets.addAll(LAN_HOSTS);
                 targets.addAll(carries(LAN) ? List.of(ROUTER_ADDRESS) : List.of());
                 targets.addAll(guests.containsKey(from) || usesExit(from) ? PUBLIC_HOSTS : List.of());
@@ -171,11 +188,14 @@ public final class Model {
 
     boolean allows(Probe probe) {
         Set<String> sender = words(probe.from());
-        String router = router().map(machine -> String.valueOf(machine.number())).orElse("");
+        String router =
+                router().map(machine -> String.valueOf(machine.number())).orElse("");
         boolean isInLan = LAN_HOSTS.contains(probe.to());
         if (!isInLan && !PUBLIC_HOSTS.contains(probe.to())) {
             Set<String> receiver = words(probe.to().equals(ROUTER_ADDRESS) ? router : probe.to());
-            return !sender.isEmpty() && !receiver.isEmpty() && allows(sender, probe.port(), receiver, receiver, receiver);
+            return !sender.isEmpty()
+                    && !receiver.isEmpty()
+                    && allows(sender, probe.port(), receiver, receiver, receiver);
         } else if (sender.isEmpty() || !(isInLan ? carries(LAN) : carries(EXIT) && usesExit(probe.from()))) {
             return false;
         }
@@ -188,9 +208,12 @@ public final class Model {
         return allows(sender, probe.port(), granting, denying, closing);
     }
 
-    private boolean allows(Set<String> sender, int port, Set<String> granting, Set<String> denying, Set<String> closing) {
+    private boolean allows(
+            Set<String> sender, int port, Set<String> granting, Set<String> denying, Set<String> closing) {
         return rules.stream().allMatch(file -> {
-            List<Line> about = file.stream().filter(line -> sender.contains(line.from()) && (line.port() == 0 || line.port() == port)).toList();
+            List<Line> about = file.stream()
+                    .filter(line -> sender.contains(line.from()) && (line.port() == 0 || line.port() == port))
+                    .toList();
             return about.stream().noneMatch(line -> !line.allows() && denying.contains(line.to()))
                     && (file.stream().noneMatch(line -> line.allows() && closing.contains(line.to()))
                             || about.stream().anyMatch(line -> line.allows() && granting.contains(line.to())));
@@ -208,6 +231,7 @@ public final class Model {
     }
 
     private static Set<String> words(String own, List<String> tags) {
-        return Stream.concat(Stream.of("all", own), tags.stream().map(tag -> "tag:" + tag)).collect(Collectors.toSet());
+        return Stream.concat(Stream.of("all", own), tags.stream().map(tag -> "tag:" + tag))
+                .collect(Collectors.toSet());
     }
 }

@@ -1,9 +1,9 @@
 package dev.weft.controlplane.walk;
 
+import dev.weft.controlplane.Role;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.weft.controlplane.Role;
 
 /** Translates what a product shows into the numbers of the {@link Model}. */
 public final class Numbering {
@@ -40,11 +40,14 @@ public final class Numbering {
     /** @param id as a preview gives it */
     public Product.Previewed previewed(String kind, String id, String subject) {
         String[] words = id.split(" ", 2);
-        return new Product.Previewed(kind, switch (kind) {
-            case "member", "role" -> "member " + of(id);
-            case "route" -> "route " + of(words[0]) + " " + words[1];
-            case "guest", "name" -> kind + " " + id;
-            default -> "";
-        }, subject);
+        return new Product.Previewed(
+                kind,
+                switch (kind) {
+                    case "member", "role" -> "member " + of(id);
+                    case "route" -> "route " + of(words[0]) + " " + words[1];
+                    case "guest", "name" -> kind + " " + id;
+                    default -> "";
+                },
+                subject);
     }
 }

@@ -1,11 +1,11 @@
 package dev.weft.controlplane.walk;
 
+import dev.weft.controlplane.Role;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.OptionalLong;
-import dev.weft.controlplane.Role;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /** The network under test. Machines are given by their {@linkplain Model numbers}; the founder is 1, on host 1. */
 public interface Product {

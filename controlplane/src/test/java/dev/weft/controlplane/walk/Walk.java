@@ -1,31 +1,32 @@
 package dev.weft.controlplane.walk;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.Role;
+import dev.weft.controlplane.walk.Model.Guest;
+import dev.weft.controlplane.walk.Model.Line;
+import dev.weft.controlplane.walk.Model.Machine;
+import dev.weft.controlplane.walk.Model.Probe;
+import dev.weft.controlplane.walk.Model.Route;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
 import java.util.HashSet;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import dev.weft.controlplane.Role;
+import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.weft.controlplane.walk.Model.Machine;
-import dev.weft.controlplane.walk.Model.Guest;
-import dev.weft.controlplane.walk.Model.Line;
-import dev.weft.controlplane.walk.Model.Probe;
-import dev.weft.controlplane.walk.Model.Route;
-import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Takes random steps in a product and in the {@link Model}, and holds the product to the model after each: the lists of
  * every machine, what it explains, the packets, and every preview. Each round takes every kind of step once.
@@ -35,7 +36,8 @@ public final class Walk {
     public static final int DEVICES = 2;
     private static final List<String> TAGS = List.of("blue", "red");
 
-    private record Backup(int machine, Set<Integer> knows, @Nullable Integer exit, Runnable restore) {}
+    private record Backup(
+            int machine, Set<Integer> knows, @Nullable Integer exit, Runnable restore) {}
 
     private final Product product;
     private final Random random;
@@ -64,16 +66,32 @@ public final class Walk {
     public String run(int rounds) {
         sign(1);
         // So that even the first steps have something to undo.
-        List.<Runnable>of(this::offer, this::offer, this::useExit, () -> addGuest(1)).forEach(this::take);
+        List.<Runnable>of(this::offer, this::offer, this::useExit, () -> addGuest(1))
+                .forEach(this::take);
         for (int round = 0; round < rounds; round++) {
             List<Runnable> steps = new ArrayList<>(List.of(
-                    this::offer, this::offer, this::useExit, () -> sign(owner()), () -> decide(owner()), () -> decide(owner()),
-                    () -> addGuest(owner()), () -> changeGuest(owner()), this::claimName, this::changeRole, this::revoke,
-                    this::replace, this::theft, this::theft, this::demoteWhileAway, this::backUp, this::restore));
+                    this::offer,
+                    this::offer,
+                    this::useExit,
+                    () -> sign(owner()),
+                    () -> decide(owner()),
+                    () -> decide(owner()),
+                    () -> addGuest(owner()),
+                    () -> changeGuest(owner()),
+                    this::claimName,
+                    this::changeRole,
+                    this::revoke,
+                    this::replace,
+                    this::theft,
+                    this::theft,
+                    this::demoteWhileAway,
+                    this::backUp,
+                    this::restore));
             Collections.shuffle(steps, random);
             steps.forEach(this::take);
- }
-return machines + " machines, " + configurations + " configurations of guests, " + previews + " previews, " + probes + " connections";
+        }
+        return machines + " machines, " + configurations + " configurations of guests, " + previews + " previews, "
+                + probes + " connections";
     }
 
     private void take(Runnable step) {
@@ -90,16 +108,22 @@ return machines + " machines, " + configurations + " configurations of guests, "
 
     private void check() {
         List<Integer> running = settle();
-        running.forEach(machine -> assertThat(product.lists(machine)).as("the lists of %d", machine).isEqualTo(model.lists()));
+        running.forEach(machine -> assertThat(product.lists(machine))
+                .as("the lists of %d", machine)
+                .isEqualTo(model.lists()));
         Map<Probe, Boolean> expected = model.probes().stream().collect(Collectors.toMap(probe -> probe, model::allows));
         int observer = pick(running);
-        expected.forEach((probe, passes) -> assertThat(product.explains(observer, probe)).as("%d explains %s", observer, probe).isEqualTo(passes));
+        expected.forEach((probe, passes) -> assertThat(product.explains(observer, probe))
+                .as("%d explains %s", observer, probe)
+                .isEqualTo(passes));
         product.assertPackets(model, expected);
         probes += expected.size();
     }
 
     private List<Integer> settle() {
-        List<Integer> running = model.machines.keySet().stream().filter(machine -> !absent.contains(machine)).toList();
+        List<Integer> running = model.machines.keySet().stream()
+                .filter(machine -> !absent.contains(machine))
+                .toList();
         product.settle(running);
         return running;
     }
@@ -108,11 +132,20 @@ return machines + " machines, " + configurations + " configurations of guests, "
     private void expect(List<Product.Previewed> preview, Model after) {
         Map<String, String> was = model.lists();
         Map<String, String> is = after.lists();
-        Set<String> changed = Stream.concat(was.keySet().stream(), is.keySet().stream()).filter(key -> !Objects.equals(was.get(key), is.get(key))).collect(Collectors.toSet());
-        assertThat(preview.stream().map(Product.Previewed::key).filter(key -> !key.isEmpty()).collect(Collectors.toSet())).as("the preview %s", preview).isEqualTo(changed);
+        Set<String> changed = Stream.concat(was.keySet().stream(), is.keySet().stream())
+                .filter(key -> !Objects.equals(was.get(key), is.get(key)))
+                .collect(Collectors.toSet());
+        assertThat(preview.stream()
+                        .map(Product.Previewed::key)
+                        .filter(key -> !key.isEmpty())
+                        .collect(Collectors.toSet()))
+                .as("the preview %s", preview)
+                .isEqualTo(changed);
         for (Probe probe : after.probes()) {
             if (after.allows(probe) && model.probes().contains(probe) && !model.allows(probe)) {
-                assertThat(preview).as("the preview names that %s opens", probe).anyMatch(line -> explainsOpening(line, probe, after));
+                assertThat(preview)
+                        .as("the preview names that %s opens", probe)
+                        .anyMatch(line -> explainsOpening(line, probe, after));
             }
         }
         model = after;
@@ -122,15 +155,20 @@ return machines + " machines, " + configurations + " configurations of guests, "
 
     private boolean explainsOpening(Product.Previewed line, Probe probe, Model after) {
         boolean isRouted = probe.to().contains(".");
-        String receiver = isRouted ? product.name(after.router().orElseThrow().number()) : probe.to().matches("[0-9]+") ? product.name(Integer.parseInt(probe.to())) : probe.to();
+        String receiver = isRouted
+                ? product.name(after.router().orElseThrow().number())
+                : probe.to().matches("[0-9]+") ? product.name(Integer.parseInt(probe.to())) : probe.to();
         return line.kind().equals("access")
                 ? line.subject().matches(".* to .*\\b" + receiver + "\\b.*")
-                : line.key().equals("guest " + probe.from()) || line.key().equals("guest " + probe.to()) || (isRouted && line.kind().equals("route"));
+                : line.key().equals("guest " + probe.from())
+                        || line.key().equals("guest " + probe.to())
+                        || (isRouted && line.kind().equals("route"));
     }
 
     private void join(int owner) {
         IntStream.rangeClosed(1, HOSTS)
-                .filter(host -> Stream.concat(model.machines().stream(), atCut.machines().stream()).noneMatch(machine -> machine.host() == host))
+                .filter(host -> Stream.concat(model.machines().stream(), atCut.machines().stream())
+                        .noneMatch(machine -> machine.host() == host))
                 .findFirst()
                 .ifPresent(host -> {
                     int number = ++machines;
@@ -148,15 +186,20 @@ return machines + " machines, " + configurations + " configurations of guests, "
 
     /** Any of an owner's decisions about guests, routes, names and rules. */
     private void decide(int owner) {
-        pick(List.<IntConsumer>of(this::addGuest, this::changeGuest, this::removeGuest, this::approve, this::name, this::sign)).accept(owner);
+        pick(List.<IntConsumer>of(
+                        this::addGuest, this::changeGuest, this::removeGuest, this::approve, this::name, this::sign))
+                .accept(owner);
         settle();
     }
 
     private void addGuest(int owner) {
         IntStream.range(0, DEVICES)
-                .filter(device -> Stream.concat(model.guests().stream(), atCut.guests().stream()).noneMatch(guest -> guest.device() == device))
+                .filter(device -> Stream.concat(model.guests().stream(), atCut.guests().stream())
+                        .noneMatch(guest -> guest.device() == device))
                 .findFirst()
-                .ifPresentOrElse(device -> configure(owner, "guest" + (configurations + 1), device, tags()), () -> removeGuest(owner));
+                .ifPresentOrElse(
+                        device -> configure(owner, "guest" + (configurations + 1), device, tags()),
+                        () -> removeGuest(owner));
     }
 
     private void configure(int owner, String name, int device, List<String> tags) {
@@ -173,7 +216,8 @@ return machines + " machines, " + configurations + " configurations of guests, "
                 configure(owner, guest.name(), guest.device(), guest.tags());
                 return;
             }
-            Guest changed = new Guest(guest.name(), guest.device(), guest.configuration(), guest.gateway(), tags(), guest.exit());
+            Guest changed = new Guest(
+                    guest.name(), guest.device(), guest.configuration(), guest.gateway(), tags(), guest.exit());
             story.accept(owner + " retags " + changed);
             product.retag(owner, changed);
             model.guests.put(guest.name(), changed);
@@ -190,22 +234,30 @@ return machines + " machines, " + configurations + " configurations of guests, "
 
     private void offer() {
         Machine router = model.router().orElseThrow();
-        Stream.of(Model.LAN, Model.EXIT).filter(range -> !model.carries(range)).findFirst().ifPresent(range -> {
-            story.accept(router.number() + " offers " + range + ", with approval");
-            product.offer(router.number(), range);
-            settle();
-            product.approve(owner(), router.number(), range, true);
-            model.offers.add(new Route(router.place(), range));
-            model.approvals.add(new Route(router.place(), range));
-        });
+        Stream.of(Model.LAN, Model.EXIT)
+                .filter(range -> !model.carries(range))
+                .findFirst()
+                .ifPresent(range -> {
+                    story.accept(router.number() + " offers " + range + ", with approval");
+                    product.offer(router.number(), range);
+                    settle();
+                    product.approve(owner(), router.number(), range, true);
+                    model.offers.add(new Route(router.place(), range));
+                    model.approvals.add(new Route(router.place(), range));
+                });
     }
 
     private void approve(int owner) {
-        any(model.offers.stream().filter(route -> model.in(route.place()).filter(router -> router.number() != owner).isPresent()).toList()).ifPresent(route -> {
-            boolean isApproved = !model.approvals.remove(route) && model.approvals.add(route);
-            story.accept(owner + (isApproved ? " approves " : " withdraws ") + route);
-            product.approve(owner, model.in(route.place()).orElseThrow().number(), route.range(), isApproved);
-        });
+        any(model.offers.stream()
+                        .filter(route -> model.in(route.place())
+                                .filter(router -> router.number() != owner)
+                                .isPresent())
+                        .toList())
+                .ifPresent(route -> {
+                    boolean isApproved = !model.approvals.remove(route) && model.approvals.add(route);
+                    story.accept(owner + (isApproved ? " approves " : " withdraws ") + route);
+                    product.approve(owner, model.in(route.place()).orElseThrow().number(), route.range(), isApproved);
+                });
     }
 
     private void useExit() {
@@ -248,9 +300,15 @@ return machines + " machines, " + configurations + " configurations of guests, "
         }
         // A tag that a guest has needs no line of its own.
         Stream<String> declarations = TAGS.stream()
-                .filter(tag -> !file.get(0).from().equals("tag:" + tag) || model.guests().stream().noneMatch(guest -> guest.tags().contains(tag)))
+                .filter(tag -> !file.get(0).from().equals("tag:" + tag)
+                        || model.guests().stream()
+                                .noneMatch(guest -> guest.tags().contains(tag)))
                 .map(tag -> "tag " + tag + " =");
-        String text = Stream.concat(declarations, file.stream().map(line -> (line.allows() ? "allow " : "deny ") + word(line.from()) + " to " + word(line.to()) + (line.port() == 0 ? "" : " port " + line.port())))
+        String text = Stream.concat(
+                        declarations,
+                        file.stream()
+                                .map(line -> (line.allows() ? "allow " : "deny ") + word(line.from()) + " to "
+                                        + word(line.to()) + (line.port() == 0 ? "" : " port " + line.port())))
                 .collect(Collectors.joining("\n"));
         story.accept(owner + " signs " + file);
         product.sign(owner, text);
@@ -259,7 +317,11 @@ return machines + " machines, " + configurations + " configurations of guests, "
     }
 
     private String word(String party) {
-        return party.startsWith("@") ? product.word(model.in(Integer.parseInt(party.substring(1))).orElseThrow().number()) : party;
+        return party.startsWith("@")
+                ? product.word(model.in(Integer.parseInt(party.substring(1)))
+                        .orElseThrow()
+                        .number())
+                : party;
     }
 
     private void changeRole() {
@@ -300,7 +362,9 @@ return machines + " machines, " + configurations + " configurations of guests, "
     private void replace() {
         int senior = owner();
         int issuer = secondOwner(senior);
-        Machine old = model.router().filter(router -> router.number() != senior && router.number() != issuer).orElseGet(() -> other(senior, issuer));
+        Machine old = model.router()
+                .filter(router -> router.number() != senior && router.number() != issuer)
+                .orElseGet(() -> other(senior, issuer));
         story.accept(issuer + " replaces " + old.number());
         Product.Replacement replacement = product.replace(issuer, old.number(), OptionalLong.empty());
         expect(replacement.preview(), without(model, old.number()));
@@ -384,7 +448,8 @@ return machines + " machines, " + configurations + " configurations of guests, "
         product.isolate(away);
         absent.add(away);
         Model real = model.copy();
-        pick(List.<IntConsumer>of(this::removeGuest, this::approve, this::name, this::sign)).accept(away);
+        pick(List.<IntConsumer>of(this::removeGuest, this::approve, this::name, this::sign))
+                .accept(away);
         model = real;
         setRole(senior, away, pick(List.of(Role.MEMBER, Role.ADMIN)));
         product.isolate(0);
@@ -397,21 +462,33 @@ return machines + " machines, " + configurations + " configurations of guests, "
     private void backUp() {
         int machine = pick(model.machines.keySet());
         story.accept(machine + " is backed up");
-        backups.add(new Backup(machine, Set.copyOf(without(model, machine).machines.keySet()), model.exits.get(machine), product.backUp(machine)));
+        backups.add(new Backup(
+                machine,
+                Set.copyOf(without(model, machine).machines.keySet()),
+                model.exits.get(machine),
+                product.backUp(machine)));
     }
 
     /** The manual sends a machine that knows none of today's members to {@code weft join}. */
     private void restore() {
-        any(backups.stream().filter(backup -> model.machines.containsKey(backup.machine()) && backup.knows().stream().anyMatch(model.machines::containsKey)).toList())
-                .ifPresentOrElse(backup -> {
-                    story.accept(backup.machine() + " is restored from backup " + backups.indexOf(backup));
-                    backup.restore().run();
-                    model.exits.compute(backup.machine(), (machine, chosen) -> backup.exit());
-                }, this::backUp);
+        any(backups.stream()
+                        .filter(backup -> model.machines.containsKey(backup.machine())
+                                && backup.knows().stream().anyMatch(model.machines::containsKey))
+                        .toList())
+                .ifPresentOrElse(
+                        backup -> {
+                            story.accept(backup.machine() + " is restored from backup " + backups.indexOf(backup));
+                            backup.restore().run();
+                            model.exits.compute(backup.machine(), (machine, chosen) -> backup.exit());
+                        },
+                        this::backUp);
     }
 
     private int owner() {
-        return pick(model.machines().stream().filter(machine -> machine.role() == Role.OWNER).toList()).number();
+        return pick(model.machines().stream()
+                        .filter(machine -> machine.role() == Role.OWNER)
+                        .toList())
+                .number();
     }
 
     private int secondOwner(int first) {
@@ -423,7 +500,9 @@ return machines + " machines, " + configurations + " configurations of guests, "
     }
 
     private Machine other(Integer... but) {
-        return pick(model.machines().stream().filter(machine -> !List.of(but).contains(machine.number())).toList());
+        return pick(model.machines().stream()
+                .filter(machine -> !List.of(but).contains(machine.number()))
+                .toList());
     }
 
     private List<String> tags() {

@@ -1,10 +1,10 @@
 package dev.weft.simulator.planted;
-import dev.weft.simulator.scenario.ProductWalkTest;
 
 import dev.weft.simulator.mesh.GovernedSeedRunner;
 import dev.weft.simulator.mesh.SeedRunner;
 import dev.weft.simulator.planted.PlantedSource.Bug;
 import dev.weft.simulator.scenario.OwnersSeedRunner;
+import dev.weft.simulator.scenario.ProductWalkTest;
 import dev.weft.simulator.sync.SyncSeedRunner;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +23,9 @@ class PlantedBugsTest extends PlantedBugs {
                 SeedRunner.class,
                 SyncSeedRunner.class,
                 OwnersSeedRunner.class,
-                GovernedSeedRunner.class, ProductWalkTest.class); }
+                GovernedSeedRunner.class,
+                ProductWalkTest.class);
+    }
 
     private static Bug bug(String name, String file, String line, String bug) {
         return bug(name, file, line, bug, SeedRunner.class);
@@ -210,15 +212,32 @@ class PlantedBugsTest extends PlantedBugs {
                         "if (!forgetters.contains(author) || !appointments.deciders().contains(author)) {",
                         "if (event instanceof Event.Forgotten) { tombstones.add(entry); forgetters.clear(); return true; } if (!forgetters.contains(author)) {",
                         GovernedSeedRunner.class),
-                bug("a removed guest returns when its remover is cut off", "ledger/RevocationPlan.java",
- "closings.putAll(restatements.removals());", "", ProductWalkTest.class),
- bug("a replacement waits for the owner who invited it", "nodeplane/admission/TermsKeeper.java",
- "JoinTerms.replacing(member, tags)", "JoinTerms.NONE", ProductWalkTest.class),
- bug("a tag that its last guest takes away restricts everybody", "rules/Rulebook.java",
- "givenTags.containsKey(tag) && !inherited.contains(tag)", "false", ProductWalkTest.class),
- bug("a promotion gives force to void facts", "ledger/RolePlan.java",
- "events.addAll(0, restatements.facts());", "", ProductWalkTest.class),
- bug("one that has left finds no rest",
+                bug(
+                        "a removed guest returns when its remover is cut off",
+                        "ledger/RevocationPlan.java",
+                        "closings.putAll(restatements.removals());",
+                        "",
+                        ProductWalkTest.class),
+                bug(
+                        "a replacement waits for the owner who invited it",
+                        "nodeplane/admission/TermsKeeper.java",
+                        "JoinTerms.replacing(member, tags)",
+                        "JoinTerms.NONE",
+                        ProductWalkTest.class),
+                bug(
+                        "a tag that its last guest takes away restricts everybody",
+                        "rules/Rulebook.java",
+                        "givenTags.containsKey(tag) && !inherited.contains(tag)",
+                        "false",
+                        ProductWalkTest.class),
+                bug(
+                        "a promotion gives force to void facts",
+                        "ledger/RolePlan.java",
+                        "events.addAll(0, restatements.facts());",
+                        "",
+                        ProductWalkTest.class),
+                bug(
+                        "one that has left finds no rest",
                         "nodeplane/core/NodeCore.java",
                         "phase == Phase.RUNNING ? nextWorkMillis()",
                         "phase != Phase.IDLE ? nextWorkMillis()"));

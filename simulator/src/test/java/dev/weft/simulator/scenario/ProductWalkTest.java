@@ -1,20 +1,24 @@
 package dev.weft.simulator.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weft.controlplane.walk.Walk;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.walk.Walk;
-/** The {@link Walk} on simulated cores. {@code -Dproduct.seed} repeats a seed, and {@code -Dproduct.seeds} tries more. */
+/**
+ * The {@link Walk} on simulated cores. {@code -Dproduct.seed} repeats a seed, and {@code -Dproduct.seeds} tries more.
+ */
 public class ProductWalkTest {
     private static final int ROUNDS = 2;
 
     @Test
     void coresAgreeWithTheModelOfTheManual() {
         Long seed = Long.getLong("product.seed");
-        assertThat(seed != null ? anyFinding(seed, 1) : anyFinding(1, Integer.getInteger("product.seeds", 15))).isNull();
+        assertThat(seed != null ? anyFinding(seed, 1) : anyFinding(1, Integer.getInteger("product.seeds", 15)))
+                .isNull();
     }
 
     /** The first failure, with the steps that led to it; null if there is none. */
@@ -24,7 +28,8 @@ public class ProductWalkTest {
             try {
                 story.add(new Walk(new SimulatedProduct(seed), seed, story::add).run(ROUNDS));
             } catch (AssertionError | RuntimeException e) {
-                return "seed " + seed + ": " + e.toString().strip().replace('\n', ' ') + "\n" + String.join("\n", story);
+                return "seed " + seed + ": " + e.toString().strip().replace('\n', ' ') + "\n"
+                        + String.join("\n", story);
             }
         }
         return null;

@@ -133,7 +133,8 @@ public final class InviteCommand extends WeftCommand {
                 && !confirmation.ask(
                         this,
                         PreviewRequestJson.of(request),
-                        "Revoke " + replaced + " for good, and invite another machine into its place, as " + (owner ? "an owner." : admin ? "an admin." : "a plain member.") + cut.text(),
+                        "Revoke " + replaced + " for good, and invite another machine into its place, as "
+                                + (owner ? "an owner." : admin ? "an admin." : "a plain member.") + cut.text(),
                         json ? preview -> preview : null)) {
             return;
         }

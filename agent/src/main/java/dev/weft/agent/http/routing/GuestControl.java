@@ -197,7 +197,10 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
             Statements.state(controlPlane, Guest.TOPIC, guest.name(), before);
             throw new ControlPlaneException(gateway.name() + " has not opened its port for guests within "
                     + GATEWAY_WITHIN_SECONDS + " s, so the guest "
-                    + (before == null ? "was not added" : "keeps its former key (if the device is lost, remove the guest)") + "; 'weft status' there says why");
+                    + (before == null
+                            ? "was not added"
+                            : "keeps its former key (if the device is lost, remove the guest)")
+                    + "; 'weft status' there says why");
         }
         View view = view();
         if (request.endpoint() == null) {

@@ -221,10 +221,6 @@ public final class Difference {
                 + ", key " + guest.key().toString().substring(0, NodeId.SHORT_LENGTH);
         items.put(
                 new Key(Kind.GUEST, guest.name()),
-                new Item(
-                        guest.name(),
-                        state.word() + terms,
-                        state.remedy(guest, view),
-                        ""));
+                new Item(guest.name(), state.word() + terms, state.remedy(guest, view), ""));
     }
 }

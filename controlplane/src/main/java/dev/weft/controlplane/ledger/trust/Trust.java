@@ -525,7 +525,10 @@ public final class Trust {
      */
     private Optional<Fate> voidByRole(NodeId node, Invite invite) {
         NodeId inviter = invite.inviterId();
-        return node.equals(self) || rights().mayInvite(invite, joinedAsAdmin(inviter)) || (!appointments.wasAppointed(self) && isAncestor(node, self)) ? Optional.empty()
+        return node.equals(self)
+                        || rights().mayInvite(invite, joinedAsAdmin(inviter))
+                        || (!appointments.wasAppointed(self) && isAncestor(node, self))
+                ? Optional.empty()
                 : Optional.of(Fate.cutAt(
                         Cut.at(0),
                         appointments
