@@ -64,6 +64,10 @@ public final class FactsSource {
         return this;
     }
 
+    public PublicKey32 key() {
+        return wireguardKey;
+    }
+
     public void useKey(PublicKey32 key) {
         wireguardKey = key;
     }

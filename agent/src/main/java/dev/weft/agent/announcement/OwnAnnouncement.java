@@ -6,6 +6,7 @@ import dev.weft.agent.reconcile.InterfaceStatus;
 import dev.weft.agent.reconcile.Reconciler;
 import dev.weft.agent.reconcile.tunnel.StandingWish;
 import dev.weft.agent.routing.GuestMapping;
+import dev.weft.agent.routing.GuestsKey;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.ControlPlane;
@@ -13,6 +14,7 @@ import dev.weft.controlplane.LocalFacts;
 import dev.weft.controlplane.Reach;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.routing.Gateway;
 import java.net.InetAddress;
 import java.util.List;
@@ -123,7 +125,7 @@ public final class OwnAnnouncement {
     }
 
     /**
-     * States what others must know of the data plane: the port for guests, which tunnels are standing, and what it
+     * States what others must know of the data plane: the port and key for guests, which tunnels are standing, and what it
      * cannot forward.
      */
     public void stateFacts() {
@@ -135,6 +137,8 @@ public final class OwnAnnouncement {
                 return;
             }
             stateWish(snapshot, status.wish());
+            GuestsKey guestsKey = reconciler.settings().guestsKey();
+            guestsKey.stateStranded(snapshot, Clock.system().epochSeconds(), this::state);
             Gateway gateway = routing.gateway();
             // An owner writes a guest's file as soon as the gateway is announced, so the router's answer goes first.
             if (GuestMapping.announce(controlPlane, gateway != null, facts.mapping())
@@ -142,9 +146,14 @@ public final class OwnAnnouncement {
                 Statements.state(controlPlane, Gateway.TOPIC, Gateway.KEY, gateway);
             }
             faults.update(controlPlane, routing.faults(), Clock.system().epochSeconds());
+            guestsKey.seal(snapshot, this::state);
         } catch (RuntimeException e) {
             LOG.debug("cannot announce the data plane's facts yet", e);
         }
+    }
+
+    private <T> void state(Topic<T> topic, String key, T value) {
+        Statements.state(controlPlane, topic, key, value);
     }
 
     private void stateWish(Snapshot snapshot, @Nullable StandingWish wish) {

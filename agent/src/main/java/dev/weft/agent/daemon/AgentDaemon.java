@@ -131,6 +131,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private final DelayedTask routesSoon = new DelayedTask(worker, ADDRESSES_SETTLE_MILLIS, this::checkRoutes);
     private final DelayedTask announceNow = new DelayedTask(worker, 0, this::announceIfChanged);
     private final DelayedTask stateNow;
+    private final DelayedTask rotateNow;
     private final DelayedTask namesSoon =
             new DelayedTask(worker, NAMES_SETTLE_MILLIS, this::namesRestMillis, this::updateNames);
     private boolean closed;
@@ -141,6 +142,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
         this.announcement = new OwnAnnouncement(parts.controlPlane(), parts.facts(), addresses, parts.reconciler());
         this.stateNow = new DelayedTask(worker, 0, this::stateFacts);
         this.rotation = new KeyRotation(parts, announcement);
+        this.rotateNow = new DelayedTask(worker, 0, rotation::replaceIfRetired);
         this.version = version;
         this.text = text;
         this.interfaceName = interfaceName;
@@ -204,6 +206,9 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private void changed(Snapshot snapshot) {
         show(snapshot);
         parts.planes().follow(snapshot);
+        if (rotation.isRetired(snapshot)) {
+            rotateNow.ask();
+        }
         namesSoon.ask();
         if (announcement.see(snapshot.reach())) {
             announceNow.ask();
@@ -260,6 +265,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private void runPeriodicChecks() {
         parts.facts().runsTwice(cloneWatch.check(controlPlane().status().counters()));
         announceIfChanged();
+        rotation.replaceIfRetired();
         stateFacts();
         // Another program may have changed the hosts file.
         namesSoon.ask();

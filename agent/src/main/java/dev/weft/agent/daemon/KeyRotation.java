@@ -3,9 +3,12 @@ package dev.weft.agent.daemon;
 import dev.weft.agent.announcement.OwnAnnouncement;
 import dev.weft.agent.http.json.RotationJson;
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.FirstKey;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -29,10 +32,36 @@ final class KeyRotation {
     private final AgentDaemon.Parts parts;
     private final OwnAnnouncement announcement;
     private final AtomicBoolean running = new AtomicBoolean();
+    private final FirstKey first;
 
     KeyRotation(AgentDaemon.Parts parts, OwnAnnouncement announcement) {
         this.parts = parts;
         this.announcement = announcement;
+        PublicKey32 used = parts.facts().key();
+        this.first = new FirstKey(used, announcedIn(parts.controlPlane().snapshot()).orElse(used));
+    }
+
+    private static Optional<PublicKey32> announcedIn(Snapshot snapshot) {
+        return snapshot.view().member(snapshot.self()).map(Member::wireguardKey);
+    }
+
+    /** Whether this machine was restored from a backup that is older than its last rotation. */
+    boolean isRetired(Snapshot snapshot) {
+        return announcedIn(snapshot)
+                .filter(announced -> first.isRetired(parts.facts().key(), announced))
+                .isPresent();
+    }
+
+    /** The backup lacks the newer key, so only a fresh one can take the place of a retired one. */
+    void replaceIfRetired() {
+        Snapshot snapshot = parts.controlPlane().snapshot();
+        if (snapshot.standing() == Snapshot.Standing.MEMBER && isRetired(snapshot)) {
+            rotate(snapshot.standing()).whenComplete((done, failure) -> {
+                if (failure != null) {
+                    LOG.warn("cannot replace the retired key that the backup held", failure);
+                }
+            });
+        }
     }
 
     /** Completes when the entry that announces the new key is stored. */

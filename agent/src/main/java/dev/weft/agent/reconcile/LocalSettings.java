@@ -5,16 +5,15 @@ import dev.weft.agent.os.UnderlayUser;
 import dev.weft.agent.os.network.InterfaceNames;
 import dev.weft.agent.reconcile.desired.Inputs;
 import dev.weft.agent.routing.ExitChoice;
+import dev.weft.agent.routing.GuestsKey;
 import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
-import dev.weft.controlplane.identity.BouncyCastleCrypto;
-import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.IdentityKeys;
 import dev.weft.controlplane.identity.KeyFileException;
-import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.routing.SealedKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -27,6 +26,7 @@ public final class LocalSettings {
     private final int guestPort;
     private final SettingsRules rules;
     private final ExitChoice exit;
+    private final GuestsKey guestsKey;
 
     private InterfaceConfig mesh;
 
@@ -34,6 +34,7 @@ public final class LocalSettings {
     private @Nullable PublicKey32 nextKey;
 
     private @Nullable InterfaceConfig guests;
+    private Optional<SealedKey> lastSealed = Optional.empty();
     private String guestKeyFailure = "";
 
     /** @param controlPort on which the control plane listens; 0 for none */
@@ -44,6 +45,7 @@ public final class LocalSettings {
         this.guestPort = guestPort;
         this.rules = rules;
         this.exit = new ExitChoice(stateFolder);
+        this.guestsKey = new GuestsKey(mesh.privateKeyFile().resolveSibling(IdentityKeys.GUESTS_FILE));
     }
 
     Path stateFolder() {
@@ -56,6 +58,10 @@ public final class LocalSettings {
 
     public ExitChoice exit() {
         return exit;
+    }
+
+    public GuestsKey guestsKey() {
+        return guestsKey;
     }
 
     public synchronized InterfaceConfig mesh() {
@@ -72,7 +78,7 @@ public final class LocalSettings {
         mesh = mesh.withRelay(now);
     }
 
-    /** Takes a new key once it is announced, and makes or reads the guests' key when it is first needed. */
+    /** Takes a new key once it is announced, and installs the guests' key when it is needed. */
     synchronized void follow(Snapshot snapshot, Topology topology) {
         PublicKey32 next = nextKey;
         if (next != null
@@ -84,22 +90,26 @@ public final class LocalSettings {
             nextKey = null;
         }
         guestKeyFailure = "";
-        if (guests == null && !topology.ownGuests().isEmpty()) {
-            try {
-                guests = guestInterface();
-            } catch (KeyFileException e) {
-                guestKeyFailure = String.valueOf(e.getMessage());
-            }
+        if (!topology.ownGuests().isEmpty()) {
+            followGuestsKey(snapshot);
         }
     }
 
-    private InterfaceConfig guestInterface() {
-        Path file = mesh.privateKeyFile().resolveSibling(IdentityKeys.GUESTS_FILE);
-        if (Files.notExists(file)) {
-            IdentityKeys.write(file, PrivateKey32.random(Entropy.secure()));
+    /** A restored machine may learn of a guest before it gets its sealed key back. */
+    private void followGuestsKey(Snapshot snapshot) {
+        Optional<SealedKey> sealed = GuestsKey.sealedIn(snapshot);
+        if (guests != null && sealed.equals(lastSealed) && Files.exists(guestsKey.file())) {
+            return;
         }
-        PublicKey32 key = new BouncyCastleCrypto().agreementPublicKey(IdentityKeys.read(file));
-        return new InterfaceConfig(InterfaceNames.forGuests(mesh.name()), guestPort, file, Guest.MTU, key, 0, false);
+        lastSealed = sealed;
+        try {
+            PublicKey32 key = guestsKey.install(snapshot);
+            guests = new InterfaceConfig(
+                    InterfaceNames.forGuests(mesh.name()), guestPort, guestsKey.file(), Guest.MTU, key, 0, false);
+        } catch (KeyFileException e) {
+            guests = null;
+            guestKeyFailure = String.valueOf(e.getMessage());
+        }
     }
 
     /** Why there can be no interface for the guests; empty if there can, or none is needed. */

@@ -121,6 +121,7 @@ public final class NodeCore {
     private final GossipRounds gossip;
     private final OwnFeed ownFeed;
     private final Announcer announcer;
+    private final AnnouncedKey announcedKey = new AnnouncedKey();
     private final Expulsion expulsion;
     private final OwnStanding standing;
     private final Joining joining;
@@ -353,8 +354,13 @@ public final class NodeCore {
     }
 
     private void setFacts(LocalFacts facts) {
-        announcer.setFacts(facts);
+        announcedKey.give(facts);
+        followOwnKey();
         reachability.announces(facts);
+    }
+
+    private void followOwnKey() {
+        announcedKey.facts(ledger.record(self).map(own -> own.wireguardKey())).ifPresent(announcer::setFacts);
     }
 
     /** Replaces the contacts, and introduces this node at once wherever one of them is new. */
@@ -665,6 +671,7 @@ public final class NodeCore {
     private final class News implements EntryIntake.Listener {
         @Override
         public void changed(List<NodeId> about) {
+            followOwnKey();
             members.changed();
             gossip.membersChanged();
             dialogue.ledgerChanged(news.isFrugal() && members.isSynced());

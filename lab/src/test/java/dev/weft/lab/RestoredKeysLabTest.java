@@ -1,0 +1,137 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.lab.process.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** node2 is restored from a backup that was made right after it joined. */
+@Tag("lab")
+@Timeout(300)
+class RestoredKeysLabTest {
+    private static final List<Integer> MEMBERS = List.of(1, 2);
+    private static final int PHONE = 3;
+
+    @TempDir
+    private Path scratch;
+
+    private LivingNetwork network(boolean isOfVersion03) {
+        assumeTrue(
+                !isOfVersion03 || Files.isExecutable(TestLabs.VERSION_03),
+                "version 0.3 is not built: './run test' does that, except in a clone without its history");
+        return new LivingNetwork(
+                "restored", PHONE, scratch, isOfVersion03 ? new Launcher(TestLabs.VERSION_03) : Launcher.find());
+    }
+
+    private static StateCopy joinAndBackUp(LivingNetwork network) {
+        network.install(2, 1, false);
+        network.stop(2);
+        StateCopy backup = network.backUp(2);
+        network.start(2);
+        network.settle(MEMBERS);
+        return backup;
+    }
+
+    private static String addPhone(Sites sites) {
+        return sites.sh(1, "weft guest add phone --via node2 --endpoint 198.18.0.2 --output -");
+    }
+
+    private static void restore(LivingNetwork network, Sites sites, StateCopy backup) {
+        network.settle(MEMBERS);
+        Reboot.withoutAgent(network, sites, 2);
+        backup.restore();
+        network.runFromNowOn(Launcher.find());
+    }
+
+    /** Begins a new session, as a phone does by itself once its old one has been silent for a while. */
+    private static void connect(LivingNetwork network, Sites sites, String configuration) {
+        sites.sh(PHONE, """
+                ip link delete weft 2>/dev/null || true
+                umask 077; grep -v ^DNS '%s' >/run/weft.conf
+                wg-quick up /run/weft.conf >/run/wg-quick.log 2>&1 </dev/null || { cat /run/wg-quick.log >&2; exit 1; }
+                """.formatted(network.file(configuration)));
+        sites.awaitPage(PHONE, Objects.requireNonNull(network.identity(1).meshIp4()), "node1");
+    }
+
+    private static String ledger(LivingNetwork network) {
+        return network.agent(1).text("/v1/ledger");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void guestConnectsToItsRestoredGateway(boolean isOfVersion03) throws IOException {
+        try (LivingNetwork network = network(isOfVersion03);
+                Sites sites = new Sites(network)) {
+            StateCopy backup = joinAndBackUp(network);
+            sites.serve(1, "node1", 80);
+            if (isOfVersion03) {
+                // Version 0.3 forwards no replies on a machine that checks their source.
+                MEMBERS.forEach(node -> sites.sh(node, "echo 0 | tee /proc/sys/net/ipv4/conf/*/rp_filter"));
+            }
+            String configuration = addPhone(sites);
+            connect(network, sites, configuration);
+            if (isOfVersion03) {
+                network.stop(2);
+                network.runFromNowOn(Launcher.find());
+                network.start(2);
+                network.await(2, "node1 holds the sealed key", () -> ledger(network).contains("sealed-key"));
+            }
+
+            restore(network, sites, backup);
+            network.start(2);
+            network.settle(MEMBERS);
+
+            connect(network, sites, configuration);
+            assertThat(ledger(network)).doesNotContain("stranded-guests");
+        }
+    }
+
+    @Test
+    void gatewayThatNeverSealedItsKeyNamesTheGuestsItHasLost() {
+        try (LivingNetwork network = network(true);
+                Sites sites = new Sites(network)) {
+            StateCopy backup = joinAndBackUp(network);
+            addPhone(sites);
+            String key = new LabRouting(network).guests().guests().get(0).publicKey();
+
+            restore(network, sites, backup);
+            network.start(2);
+
+            network.await(2, "the phone is stranded", () -> ledger(network).contains(":" + key.substring(0, 6) + ":"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restoredMemberReplacesItsRetiredKey(boolean startsAlone) {
+        try (LivingNetwork network = network(false);
+                Sites sites = new Sites(network)) {
+            StateCopy backup = joinAndBackUp(network);
+            PublicKey32 retired = network.mesh.key(2);
+            network.weft(2, "rotate-key");
+            restore(network, sites, backup);
+
+            if (startsAlone) {
+                network.isolate(2);
+            }
+            network.start(2);
+            network.heal();
+
+            network.await(2, "the members reach each other", () -> network.mesh.pings(1, 2));
+            assertThat(network.mesh.key(2)).isNotEqualTo(retired);
+            assertThat(network.mesh.peers(1)).containsOnlyKeys(network.mesh.key(2));
+        }
+    }
+}
