@@ -1,5 +1,10 @@
 package dev.weft.lab;
 
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.weft.agent.http.json.StatusJson;
+import dev.weft.agent.finding.Code;
+import java.util.function.BooleanSupplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.json.StatusJson.WarningJson;
@@ -13,10 +18,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Node3 is started from a copy of node2's state, while node2 runs. */
-@WithLab(nodes = 3, start = TestLab.Start.HOSTS)
+/** A machine is started from a copy of a member's state, while that member runs. */
+@WithLab(nodes = 6, start = TestLab.Start.HOSTS)
 class CopiedDiskLabTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration REPORT_LIMIT = Duration.ofSeconds(50);
 
     @FromLab
     private static Lab lab;
@@ -26,14 +32,7 @@ class CopiedDiskLabTest {
 
     @Test
     void clonesAreReportedEverywhereAndOneCommandSeparatesThem() {
-        Enrolment.found(state(1), "lab", Ipv4Range.DEFAULT);
-        lab.start(List.of(1));
-        Enrolment.join(state(2), lab.agents().invite(lab.node(1), 1));
-        lab.start(List.of(2));
-        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(List.of(1, 2))))
-                .isTrue();
-        lab.end(List.of(2), false);
-        LabTool.run(List.of("cp", "-aT", state(2).toString(), state(3).toString()), "");
+        foundAndCopy(1, 2, 3);
         lab.start(List.of(2, 3));
 
         for (int node : List.of(2, 3)) {
@@ -53,6 +52,51 @@ class CopiedDiskLabTest {
                         .eventually(() -> mesh.allAlive(List.of(1, 2, 3)) && mesh.pings(3, 2) && mesh.pings(1, 2)))
                 .as(() -> warnings(1) + warnings(2) + warnings(3))
                 .isTrue();
+    }
+
+    /** The copy fetches the original's entries before it writes, so no fork results. */
+    @Test
+    void copyThatStartsLaterIsReportedAndNoNatIsBlamed() throws IOException {
+        foundAndCopy(4, 5, 6);
+        for (int node : List.of(5, 6)) {
+            // A disk holds the name too, so the two differ only in their addresses.
+            Files.writeString(lab.folder().node("node" + node).config().resolve("weft.toml"), "name = \"node5\"\n");
+        }
+        lab.start(List.of(5));
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(List.of(4, 5)) && mesh.pings(4, 5)))
+                .isTrue();
+        lab.start(List.of(6));
+
+        BooleanSupplier isReported = () -> has(4, Code.MEMBER_CLONED) && has(5, Code.CLONED) && has(6, Code.CLONED);
+        assertThat(Deadline.of(REPORT_LIMIT).eventually(isReported))
+                .as(() -> "not reported: " + List.of(status(4).findings(), status(5).findings(), status(6).findings()))
+                .isTrue();
+        for (int node : List.of(5, 6)) {
+            assertThat(has(node, Code.BEHIND_NAT)).isFalse();
+            assertThat(status(node).node().observedEndpoints()).isEmpty();
+        }
+    }
+
+    /** Starts a network of two, stops the original, and copies its state. */
+    private void foundAndCopy(int founder, int original, int copy) {
+        Enrolment.found(state(founder), "lab", Ipv4Range.DEFAULT);
+        lab.start(List.of(founder));
+        Enrolment.join(state(original), lab.agents().invite(lab.node(founder), 1));
+        lab.start(List.of(original));
+        assertThat(Deadline.of(LIMIT).eventually(() -> mesh.allAlive(List.of(founder, original))))
+                .isTrue();
+        lab.end(List.of(original), false);
+        LabTool.run(List.of("cp", "-aT", state(original).toString(), state(copy).toString()), "");
+    }
+
+    private StatusJson status(int node) {
+        return lab.agents().status(lab.node(node)).orElseThrow();
+    }
+
+    private boolean has(int node, Code code) {
+        return lab.agents().status(lab.node(node)).stream()
+                .flatMap(status -> status.findings().stream())
+                .anyMatch(finding -> finding.has(code));
     }
 
     private Path state(int node) {

@@ -1,10 +1,10 @@
 package dev.weft.agent.daemon;
 
+import dev.weft.controlplane.nodeplane.replication.CloneEvidence;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
 import dev.weft.agent.config.AgentConfig;
-import dev.weft.agent.diagnosis.CloneWatch;
 import dev.weft.agent.diagnosis.Diagnosis;
 import dev.weft.agent.diagnosis.LoopWatch;
 import dev.weft.agent.diagnosis.RouteWatch;
@@ -106,7 +106,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     private final String version;
     private final AnswerText text;
     private final String interfaceName;
-    private final CloneWatch cloneWatch = new CloneWatch();
+    private final CloneEvidence cloneEvidence = new CloneEvidence();
     private final LoopWatch loopWatch = new LoopWatch(Clock.system());
     private final CountDownLatch stopAsked = new CountDownLatch(1);
     private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, task -> {
@@ -263,7 +263,7 @@ final class AgentDaemon implements AgentNode, AutoCloseable {
     }
 
     private void runPeriodicChecks() {
-        parts.facts().runsTwice(cloneWatch.check(controlPlane().status().counters()));
+        parts.facts().runsTwice(cloneEvidence.check(controlPlane().status().counters()));
         announceIfChanged();
         rotation.replaceIfRetired();
         stateFacts();

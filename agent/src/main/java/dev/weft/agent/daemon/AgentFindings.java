@@ -40,7 +40,8 @@ final class AgentFindings {
                 parts.routes().last());
         diagnosis.members(status.skipped(), controlPlane.closedPorts());
         FactsSource facts = parts.facts();
-        if (facts.config().publicEndpoint() == null) {
+        // Members see a cloned machine at the address of its copy, which looks like a NAT.
+        if (facts.config().publicEndpoint() == null && !facts.runsTwice()) {
             // A server with several addresses may be seen at one that it does not announce.
             List<Endpoint> sightings = controlPlane.snapshot().reach().sightings().stream()
                     .filter(seen -> !addresses.contains(seen.address()))

@@ -1,5 +1,6 @@
 package dev.weft.simulator.mesh;
 
+import dev.weft.controlplane.nodeplane.replication.CloneWarning;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
@@ -250,7 +251,7 @@ final class Oracles {
     }
 
     /**
-     * Runs the final checks. Unless there was a traitor, no node may have seen malformed input or an unexpected fork.
+     * Runs the final checks. Unless there was a traitor, no node may have seen malformed input, an unexpected fork, or evidence of a clone that never existed.
      */
     void checkAtTheEnd(SimulatedNode node) {
         checkReplay(node);
@@ -264,6 +265,7 @@ final class Oracles {
                 DropReason.TOO_LONG.counter(),
                 DropReason.UNKNOWN_TYPE.counter(),
                 mayFork ? "-" : "entries.fork",
+                node.mayFork ? "no such counter" : CloneWarning.NAME,
                 "entries.bad-signature",
                 "entries.bad-proof",
                 "entries.too-large");

@@ -65,6 +65,7 @@ final class VirtualMesh {
     private final SimulatedTunnels tunnels = new SimulatedTunnels();
     private final Map<Integer, Queue<Runnable>> sockets = new HashMap<>();
     private @Nullable SharedProcessors processors;
+    private List<Long> replayDelays = List.of();
     private double now;
     private long planned;
     private long skippedMillis;
@@ -129,6 +130,11 @@ final class VirtualMesh {
         suspendedUntil.put(node.index, now + millis);
         busyUntil.put(node.index, now + millis);
         planWake(node);
+    }
+
+    /** From now on, somebody on the path delivers each datagram again after these delays. */
+    void replayAfter(List<Long> delaysMillis) {
+        replayDelays = delaysMillis;
     }
 
     /** Puts the node behind a NAT. */
@@ -388,6 +394,8 @@ final class VirtualMesh {
                 at(
                         now + delayMillis(node, to),
                         () -> arrive(node, to, nats.seenAt(node), send.datagram(), send.probe()));
+                replayDelays.forEach(
+                        delay -> at(now + delay, () -> arrive(node, to, nats.seenAt(node), send.datagram(), null)));
             }
         }
         planWake(node);

@@ -95,6 +95,10 @@ public final class Views {
             counts.put(each.word(), view.count(each));
         }
         List<FindingJson> findings = findings(agent, snapshot, status);
+        // The address at which members see a cloned machine may be its copy's, and is no sign of a NAT.
+        List<Endpoint> observed = findings.stream().anyMatch(finding -> finding.has(Code.CLONED))
+                ? List.of()
+                : snapshot.reach().observed();
         return new StatusJson(
                 new StatusJson.NodeJson(
                         snapshot.self().toString(),
@@ -102,7 +106,7 @@ public final class Views {
                         snapshot.standing().word(),
                         self == null ? null : text(self.meshIp4()),
                         self == null ? null : text(self.meshIp6()),
-                        snapshot.reach().observed().stream()
+                        observed.stream()
                                 .map(Endpoint::toString)
                                 .toList()),
                 new StatusJson.NetworkJson(

@@ -1,5 +1,6 @@
 package dev.weft.controlplane.nodeplane.core;
 
+import dev.weft.controlplane.nodeplane.replication.CloneEcho;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Governance;
@@ -131,6 +132,7 @@ public final class NodeCore {
     private final FailureDetector detector;
     private final Reachability reachability;
     private final CloneWarning cloneWarning;
+    private final CloneEcho cloneEcho;
     private Phase phase = Phase.IDLE;
     private @Nullable Startup startup;
     private boolean isExpelled;
@@ -228,6 +230,7 @@ public final class NodeCore {
                 outbox,
                 random);
         this.cloneWarning = new CloneWarning(clock, outbox);
+        this.cloneEcho = new CloneEcho(clock, ownFeed, intake, announcer::announce);
     }
 
     public NodeId self() {
@@ -535,6 +538,7 @@ public final class NodeCore {
     private long nextWorkMillis() {
         return earliest(
                 announcer.nextWakeMillis(),
+                cloneEcho.nextWakeMillis(),
                 sweeper.nextWakeMillis(),
                 retention.nextWakeMillis(),
                 ownTimes.nextWakeMillis());
@@ -575,6 +579,7 @@ public final class NodeCore {
         if (phase == Phase.RUNNING) {
             EveryPart.run(
                     () -> announcer.wake(now),
+                    () -> cloneEcho.wake(now),
                     () -> retention.wake(now),
                     () -> ownTimes.wake(now),
                     () -> sweeper.wake(now));
@@ -716,6 +721,7 @@ public final class NodeCore {
                 cloneWarning.shownBy(entry, verdict);
                 sealed.startSession(Math.max(ownHead(), entry.sequence()) + 1);
                 announcer.contradicted();
+                cloneEcho.heard();
             }
         }
 

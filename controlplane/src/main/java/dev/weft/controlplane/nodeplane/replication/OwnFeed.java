@@ -42,6 +42,7 @@ public final class OwnFeed {
     /** The last entry written in this run. */
     private @Nullable Entry lastWritten;
 
+    private long lastWrittenAt = Long.MIN_VALUE / 2;
     private long cameFromOutsideAt = Long.MIN_VALUE / 2;
 
     public OwnFeed(Crypto crypto, IdentityKeys keys, Ledger ledger) {
@@ -54,6 +55,16 @@ public final class OwnFeed {
 
     NodeId self() {
         return self;
+    }
+
+    /** Whether this run wrote the feed's last entry. Of two runs that hold the same entries, at most one did. */
+    boolean wroteHead() {
+        return ledger.feeds().head(self).filter(head -> head.equals(lastWritten)).isPresent();
+    }
+
+    /** How long ago this run wrote its last entry; 0 if the clock has since been set back. */
+    long idleMillis(long wallMillis) {
+        return Math.max(0, wallMillis - lastWrittenAt);
     }
 
     /** Observes an entry's time, so that the next entry written is later. */
@@ -141,6 +152,7 @@ public final class OwnFeed {
             throw new IllegalStateException("own entry of kind " + entry.kind() + " not accepted: " + verdict.word());
         }
         lastWritten = entry;
+        lastWrittenAt = wallMillis;
         return entry;
     }
 }

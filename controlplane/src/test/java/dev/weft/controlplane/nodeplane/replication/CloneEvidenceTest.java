@@ -1,14 +1,13 @@
-package dev.weft.agent.diagnosis;
+package dev.weft.controlplane.nodeplane.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weft.controlplane.nodeplane.replication.CloneWarning;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class CloneWatchTest {
+class CloneEvidenceTest {
     @Test
     void entriesThatArriveOnlyAtTheStartAreFromABackup() {
         assertThat(verdicts(40, 55, 55, 55, 55, 55, 55, 55)).doesNotContain(true);
@@ -21,9 +20,9 @@ class CloneWatchTest {
     }
 
     private static List<Boolean> verdicts(int... counts) {
-        CloneWatch watch = new CloneWatch();
+        CloneEvidence evidence = new CloneEvidence();
         return IntStream.of(counts)
-                .mapToObj(count -> watch.check(Map.of(CloneWarning.NAME, (long) count)))
+                .mapToObj(count -> evidence.check(Map.of(CloneWarning.NAME, (long) count)))
                 .toList();
     }
 }
