@@ -155,6 +155,14 @@ class GuestsLabTest {
             sites.sh(2, "nft list ruleset >/run/saved; (echo flush ruleset; cat /run/saved) | nft --check -f -");
             List.of(1, 2).forEach(sites::awaitConverged);
 
+            assertThat(page.run(1, "weft guest set anna --expires 7d")).contains("In force on 3 of 3 machines");
+            sites.awaitPage(ANNA, "node3.weft:81", "node3");
+            page.run(1, "weft guest renew anna --output anna-new.conf");
+            sites.awaitClosed(ANNA, network.identity(3).meshIp4() + ":81");
+            sites.sh(ANNA, "ip link delete weft");
+            connect(sites, ANNA, sites.sh(1, "cat /run/anna-new.conf"));
+            sites.awaitPage(ANNA, "node3.weft:81", "node3");
+
             page.run(1, "weft guest remove phone");
             sites.awaitClosed(PHONE, founder);
             sites.sh(PHONE, "ip link delete weft");

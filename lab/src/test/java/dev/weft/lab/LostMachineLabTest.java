@@ -137,7 +137,7 @@ class LostMachineLabTest {
                     () -> Objects.equals(network.status(2).members().get("dead"), 2L));
             network.await(2, "node4 has been dead for a second", () -> {
                 String preview = shell(network, 2, Documented.REVOKE_DEAD.line.replace("30d", "1s"));
-                return preview.contains("Would revoke") && preview.contains("node4");
+                return preview.contains("Revoke these members") && preview.contains("node4");
             });
             assertThat(shell(network, 2, Documented.REVOKE_DEAD.line)).contains("No member");
             shell(network, 2, Documented.REVOKE.line);
@@ -213,7 +213,9 @@ class LostMachineLabTest {
                             "echo " + RecoveryPhrase.random(new Random(33)).reveal() + " | " + recover))
                     .contains("another network");
             assertThat(shell(network, 3, recover + " --dry-run < '" + paper + "'"))
-                    .containsPattern("out +node1 .*node5")
+                    .containsPattern("member +node1 .* -> out")
+                    .containsPattern("member +node5 .* -> out")
+                    .containsPattern("member +node2 .*: out -> ")
                     .contains("Nothing was signed");
             assertThat(network.status(3).node().standing()).isEqualTo("revoked");
             // The thief has opened every port, and the recovery must close them before it brings the tunnels back.
