@@ -224,7 +224,7 @@ final class LabProduct implements Product, AutoCloseable {
         network.settle(List.of(host));
         // A successor cannot change its name.
         String label =
-                agent(machine).get("/v1/members", MembersJson.class).hostNames().get(word(machine));
+                Objects.requireNonNull(agent(machine).get("/v1/members", MembersJson.class).hostNames()).get(word(machine));
         network.await(
                 host,
                 "the hosts file follows",

@@ -104,12 +104,12 @@ class RestoredKeysLabTest {
                 Sites sites = new Sites(network)) {
             StateCopy backup = joinAndBackUp(network);
             addPhone(sites);
-            String key = new LabRouting(network).guests().guests().get(0).publicKey();
+            
 
             restore(network, sites, backup);
             network.start(2);
 
-            network.await(2, "the phone is stranded", () -> ledger(network).contains(":" + key.substring(0, 6) + ":"));
+            network.await(2, "the phone is stranded", () -> network.agent(1).text("/v1/guests").contains("\"stranded\""));
         }
     }
 

@@ -39,7 +39,9 @@ public record Topology(
         Map<Guest, List<IpPrefix>> guests = new TreeMap<>(Comparator.comparing(Guest::name));
         for (Fact<Guest> fact : Guest.in(view)) {
             Guest guest = fact.value();
-            if (GuestState.of(fact, view, epochSeconds) == GuestState.VALID) {
+            GuestState state = GuestState.of(fact, view, epochSeconds);
+            // A stranded guest connects again as soon as its gateway has the key back.
+            if (state == GuestState.VALID || state == GuestState.STRANDED) {
                 guests.put(guest, guest.addresses(view));
             }
         }

@@ -11,14 +11,18 @@ public enum GuestState {
     VALID,
     EXPIRED,
     /** Its gateway is no longer a member. */
-    ORPHANED;
+    ORPHANED,
+    /** Its gateway has lost the key that the guest's configuration names. */
+    STRANDED;
 
     public static GuestState of(Fact<Guest> fact, View view, long epochSeconds) {
         Guest guest = fact.value();
         if (guest.hasExpired(epochSeconds)) {
             return EXPIRED;
+        } else if (!isMember(guest.gateway(), view)) {
+            return ORPHANED;
         }
-        return isMember(guest.gateway(), view) ? VALID : ORPHANED;
+        return StrandedGuests.includes(guest, view) ? STRANDED : VALID;
     }
 
     private static boolean isMember(NodeId node, View view) {
@@ -38,6 +42,8 @@ public enum GuestState {
             case VALID -> "";
             case EXPIRED -> "the guest " + guest.name() + " has expired";
             case ORPHANED -> "the gateway of the guest " + guest.name() + " is no longer a member";
+            case STRANDED ->
+                "the gateway of the guest " + guest.name() + " has lost the key that its configuration names";
         };
     }
 
@@ -46,7 +52,7 @@ public enum GuestState {
         return switch (this) {
             case VALID -> "";
             case EXPIRED -> "weft guest set " + guest.name() + " --expires 30d";
-            case ORPHANED ->
+            case ORPHANED, STRANDED ->
                 "weft guest renew " + guest.name()
                         + (isMember(view.inPlaceOf(guest.gateway()), view) ? "" : " --via GATEWAY");
         };

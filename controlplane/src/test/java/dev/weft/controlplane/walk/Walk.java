@@ -473,7 +473,7 @@ public final class Walk {
     private void restore() {
         any(backups.stream()
                         .filter(backup -> model.machines.containsKey(backup.machine())
-                                && backup.knows().stream().anyMatch(model.machines::containsKey))
+                                && !Collections.disjoint(backup.knows(), model.machines.keySet()))
                         .toList())
                 .ifPresentOrElse(
                         backup -> {

@@ -27,6 +27,7 @@ import picocli.CommandLine.Mixin;
             "  weft leave --dry-run",
             "  weft leave --yes",
         })
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class LeaveCommand extends WeftCommand {
     @Mixin
     private Confirmation confirmation;

@@ -1,6 +1,5 @@
 package dev.weft.controlplane.nodeplane.core;
 
-import dev.weft.controlplane.nodeplane.replication.CloneEcho;
 import dev.weft.controlplane.DataPath;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Governance;
@@ -52,6 +51,7 @@ import dev.weft.controlplane.nodeplane.reach.Sightings;
 import dev.weft.controlplane.nodeplane.reach.TunnelProbes;
 import dev.weft.controlplane.nodeplane.reach.TunnelSurvey;
 import dev.weft.controlplane.nodeplane.replication.ClockAheadDetector;
+import dev.weft.controlplane.nodeplane.replication.CloneEcho;
 import dev.weft.controlplane.nodeplane.replication.CloneWarning;
 import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import dev.weft.controlplane.nodeplane.replication.GossipRounds;

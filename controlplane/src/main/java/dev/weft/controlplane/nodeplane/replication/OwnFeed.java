@@ -59,7 +59,7 @@ public final class OwnFeed {
 
     /** Whether this run wrote the feed's last entry. Of two runs that hold the same entries, at most one did. */
     boolean wroteHead() {
-        return ledger.feeds().head(self).filter(head -> head.equals(lastWritten)).isPresent();
+        return lastWritten != null && ledger.feeds().head(self).equals(Optional.of(lastWritten));
     }
 
     /** How long ago this run wrote its last entry; 0 if the clock has since been set back. */

@@ -11,6 +11,7 @@ import dev.weft.controlplane.identity.PrivateKey32;
 import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.LedgerStory;
+import dev.weft.controlplane.ledger.NonVerifyingCrypto;
 import dev.weft.controlplane.ledger.Verdict;
 import dev.weft.controlplane.ledger.event.Event;
 import dev.weft.controlplane.ledger.event.EventCodec;

@@ -3,7 +3,7 @@
 import { byId, el, isolated } from './dom.js';
 import * as words from './words.js';
 
-const STATES = { valid: 'Valid', expired: 'Expired', orphaned: 'Gateway is gone' };
+const STATES = { valid: 'Valid', expired: 'Expired', orphaned: 'Gateway is gone', stranded: 'Gateway lost its key' };
 
 function handshake({ latestHandshake, state }) {
   if (latestHandshake === null) return state === 'valid' ? 'Known to the gateway' : '';
