@@ -1,20 +1,20 @@
 package dev.weft.lab;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.weft.agent.http.json.StatusJson;
-import dev.weft.agent.finding.Code;
-import java.util.function.BooleanSupplier;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.finding.Code;
+import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.http.json.StatusJson.WarningJson;
 import dev.weft.controlplane.identity.Ipv4Range;
 import dev.weft.controlplane.nodeplane.Enrolment;
 import dev.weft.lab.process.Deadline;
 import dev.weft.lab.process.LabTool;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -69,7 +69,11 @@ class CopiedDiskLabTest {
 
         BooleanSupplier isReported = () -> has(4, Code.MEMBER_CLONED) && has(5, Code.CLONED) && has(6, Code.CLONED);
         assertThat(Deadline.of(REPORT_LIMIT).eventually(isReported))
-                .as(() -> "not reported: " + List.of(status(4).findings(), status(5).findings(), status(6).findings()))
+                .as(() -> "not reported: "
+                        + List.of(
+                                status(4).findings(),
+                                status(5).findings(),
+                                status(6).findings()))
                 .isTrue();
         for (int node : List.of(5, 6)) {
             assertThat(has(node, Code.BEHIND_NAT)).isFalse();

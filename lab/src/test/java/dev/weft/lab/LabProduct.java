@@ -223,8 +223,9 @@ final class LabProduct implements Product, AutoCloseable {
         network.configure(host, called(name));
         network.settle(List.of(host));
         // A successor cannot change its name.
-        String label =
-                Objects.requireNonNull(agent(machine).get("/v1/members", MembersJson.class).hostNames()).get(word(machine));
+        String label = Objects.requireNonNull(
+                        agent(machine).get("/v1/members", MembersJson.class).hostNames())
+                .get(word(machine));
         network.await(
                 host,
                 "the hosts file follows",

@@ -50,7 +50,9 @@ class MixedVersionsDecisionsLabTest {
             office.network.powerOff(ROUTER);
             assertAgreement(office, SPARE);
             assertThat(office.list(SERVER, "guests")).hasSize(1);
-            assertThat(office.reaches(DEVICE, office.address(SERVER))).as("the removed guest gets in").isFalse();
+            assertThat(office.reaches(DEVICE, office.address(SERVER)))
+                    .as("the removed guest gets in")
+                    .isFalse();
 
             office.applyRules(OWNER, "allow phone to node3 port 7001", "allow all to node3 port 7002");
             String address = office.address(SPARE);
@@ -71,7 +73,8 @@ class MixedVersionsDecisionsLabTest {
             office.network.start(SERVER);
             office.awaitReach(SERVER, NAS);
             office.awaitReach(DEVICE, office.address(SERVER));
-            Eventually.holds(() -> assertThat(office.network.status(OWNER).toString()).doesNotContain(UPGRADE));
+            Eventually.holds(
+                    () -> assertThat(office.network.status(OWNER).toString()).doesNotContain(UPGRADE));
         }
     }
 

@@ -86,7 +86,8 @@ class RestoredKeysLabTest {
                 network.stop(2);
                 network.runFromNowOn(Launcher.find());
                 network.start(2);
-                network.await(2, "node1 holds the sealed key", () -> ledger(network).contains("sealed-key"));
+                network.await(
+                        2, "node1 holds the sealed key", () -> ledger(network).contains("sealed-key"));
             }
 
             restore(network, sites, backup);
@@ -104,12 +105,14 @@ class RestoredKeysLabTest {
                 Sites sites = new Sites(network)) {
             StateCopy backup = joinAndBackUp(network);
             addPhone(sites);
-            
 
             restore(network, sites, backup);
             network.start(2);
 
-            network.await(2, "the phone is stranded", () -> network.agent(1).text("/v1/guests").contains("\"stranded\""));
+            network.await(
+                    2,
+                    "the phone is stranded",
+                    () -> network.agent(1).text("/v1/guests").contains("\"stranded\""));
         }
     }
 

@@ -125,8 +125,8 @@ public final class OwnAnnouncement {
     }
 
     /**
-     * States what others must know of the data plane: the port and key for guests, which tunnels are standing, and what it
-     * cannot forward.
+     * States what others must know of the data plane: the port and key for guests, which tunnels are standing, and what
+     * it cannot forward.
      */
     public void stateFacts() {
         try {

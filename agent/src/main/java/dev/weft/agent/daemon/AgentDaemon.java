@@ -1,6 +1,5 @@
 package dev.weft.agent.daemon;
 
-import dev.weft.controlplane.nodeplane.replication.CloneEvidence;
 import dev.weft.agent.announcement.FactsSource;
 import dev.weft.agent.announcement.OwnAddresses;
 import dev.weft.agent.announcement.OwnAnnouncement;
@@ -37,6 +36,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.metrics.MetricsText;
 import dev.weft.controlplane.nodeplane.NodePlane;
+import dev.weft.controlplane.nodeplane.replication.CloneEvidence;
 import dev.weft.controlplane.routing.Gateway;
 import java.nio.file.Files;
 import java.nio.file.Path;

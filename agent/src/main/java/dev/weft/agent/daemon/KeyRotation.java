@@ -38,7 +38,8 @@ final class KeyRotation {
         this.parts = parts;
         this.announcement = announcement;
         PublicKey32 used = parts.facts().key();
-        this.first = new FirstKey(used, announcedIn(parts.controlPlane().snapshot()).orElse(used));
+        this.first =
+                new FirstKey(used, announcedIn(parts.controlPlane().snapshot()).orElse(used));
     }
 
     private static Optional<PublicKey32> announcedIn(Snapshot snapshot) {

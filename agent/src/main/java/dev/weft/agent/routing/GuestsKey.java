@@ -17,11 +17,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The key of the interface for guests, which any backup of the machine must yield. It is the first of these that exists:
+ * The key of the interface for guests, which any backup of the machine must yield. It is the first of these that
+ * exists:
  *
  * <ol>
  *   <li>the key that this machine has sealed in the ledger, which is newer than any backup;
- *   <li>the key in the file, which version 0.3 drew at random, and which is then sealed;
+ *   <li>the key in the file, which version 0.3 drew at random, and which is then wrapped;
  *   <li>the key derived from the identity key, which needs no seal.
  * </ol>
  */
@@ -90,7 +91,7 @@ public final class GuestsKey {
     private boolean hasLostKeyOf(Gateway stated, Snapshot snapshot) {
         // The derived key may have stood in while the sealed one was on its way.
         return unsealed(snapshot)
-                .map(sealed -> !names(stated, sealed) && !names(stated, derived()))
+                .map(wrapped -> !names(stated, wrapped) && !names(stated, derived()))
                 .orElseGet(() -> !names(stated, readable().orElseGet(this::derived)));
     }
 
@@ -106,7 +107,7 @@ public final class GuestsKey {
     }
 
     private Optional<PrivateKey32> unsealed(Snapshot snapshot) {
-        return sealedIn(snapshot).flatMap(sealed -> sealed.open(identity(), crypto));
+        return sealedIn(snapshot).flatMap(wrapped -> wrapped.open(identity(), crypto));
     }
 
     private Optional<PrivateKey32> stored() {

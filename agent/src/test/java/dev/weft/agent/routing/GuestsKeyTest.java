@@ -55,7 +55,11 @@ class GuestsKeyTest implements GuestsKey.Writer {
     public <T> void state(Topic<T> topic, String name, T value) {
         // Checks the size.
         Event.Stated stated = new Event.Stated(
-                topic.name(), topic.byOwners(), name, 1, new TreeMap<>(topic.writer().apply(value)));
+                topic.name(),
+                topic.byOwners(),
+                name,
+                1,
+                new TreeMap<>(topic.writer().apply(value)));
         facts.computeIfAbsent(topic, same -> new TreeMap<>()).put(name, stated.fields());
         written++;
     }

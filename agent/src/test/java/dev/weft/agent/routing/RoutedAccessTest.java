@@ -151,12 +151,12 @@ class RoutedAccessTest {
             allow node3 to all port 22                                  | 22   | 22   | 22
             deny node3 to node2                                         | none | none | none
             allow node3 to route:exit port 443                          | all  | all  | 443
-            allow node3 to 203.0.113.9                                     | all  | all  | all
-        allow node3 to 44.0.0.9                                        | all  | all  | none
-        allow node1 to 44.0.0.9                                        | all  | all  | none
-        allow node1 to 44.0.0.9; allow all to route:exit               | all  | all  | all
-        deny node3 to 44.0.0.9                                         | all  | all  | all
-        deny node3 to 203.0.113.0/24                                | all  | all  | none
+            allow node3 to 203.0.113.9                                  | all  | all  | all
+            allow node3 to 44.0.0.9                                     | all  | all  | none
+            allow node1 to 44.0.0.9                                     | all  | all  | none
+            allow node1 to 44.0.0.9; allow all to route:exit            | all  | all  | all
+            deny node3 to 44.0.0.9                                      | all  | all  | all
+            deny node3 to 203.0.113.0/24                                | all  | all  | none
             allow node1 to node2; allow node3 to route:exit             | none | none | all
             """)
     void hostsBehindARouterInheritItsRestrictionsButNotItsRights(

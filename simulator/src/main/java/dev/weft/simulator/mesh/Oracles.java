@@ -1,6 +1,5 @@
 package dev.weft.simulator.mesh;
 
-import dev.weft.controlplane.nodeplane.replication.CloneWarning;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.View;
@@ -16,6 +15,7 @@ import dev.weft.controlplane.ledger.Replay;
 import dev.weft.controlplane.ledger.event.Event.Dead;
 import dev.weft.controlplane.ledger.event.Event.Incarnation;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.nodeplane.replication.CloneWarning;
 import dev.weft.controlplane.nodeplane.step.DropReason;
 import dev.weft.simulator.engine.Trace;
 import java.net.Inet4Address;
@@ -251,7 +251,8 @@ final class Oracles {
     }
 
     /**
-     * Runs the final checks. Unless there was a traitor, no node may have seen malformed input, an unexpected fork, or evidence of a clone that never existed.
+     * Runs the final checks. Unless there was a traitor, no node may have seen malformed input, an unexpected fork, or
+     * evidence of a clone that never existed.
      */
     void checkAtTheEnd(SimulatedNode node) {
         checkReplay(node);

@@ -1,13 +1,13 @@
 package dev.weft.simulator.scenario;
 
-import dev.weft.controlplane.Endpoint;
-import java.net.InetSocketAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.nodeplane.replication.CloneEcho;
 import dev.weft.controlplane.nodeplane.replication.CloneEvidence;
 import dev.weft.simulator.mesh.SimulatedNode;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -217,11 +217,17 @@ class CopiedDiskTest {
         return mesh.nodes.stream()
                 .filter(SimulatedNode::isRunning)
                 .flatMap(node -> node.core().shownView().member(cloned.id).stream())
-                .filter(member -> member.status().isPresent() && member.services().equals(RUNS_TWICE))
+                .filter(member ->
+                        member.status().isPresent() && member.services().equals(RUNS_TWICE))
                 .count();
     }
 
     private int forks() {
-        return mesh.nodes.get(0).core().counters().getOrDefault("entries.fork", 0L).intValue();
+        return mesh.nodes
+                .get(0)
+                .core()
+                .counters()
+                .getOrDefault("entries.fork", 0L)
+                .intValue();
     }
 }

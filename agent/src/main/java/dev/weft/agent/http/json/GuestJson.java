@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * One guest.
  *
  * @param expires RFC 3339; null if it never does
- * @param state "valid", "expired", "orphaned" if its gateway is no longer a member, or "stranded" if that has lost its key
+ * @param state "valid", "expired", "orphaned" if its gateway is no longer a member, or "stranded" if that has lost its
+ *     key
  * @param latestHandshake RFC 3339, or {@code never}; null unless this machine is the gateway, which alone knows it
  */
 public record GuestJson(

@@ -106,9 +106,7 @@ public final class Views {
                         snapshot.standing().word(),
                         self == null ? null : text(self.meshIp4()),
                         self == null ? null : text(self.meshIp6()),
-                        observed.stream()
-                                .map(Endpoint::toString)
-                                .toList()),
+                        observed.stream().map(Endpoint::toString).toList()),
                 new StatusJson.NetworkJson(
                         view.network().toString(),
                         view.networkName(),
