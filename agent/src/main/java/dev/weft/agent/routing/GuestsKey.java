@@ -22,7 +22,7 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>the key that this machine has sealed in the ledger, which is newer than any backup;
- *   <li>the key in the file, which version 0.3 drew at random, and which is then wrapped;
+ *   <li>the key in the file, which version 0.3 drew at random, and which is then sealed;
  *   <li>the key derived from the identity key, which needs no seal.
  * </ol>
  */
@@ -91,7 +91,7 @@ public final class GuestsKey {
     private boolean hasLostKeyOf(Gateway stated, Snapshot snapshot) {
         // The derived key may have stood in while the sealed one was on its way.
         return unsealed(snapshot)
-                .map(wrapped -> !names(stated, wrapped) && !names(stated, derived()))
+                .map(key -> !names(stated, key) && !names(stated, derived()))
                 .orElseGet(() -> !names(stated, readable().orElseGet(this::derived)));
     }
 
@@ -107,7 +107,7 @@ public final class GuestsKey {
     }
 
     private Optional<PrivateKey32> unsealed(Snapshot snapshot) {
-        return sealedIn(snapshot).flatMap(wrapped -> wrapped.open(identity(), crypto));
+        return sealedIn(snapshot).flatMap(fact -> fact.open(identity(), crypto));
     }
 
     private Optional<PrivateKey32> stored() {

@@ -20,7 +20,7 @@ public record SealedKey(String nonce, String ciphertext) {
     public static final Topic<SealedKey> TOPIC = new Topic<>(
             "sealed-key",
             false,
-            value -> Map.of("nonce", value.nonce, "ciphertext", value.ciphertext),
+            key -> Map.of("nonce", key.nonce, "ciphertext", key.ciphertext),
             (key, fields) -> new SealedKey(Topic.required(fields, "nonce"), Topic.required(fields, "ciphertext")));
 
     private static final byte[] KEY_DOMAIN = "weft-sealed-key".getBytes(StandardCharsets.US_ASCII);

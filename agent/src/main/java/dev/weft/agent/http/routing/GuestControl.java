@@ -1,4 +1,5 @@
 package dev.weft.agent.http.routing;
+import dev.weft.controlplane.routing.StrandedGuests;
 
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
@@ -135,6 +136,8 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         if (guest.hasExpired(machine.epochSeconds())) {
             throw new ControlPlaneException(
                     guest.name() + " has expired: say with --expires for how long it is to be valid");
+        } else if (guest.gateway().equals(before.gateway()) && StrandedGuests.includes(guest, view())) {
+            throw new ControlPlaneException(guest.name() + " needs a new key, since the old one is listed as stranded");
         }
         return configure(guest, before, request);
     }
