@@ -37,7 +37,7 @@ class LostMachineLabTest {
     private static final String[] EVERY_PORT = {"7001/tcp", "7001/udp", "7002/tcp", "7002/udp"};
 
     private static final String SINCE = "\"yesterday 18:00\"";
-    private static final Pattern BLOCK = Pattern.compile("^```\\n(.*?)^```", Pattern.DOTALL | Pattern.MULTILINE);
+    private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w*)\n(.*?)```");
 
     /** Each constant is a command of the page, and is run below. */
     private enum Documented {
@@ -105,7 +105,9 @@ class LostMachineLabTest {
     void thePageHasTheCommandsThatAreRunHereAndNoOthers() throws IOException {
         assertThat(BLOCK.matcher(Files.readString(Path.of("../docs/3-how-to/lost-machine.md")))
                         .results()
-                        .flatMap(block -> block.group(1).lines()))
+                        // A block of text shows output.
+                        .filter(block -> !block.group(1).equals("text"))
+                        .flatMap(block -> block.group(2).lines()))
                 .containsExactlyElementsOf(Stream.of(Documented.values())
                         .map(command -> command.line)
                         .toList());

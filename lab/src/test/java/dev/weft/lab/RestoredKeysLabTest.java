@@ -112,7 +112,7 @@ class RestoredKeysLabTest {
             network.await(
                     2,
                     "the phone is stranded",
-                    () -> network.agent(1).text("/v1/guests").contains("\"stranded\""));
+                    () -> network.agent(2).text("/v1/guests").contains("\"stranded\""));
         }
     }
 

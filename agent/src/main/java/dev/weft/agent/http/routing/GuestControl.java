@@ -1,5 +1,4 @@
 package dev.weft.agent.http.routing;
-import dev.weft.controlplane.routing.StrandedGuests;
 
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
@@ -24,6 +23,7 @@ import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.routing.StrandedGuests;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.ReservedNames;
