@@ -175,7 +175,8 @@ class MovedExitLabTest {
         assertThat(plane.plane()).isEqualTo("coordinator");
         assertThat(plane.trouble()).isEmpty();
         assertOthersStayConfined();
-        assertThat(namesAskedDirectly()).containsOnly("exit.test", "coordinator.test");
+        // Whether the agent has missed its exit yet, and so has looked it up, is a matter of timing.
+        assertThat(namesAskedDirectly()).contains("coordinator.test").isSubsetOf("exit.test", "coordinator.test");
     }
 
     private void enrolUser(String... exitSettings) {
