@@ -6,7 +6,14 @@ import java.util.List;
 /** The files of the agent's page. The lab's page shares its style and wording. */
 public final class AgentPage {
     static final List<String> ASSETS = List.of(
+            "activity.css",
+            "activity.js",
             "app.js",
+            "console.css",
+            "map.css",
+            "map.js",
+            "map-layout.js",
+            "tabs.js",
             "changes.js",
             "detail.js",
             "icon.svg",

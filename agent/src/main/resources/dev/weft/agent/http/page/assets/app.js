@@ -1,15 +1,18 @@
 // Puts the page together: what the agent tells goes to each part of it.
 
+import * as activity from './activity.js';
 import { Detail } from './detail.js';
 import { byId, say } from './dom.js';
 import { showGuests } from './guests.js';
 import { follow } from './live.js';
+import * as map from './map.js';
 import { MemberTable } from './members.js';
 import { Overview } from './overview.js';
 import { Past } from './past.js';
 import { moveTo, place } from './place.js';
 import { ReachMatrix } from './reach.js';
 import { access, showRules } from './rules.js';
+import { Tabs } from './tabs.js';
 import { showDisputes, showNotices, showNoVerdict, showVerdict } from './verdict.js';
 import * as words from './words.js';
 
@@ -32,6 +35,11 @@ const table = new MemberTable(explain);
 const overview = new Overview(explain);
 const reach = new ReachMatrix(explain);
 const past = new Past(show, explain);
+const tabs = new Tabs({
+  machines: { title: 'Machines', mount: () => () => {} },
+  map: { title: 'Map', mount: map.mount },
+  activity: { title: 'Activity', mount: activity.mount },
+}, { open: explain });
 
 function show() {
   const at = past.view?.at ?? null;
@@ -76,6 +84,7 @@ follow({
     say(byId('network'), status.network.name || 'Weft');
     say(byId('node'), `seen from ${status.node.name ?? 'this machine'}`);
     show();
+    tabs.show({ members, status, rules, guests });
     past.heard(status.ledger.digest);
     if (isFirst) restore();
   },
@@ -88,7 +97,7 @@ follow({
 });
 
 addEventListener('keydown', (event) => {
-  if (event.key === '/' && !event.target.closest?.('input') && !event.ctrlKey && !event.metaKey) {
+  if (event.key === '/' && byId('query').checkVisibility() && !event.target.closest?.('input, textarea, dialog') && !event.ctrlKey && !event.metaKey) {
     event.preventDefault();
     byId('query').focus();
   }

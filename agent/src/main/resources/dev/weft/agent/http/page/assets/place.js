@@ -1,9 +1,9 @@
 // What is shown stands in the page's address, so that it can be sent to somebody else and outlives a reload.
 
-/** `member`: whose state is explained; `at`: the moment that is shown; `since`: the one it is compared with. */
+/** `view`: which tab is open; `member`: whose state is explained; `at`: the moment that is shown; `since`: the one it is compared with. */
 export function place() {
   const query = new URLSearchParams(location.search);
-  return { member: query.get('member'), at: query.get('at'), since: query.get('since') };
+  return { view: query.get('view'), member: query.get('member'), at: query.get('at'), since: query.get('since') };
 }
 
 export function moveTo(changes) {
