@@ -1,4 +1,7 @@
 package dev.weft.agent.http;
+import dev.weft.agent.http.console.Console;
+import dev.weft.agent.http.connection.AccessCheck;
+import dev.weft.agent.http.json.PageJson;
 
 import dev.weft.agent.http.connection.Connectors;
 import dev.weft.agent.http.connection.SlowClients;
@@ -72,6 +75,11 @@ final class HttpServer {
                 connector.addEventListener(slowClients.connections());
                 return connector;
             });
+            Console console = new Console(agent.controlPlane()::snapshot, () -> PageJson.at(ports.local()).url());
+            // Longer responses are compressed for clients that support it.
+            config.routes.before(context -> context.header("Vary", "Accept-Encoding"));
+            config.routes.before(context -> AccessCheck.check(context, console::admits));
+            console.register(config.routes);
             Metrics metrics = new Metrics(agent, hub, slowClients, times, clock);
             new Routes(agent, new EventRoutes(hub, slowClients), new OperationsRoutes(agent, metrics))
                     .register(config.routes);

@@ -1,6 +1,6 @@
 package dev.weft.agent.http;
 
-import dev.weft.agent.http.connection.AccessCheck;
+
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.event.EventRoutes;
 import dev.weft.agent.http.json.EmptyBodyJson;
@@ -47,9 +47,8 @@ final class Routes {
     }
 
     void register(RoutesConfig routes) {
-        // Longer responses are compressed for clients that support it.
-        routes.before(context -> context.header("Vary", "Accept-Encoding"));
-        routes.before(AccessCheck::check);
+        
+        
         Answers.read(routes, "/v1/status", context -> Answers.json(context, Views.status(agent, snapshot())));
         Answers.read(routes, "/v1/members", context -> Answers.json(context, Views.members(agent)));
         Answers.read(routes, "/v1/members/{idOrName}", this::member);

@@ -1,11 +1,12 @@
 package dev.weft.program.http;
+import java.util.function.Predicate;
 
 import io.javalin.http.Context;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+
 
 /**
  * Rejects unauthorized requests to a loopback interface. A third-party page in the same browser has no token and cannot
@@ -18,7 +19,7 @@ public final class TokenAccess {
     private static final Pattern LOOPBACK =
             Pattern.compile("(localhost|127(\\.[0-9]{1,3}){3}|\\[::1\\])(:[0-9]{1,5})?");
 
-    private final byte[] token;
+    private final Predicate<String> isToken;
     private final String header;
     private final String ownerName;
     private final String tokenHint;
@@ -31,7 +32,12 @@ public final class TokenAccess {
      * @param tokenHint a clause that tells users where to find the token
      */
     public TokenAccess(String token, String header, String ownerName, String tokenHint) {
-        this.token = token.getBytes(StandardCharsets.UTF_8);
+        this(given -> isSame(token, given), header, ownerName, tokenHint);
+    }
+
+    /** The same for tokens that come and go. */
+    public TokenAccess(Predicate<String> isToken, String header, String ownerName, String tokenHint) {
+        this.isToken = isToken;
         this.header = header;
         this.ownerName = ownerName;
         this.tokenHint = tokenHint;
@@ -50,7 +56,7 @@ public final class TokenAccess {
         if (origin != null && !origin.equals("http://" + host)) {
             throw new Problem(403, "a page of another origin may not use " + ownerName);
         }
-        if (!holdsToken(context.header("Authorization"))) {
+        if (!isToken.test(tokenOf(context))) {
             context.header("WWW-Authenticate", "Bearer");
             throw new Problem(401, "send the token of " + ownerName + "; " + tokenHint);
         }
@@ -59,11 +65,16 @@ public final class TokenAccess {
         }
     }
 
-    /** Compares the token in constant time. */
-    private boolean holdsToken(@Nullable String authorization) {
-        return authorization != null
-                && authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
-                && MessageDigest.isEqual(
-                        token, authorization.substring(SCHEME.length()).strip().getBytes(StandardCharsets.UTF_8));
+    /** The token that a request carries; empty if it has none. */
+    public static String tokenOf(Context context) {
+        String authorization = context.header("Authorization");
+        return authorization != null && authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
+                ? authorization.substring(SCHEME.length()).strip()
+                : "";
+    }
+
+    /** Compares in constant time. */
+    public static boolean isSame(String token, String given) {
+        return MessageDigest.isEqual(token.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
     }
 }

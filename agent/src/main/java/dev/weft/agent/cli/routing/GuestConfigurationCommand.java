@@ -1,4 +1,5 @@
 package dev.weft.agent.cli.routing;
+import dev.weft.agent.routing.QrCode;
 
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;

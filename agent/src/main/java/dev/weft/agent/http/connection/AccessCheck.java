@@ -1,4 +1,5 @@
 package dev.weft.agent.http.connection;
+import java.util.function.Predicate;
 
 import dev.weft.program.http.Problem;
 import io.javalin.http.Context;
@@ -21,7 +22,13 @@ public final class AccessCheck {
 
     private AccessCheck() {}
 
-    public static void check(Context context) {
+    /** Whether a request has arrived at the Unix socket, which no browser reaches. */
+    public static boolean isOnSocket(Context context) {
+        return AccessPoint.of(context.req()) == AccessPoint.SOCKET;
+    }
+
+    /** @param admitted whether a change that has arrived at the local port belongs to an admin's session */
+    public static void check(Context context, Predicate<Context> admitted) {
         AccessPoint accessPoint = AccessPoint.of(context.req());
         if (accessPoint == AccessPoint.SOCKET) {
             return;
@@ -40,7 +47,7 @@ public final class AccessCheck {
                     "other members may read "
                             + String.join(", ", MESH_PATHS.stream().sorted().toList()) + " here, and nothing else");
         }
-        if (!READING.contains(context.method().name())) {
+        if (!READING.contains(context.method().name()) && !(accessPoint == AccessPoint.LOCAL && admitted.test(context))) {
             throw new Problem(
                     403, "this port is for reading; " + context.method() + " works on the agent's Unix socket");
         }

@@ -28,13 +28,19 @@ export class Session {
   takeToken() {
     const token = decodeURIComponent(location.hash.slice(1));
     if (!TOKEN_SHAPE.test(token)) return false;
+    this.keep(token);
+    history.replaceState(null, '', location.pathname + location.search);
+    return true;
+  }
+
+  /** Null forgets the token. */
+  keep(token) {
     try {
-      localStorage.setItem(this.#name, token);
+      if (token === null) localStorage.removeItem(this.#name);
+      else localStorage.setItem(this.#name, token);
     } catch {
       this.#fallback = token; // storage is switched off: it lasts as long as the page
     }
-    history.replaceState(null, '', location.pathname + location.search);
-    return true;
   }
 
   /** Null when this browser has none. */

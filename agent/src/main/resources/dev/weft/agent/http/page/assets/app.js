@@ -1,9 +1,12 @@
 // Puts the page together: what the agent tells goes to each part of it.
 
 import * as activity from './activity.js';
+import { resume } from './admin.js';
 import { Detail } from './detail.js';
 import { byId, say } from './dom.js';
-import { showGuests } from './guests.js';
+import { showFindings } from './findings.js';
+import * as guestsView from './guests.js';
+import * as invites from './invites.js';
 import { follow } from './live.js';
 import * as map from './map.js';
 import { MemberTable } from './members.js';
@@ -11,9 +14,10 @@ import { Overview } from './overview.js';
 import { Past } from './past.js';
 import { moveTo, place } from './place.js';
 import { ReachMatrix } from './reach.js';
-import { access, showRules } from './rules.js';
+import * as routes from './routes.js';
+import * as rulesView from './rules.js';
 import { Tabs } from './tabs.js';
-import { showDisputes, showNotices, showNoVerdict, showVerdict } from './verdict.js';
+import { showDisputes, showNoVerdict, showVerdict } from './verdict.js';
 import * as words from './words.js';
 
 let members = [];
@@ -36,8 +40,11 @@ const overview = new Overview(explain);
 const reach = new ReachMatrix(explain);
 const past = new Past(show, explain);
 const tabs = new Tabs({
-  machines: { title: 'Machines', mount: () => () => {} },
+  machines: { title: 'Machines', mount: invites.mount },
   map: { title: 'Map', mount: map.mount },
+  phones: { title: 'Phones', mount: guestsView.mount },
+  routes: { title: 'Routes', mount: routes.mount },
+  rules: { title: 'Rules', mount: rulesView.mount },
   activity: { title: 'Activity', mount: activity.mount },
 }, { open: explain });
 
@@ -47,7 +54,7 @@ function show() {
   byId('app').classList.toggle('then', at !== null);
   const wrong = showVerdict(shown(), at === null ? status : null, explain);
   showDisputes(shown());
-  showNotices(status.findings);
+  showFindings(status.findings, explain);
   if (at === null && byId('app').classList.contains('stale')) showNoVerdict();
   table.show(shown());
   overview.show(shown());
@@ -71,11 +78,10 @@ follow({
     members = toldMembers.map((member) => ({
       ...member,
       version: member.self ? toldStatus.version : words.version(member),
-      access: access(member, rules),
+      access: rulesView.access(member, rules),
       warnings: toldStatus.warnings.filter((warning) => warning.id === member.id).map((warning) => warning.text),
     }));
-    showRules(rules);
-    showGuests(guests);
+    resume();
     status = toldStatus;
     const isFirst = lastNews === null;
     lastNews = new Date();
@@ -85,6 +91,7 @@ follow({
     say(byId('node'), `seen from ${status.node.name ?? 'this machine'}`);
     show();
     tabs.show({ members, status, rules, guests });
+    tabs.count('routes', status.findings.filter(({ code }) => code === 'route-unapproved').length, 'waiting for approval');
     past.heard(status.ledger.digest);
     if (isFirst) restore();
   },

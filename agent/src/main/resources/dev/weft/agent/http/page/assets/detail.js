@@ -3,6 +3,8 @@
 import { copyable } from './copy.js';
 import { button, byId, el, isolated, say } from './dom.js';
 import { read } from './live.js';
+import { redraw } from './parts.js';
+import { memberActions } from './trust.js';
 import * as words from './words.js';
 
 const NARROW = matchMedia('(max-width: 60rem)');
@@ -12,6 +14,7 @@ export class Detail {
   #title = el('h2');
   #cause = el('div', 'cause');
   #warnings = el('div', 'cause');
+  #actions = el('div', 'actions');
   #facts = el('dl', 'both');
   #more = el('dl', 'more');
   #chain = el('div', 'why');
@@ -27,11 +30,11 @@ export class Detail {
     this.#title.id = 'detail-title';
     this.#title.tabIndex = -1;
     const close = button('close', () => this.close(), 'Close');
-    this.#dialog.append(el('header', '', this.#title, close), this.#warnings, this.#cause, this.#facts,
+    this.#dialog.append(el('header', '', this.#title, close), this.#warnings, this.#cause, this.#facts, this.#actions,
       el('h3', '', 'Details'), this.#more, el('details', 'signed', el('summary', '', 'Signed history'), this.#chain));
     this.#dialog.addEventListener('close', () => this.#end());
     document.addEventListener('keydown', (event) => {
-      if (event.key === 'Escape' && this.#dialog.open && !event.defaultPrevented) this.close();
+      if (event.key === 'Escape' && this.#dialog.open && !event.defaultPrevented && !byId('sheet').open) this.close();
     });
   }
 
@@ -68,6 +71,8 @@ export class Detail {
   /** The same member as it is now. */
   update(member, told) {
     say(this.#title, member.name);
+    const isPresent = told === null && !words.isGone(member);
+    redraw(this.#actions, [isPresent, member.id, member.name, member.role, member.tags], () => (isPresent ? memberActions(member) : []));
     const text = JSON.stringify([told, member.since, member.warnings, member.tunnel?.lastHandshake, facts(member, told), whereabouts(member)]);
     if (text !== this.#told) {
       this.#told = text;
@@ -131,6 +136,7 @@ function whereabouts(member) {
     ['Endpoints', member.endpoints, true],
     ['Services', words.offered(member).map((service) => `${service.name} (port ${service.port})`)],
     ['Role', [{ owner: 'Owner', admin: 'Admin', member: 'Member' }[member.role]]],
+    ['Tags', member.tags ?? []],
     ['Version', [member.version]],
     ['Access rules', [member.access]],
     ['ID', [member.id], true],
@@ -147,7 +153,7 @@ function cause(member, { entries }, told) {
   const { dispute } = member;
   return [
     ...[suspicion, entry].filter(Boolean).map((one) => el('p', 'text', isolated(sentence(one.text)), ' ', el('span', 'soft', time(one.time)))),
-    entry || told === null ? '' : el('p', 'soft', "The entries from that time are not listed here; 'weft ledger' has them."),
+    entry || told === null ? '' : el('p', 'soft', 'The entries from that time are not listed here; Activity has them.'),
     !dispute ? '' : el('p', 'text', isolated(`${dispute.by} saw it as ${words.statusLabel(dispute.status).toLowerCase()} at that time.`)),
   ];
 }

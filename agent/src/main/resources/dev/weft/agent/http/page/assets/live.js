@@ -22,7 +22,7 @@ export async function read(path, signal = AbortSignal.timeout(ANSWER_WITHIN_MILL
   throw new Error(problem.detail ?? `the agent answered with status ${answer.status}`);
 }
 
-/** Calls `fresh(members, status, rules, guests)` whenever there is news and every few seconds, or `stale(error)`. */
+/** Calls `fresh(members, status, rules, guests)` whenever there is news, after the page has signed something, and every few seconds, or `stale(error)`. */
 export function follow({ fresh, stale }) {
   let stream = null;
   let timer = 0;
@@ -66,6 +66,7 @@ export function follow({ fresh, stale }) {
     stream.addEventListener('error', () => schedule(0));
   }
 
+  addEventListener('signed', () => schedule(0));
   document.addEventListener('visibilitychange', () => {
     if (document.hidden) {
       stream?.close();

@@ -127,7 +127,7 @@ export class MemberTable {
 
 function textOf(member) {
   const services = words.offered(member).map((service) => service.name);
-  return [member.name, member.hostName, member.id, member.meshIp4, member.meshIp6, ...member.endpoints, ...services].join(' ').toLowerCase();
+  return [member.name, member.hostName, member.id, member.meshIp4, member.meshIp6, ...member.endpoints, ...services, ...words.tags(member)].join(' ').toLowerCase();
 }
 
 /** One member's line. */
@@ -153,7 +153,7 @@ class Row {
     const { level: judged } = words.judge(member);
     const traffic = member.tunnel && member.tunnel.state !== 'none' ? member.tunnel : null;
     say(this.#name, member.name);
-    say(this.#tags, [member.self && 'this machine', member.admin && member.role].filter(Boolean).join(' · '));
+    say(this.#tags, [member.self && 'this machine', member.admin && member.role, ...words.tags(member)].filter(Boolean).join(' · '));
     say(this.#state, words.status(member), `mark ${member.status}`);
     say(this.#dispute, member.dispute ? `${words.statusLabel(member.dispute.status)} for ${member.dispute.by}` : '');
     this.#addresses([member.meshIp4 ?? member.meshIp6, member.hostName].filter(Boolean));

@@ -1,6 +1,6 @@
 // The page's views, one at a time. A view is built when it is first shown, and gets news only while it is visible.
 
-import { byId, el } from './dom.js';
+import { byId, el, say } from './dom.js';
 import { moveTo, place } from './place.js';
 
 const HOME = 'machines';
@@ -46,7 +46,15 @@ export class Tabs {
     this.#news = news;
     const name = this.#current;
     this.#shows[name] ??= this.#views[name].mount(byId(`view-${name}`), this.#context);
-    this.#shows[name](news);
+    // The bar says so if the agent does not answer, and the next news tries again.
+    Promise.resolve(this.#shows[name](news)).catch((error) => console.warn(error.message));
+  }
+
+  /** Shows on a tab how many things there need attention. */
+  count(name, number, what) {
+    const badge = this.#links[name].querySelector('.badge');
+    say(badge, number > 0 ? `${number}` : '');
+    badge.title = `${number} ${what}`;
   }
 
   #follow() {

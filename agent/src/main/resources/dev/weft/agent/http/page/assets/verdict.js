@@ -1,20 +1,16 @@
 // The first thing to read: whether anything is wrong, and with whom.
 
 import { button, byId, el, isolated, say } from './dom.js';
+import { needsAction } from './findings.js';
 import * as words from './words.js';
 
 const MAX_NAMED = 8;
-/** More are there when somebody asks. */
-const MAX_NOTICES = 3;
 
 const STANDINGS = {
   joining: 'This machine is joining. No member has answered yet.',
   left: 'This machine has left the network.',
   revoked: 'This machine was revoked.',
 };
-
-const needsAction = ({ severity }) => severity === 'error' || severity === 'warning';
-const kindOf = (finding) => (finding.severity === 'error' || finding.code === 'interface-broken' ? 'broken' : needsAction(finding) ? 'doubt' : 'quiet');
 
 /** What is wrong with the mesh, the worst first. */
 function troubles(members) {
@@ -79,20 +75,6 @@ export function showDisputes(members) {
   box.replaceChildren(el('h2', '', 'Other members saw it differently'),
     ...sentences.slice(0, MAX_NAMED).map((sentence) => el('p', '', isolated(sentence))),
     el('p', 'soft', 'They were out of contact with this machine, so it learned this only later. The table shows what it knew then.'));
-}
-
-/** The agent's findings; each opens to its cause and remedy. */
-export function showNotices(findings) {
-  const list = byId('notices');
-  const text = JSON.stringify(findings);
-  if (list.dataset.shown === text) return;
-  list.dataset.shown = text;
-  const items = findings.map((finding) => el('li', `notice ${kindOf(finding)}`, el('details', '',
-    el('summary', '', isolated(words.dated(finding.evidence)), ' ', el('span', 'soft', `[${finding.code}]`)),
-    el('p', '', `${finding.cause} ${finding.remedy}`))));
-  const rest = items.splice(MAX_NOTICES);
-  list.replaceChildren(...items, ...(rest.length === 0 ? [] : [
-    el('li', 'rest', el('details', '', el('summary', '', words.count(rest.length, 'more finding')), el('ul', 'notices', ...rest)))]));
 }
 
 /** Without news from the agent, the last verdict may no longer hold. */

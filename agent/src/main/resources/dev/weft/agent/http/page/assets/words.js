@@ -113,9 +113,19 @@ export function lookFrom(time) {
 
 /** How long ago a time is: `3 min`. */
 export function ago(time, now = moment ?? Date.now()) {
-  const seconds = Math.max(0, Math.round((now - Date.parse(time)) / 1000));
-  const [length, unit] = SPANS.find(([span]) => seconds >= span) ?? [1, 's'];
+  return span(Math.max(0, Math.round((now - Date.parse(time)) / 1000)));
+}
+
+/** A length of time in its largest unit, rounded down. */
+export function span(seconds) {
+  const [length, unit] = SPANS.find(([least]) => seconds >= least) ?? [1, 's'];
   return `${Math.floor(seconds / length)} ${unit}`;
+}
+
+/** A clause from the agent as a sentence. A first word that may be a name keeps its case. */
+export function sentence(clause) {
+  const text = clause.replace(/^(an?|the|this|that|these|no|not|only|it|its|all|what|there) /, (word) => word[0].toUpperCase() + word.slice(1));
+  return /[.?]$/.test(text) ? text : `${text}.`;
 }
 
 export function count(number, one, many = `${one}s`) {
@@ -130,6 +140,9 @@ export const byName = (a, b) => collator.compare(a.name, b.name) || (a.id < b.id
 
 /** The service in which an agent describes itself. */
 const MESH = 'weft-mesh';
+
+/** As the rules write them. */
+export const tags = (holder) => (holder.tags ?? []).map((tag) => `tag:${tag}`);
 
 export const offered = (member) => member.services.filter((service) => service.name !== MESH);
 

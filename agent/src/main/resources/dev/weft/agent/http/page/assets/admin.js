@@ -1,0 +1,88 @@
+// An admin's session, which 'weft page --admin' opens. The agent decides what it may do; the page only hides what would be refused.
+
+import { button, byId, el, say } from './dom.js';
+import { Refused, Session } from './session.js';
+import { openSheet, paragraph, pasteable } from './sheet.js';
+import * as words from './words.js';
+
+/** Adding a guest waits up to 20 s for its gateway. */
+const ANSWER_WITHIN_MILLIS = 45_000;
+const session = new Session('weft-console', 'X-Weft-Console');
+let resuming = Promise.resolve();
+
+/** `admin` or `owner` in a session, and else `none`. */
+export const role = () => byId('app').dataset.role;
+
+/** Asks the agent to change something, and returns its answer. */
+export async function send(method, path, body) {
+  try {
+    const answer = await session.request(method, path, { body, signal: AbortSignal.timeout(ANSWER_WITHIN_MILLIS) });
+    return await answer.json();
+  } catch (error) {
+    if (!(error instanceof Refused)) throw new Error('the agent did not answer, so it is not known whether this was done', { cause: error });
+    if (error.status === 401 || session.token === null) {
+      showEnded('The admin session has ended.');
+      throw new Error("the admin session has ended; 'sudo weft page --admin' prints a new link", { cause: error });
+    }
+    throw error;
+  }
+}
+
+/** Opens the session of a link in the address, or finds out whether the present one still holds. */
+export function resume() {
+  // One at a time: a link that is sent twice has been used.
+  resuming = resuming.then(async () => {
+    const before = session.token;
+    const isLink = session.takeToken();
+    if (session.token === null || await holds()) return;
+    session.keep(isLink ? before : null);
+    if (session.token === null || !await holds()) showEnded(isLink ? 'That link was used before, or has expired.' : 'The admin session has ended.');
+  });
+  return resuming;
+}
+
+/** False if the agent refuses the token. An agent that does not answer may still know it. */
+async function holds() {
+  try {
+    const answer = await session.request('POST', '/v1/console/session', { signal: AbortSignal.timeout(ANSWER_WITHIN_MILLIS) });
+    const { token, secondsLeft, role: given } = await answer.json();
+    session.keep(token);
+    byId('app').dataset.role = given;
+    say(byId('session'), `${given === 'owner' ? 'Owner' : 'Admin'} for ${words.span(secondsLeft)}`);
+    byId('ended').hidden = true;
+    return true;
+  } catch (error) {
+    return !(error instanceof Refused);
+  }
+}
+
+function showEnded(why) {
+  session.keep(null);
+  byId('app').dataset.role = 'none';
+  say(byId('session'), 'Read-only');
+  byId('ended').hidden = why === '';
+  byId('ended').replaceChildren(why, ' ', button('plain', explainSession, 'Get a new link'));
+}
+
+/** Says how to get a session, or offers to end this one. */
+export function explainSession() {
+  if (role() === 'none') {
+    openSheet('Make changes from this page',
+      paragraph('This page is read-only. To invite machines, add phones, approve routes and sign rules, run this on the machine that serves it, which must be an owner or an admin:'),
+      pasteable('sudo weft page --admin'),
+      paragraph('Then open the link that it prints. The link works once, and the session ends by itself.'));
+    return;
+  }
+  const sheet = openSheet('Admin session',
+    paragraph(role() === 'owner' ? 'This browser acts for this machine, which is an owner of the network.'
+      : 'This browser acts for this machine, which is an admin: it can invite machines, and revoke those that it invited. Phones, routes, names, tags and roles need an owner.'),
+    el('p', 'soft', 'Ending the session ends those of other browsers on this machine too.'));
+  sheet.offer('End the session', async () => {
+    await send('DELETE', '/v1/console');
+    showEnded('');
+    sheet.close();
+  });
+}
+
+byId('session').addEventListener('click', explainSession);
+addEventListener('hashchange', resume);

@@ -1,0 +1,44 @@
+// The agent's findings. Where a task can be done on this page, a link to it stands in the place of the command.
+
+import { button, byId, el } from './dom.js';
+import { redraw } from './parts.js';
+import { withCommands } from './sheet.js';
+import { linkTo } from './tabs.js';
+import * as words from './words.js';
+
+/** More are there when somebody asks. */
+const MAX_SHOWN = 3;
+/** The verdict above names these members, each with a button. */
+const IN_VERDICT = ['members-dead'];
+/** The clause at the end of a finding that names a command. */
+const COMMAND = /(;|:|\.) (an owner approves it with: |')(sudo )?weft .*$/;
+
+/** By code: the view on which it is mended, the link's label, and the remedy. */
+const ON_PAGE = {
+  'route-unapproved': ['routes', 'Review the offer', 'An owner approves it under Routes.'],
+  'rules-ineffective': ['rules', 'Open the rules', 'Correct and sign the rules under Rules, or upgrade the members that are named.'],
+  'name-reserved': ['routes', 'Open the names', "Change the setting 'name' on that member, or remove the name under Routes or the guest under Phones. If the member took the name on purpose, revoke it."],
+};
+
+export const needsAction = ({ severity }) => severity === 'error' || severity === 'warning';
+const kindOf = (finding) => (finding.severity === 'error' || finding.code === 'interface-broken' ? 'broken' : needsAction(finding) ? 'doubt' : 'minor');
+
+function notice(finding, open) {
+  const [view, label, remedy = finding.remedy] = ON_PAGE[finding.code] ?? [];
+  return el('li', `notice ${kindOf(finding)}`,
+    el('details', '',
+      el('summary', '', ...withCommands(view ? finding.evidence.replace(COMMAND, '') : finding.evidence), ' ', el('span', 'soft', `[${finding.code}]`)),
+      el('p', '', ...withCommands(`${finding.cause} ${remedy}`))),
+    view && linkTo(view, label),
+    finding.id && button('plain', () => open(finding.id), `Show ${finding.name}`));
+}
+
+/** Each opens to its cause and remedy; `open(id)` shows a member's details. */
+export function showFindings(findings, open) {
+  redraw(byId('notices'), findings, () => {
+    const items = findings.filter(({ code }) => !IN_VERDICT.includes(code)).map((finding) => notice(finding, open));
+    const rest = items.splice(MAX_SHOWN);
+    return [...items, rest.length > 0
+      && el('li', 'rest', el('details', '', el('summary', '', words.count(rest.length, 'more finding')), el('ul', 'notices', ...rest)))];
+  });
+}

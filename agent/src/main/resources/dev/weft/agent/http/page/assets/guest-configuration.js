@@ -1,0 +1,61 @@
+// A guest's configuration. Its private key is made in this browser, and is gone when the dialog closes.
+
+import { send } from './admin.js';
+import { button, el } from './dom.js';
+import { notes } from './parts.js';
+import { paragraph } from './sheet.js';
+import { mirrored, report, review } from './signing.js';
+import * as words from './words.js';
+
+const SVG = 'http://www.w3.org/2000/svg';
+const INTERFACE = '[Interface]\n';
+/** WireGuard's apps name the tunnel after the file, and refuse a longer name. */
+const MAX_TUNNEL_NAME = 15;
+
+/** Both keys in WireGuard's base64. */
+async function newKeys() {
+  try {
+    const pair = await crypto.subtle.generateKey('X25519', true, ['deriveBits']);
+    const { d, x } = await crypto.subtle.exportKey('jwk', pair.privateKey);
+    const [privateKey, publicKey] = [d, x].map((key) => `${key.replaceAll('-', '+').replaceAll('_', '/')}=`);
+    return { privateKey, publicKey };
+  } catch (error) {
+    throw new Error("this browser cannot make a WireGuard key: update it, or use 'weft guest add'", { cause: error });
+  }
+}
+
+/** Previews and signs a request that gives a guest a new key, and shows the configuration. */
+export async function configure(title, label, path, request) {
+  const { privateKey, publicKey } = await newKeys();
+  await review(title, label, {
+    ...mirrored('POST', path, { ...request, publicKey }),
+    async done({ guest, configuration, notes: remarks }) {
+      const text = configuration.replace(INTERFACE, `${INTERFACE}PrivateKey = ${privateKey}\n`);
+      const code = await send('POST', '/v1/console/qr', { text })
+        .then(({ rows }) => picture(rows), (error) => paragraph(`${words.sentence(error.message)} Use the file.`, 'problem'));
+      report(`Scan this on ${guest.name}`, [
+        el('div', 'scan', code, el('div', '',
+          paragraph('In the WireGuard app, add a tunnel, and choose to scan a QR code. On a computer, import the file instead.'),
+          paragraph('Both hold the private key, and are shown only this once.', 'soft'),
+          button('quiet', () => download(`${guest.name.slice(0, MAX_TUNNEL_NAME)}.conf`, text), 'Download the file'))),
+        ...notes(remarks),
+      ]);
+    },
+  });
+}
+
+function picture(rows) {
+  const svg = document.createElementNS(SVG, 'svg');
+  const path = document.createElementNS(SVG, 'path');
+  path.setAttribute('d', rows.flatMap((row, y) => [...row.matchAll(/1+/g)].map((run) => `M${run.index} ${y}h${run[0].length}v1H${run.index}z`)).join(''));
+  svg.setAttribute('viewBox', `0 0 ${rows.length} ${rows.length}`);
+  svg.classList.add('qr');
+  svg.append(path);
+  return Object.assign(svg, { role: 'img', ariaLabel: 'QR code of the configuration' });
+}
+
+function download(name, text) {
+  const address = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));
+  Object.assign(el('a'), { href: address, download: name }).click();
+  URL.revokeObjectURL(address);
+}

@@ -1,0 +1,91 @@
+// Invites: issuing one, seeing its machine arrive, and withdrawing it.
+
+import { role, send } from './admin.js';
+import { byId, el, isolated } from './dom.js';
+import { choice, items, moreOptions, tagsField, textField } from './fields.js';
+import { read } from './live.js';
+import { action, heading, locked, notes, redraw, table } from './parts.js';
+import { openSheet, paragraph, pasteable } from './sheet.js';
+import { poll, rehearsed, reviewAtOnce } from './signing.js';
+import * as words from './words.js';
+
+const VALIDITIES = [['3600', '1 hour'], ['86400', '1 day'], ['604800', '7 days'], ['2592000', '30 days']];
+const ABSENCES = [['', 'Never'], ['600', 'After 10 minutes offline'], ['3600', 'After an hour offline'], ['86400', 'After a day offline']];
+const ROLES = [
+  ['member', 'Member: uses the network'],
+  ['admin', 'Admin: also invites others'],
+  ['owner', 'Owner: decides on everything'],
+];
+
+export const roleField = (chosen) => choice('role', 'Role', role() === 'owner' ? ROLES : ROLES.slice(0, -1), chosen);
+export const validityField = () => choice('validity', 'The invite is valid for', VALIDITIES);
+
+/** The part of a request that those two fields give. */
+export const terms = (values) => ({ validitySeconds: Number(values.validity), admin: values.role === 'admin', owner: values.role === 'owner' });
+
+function invite() {
+  openSheet('Invite a machine',
+    paragraph('For a Linux machine on which Weft is installed. A phone, a Mac or a Windows PC is added under Phones.', 'soft'),
+    roleField('member'), validityField(), tagsField(),
+    moreOptions(
+      textField('uses', 'Number of machines', '', { type: 'number', min: 1, max: 10_000, value: 1, required: true }),
+      choice('absence', 'Remove them by themselves', ABSENCES, '', 'For short-lived machines, such as CI runners.')),
+  ).offer('Create the invite', async (values) => {
+    const issued = await send('POST', '/v1/invites', {
+      ...terms(values), uses: Number(values.uses), tags: items(values.tags), ephemeralSeconds: Number(values.absence) || undefined,
+    });
+    dispatchEvent(new Event('signed'));
+    showToken(issued, (content) => openSheet('Paste this on the new machine', ...content));
+  });
+}
+
+/** Shows a token once, in the step that `open(content)` makes, and tells who arrives with it. */
+export function showToken({ token, name, validitySeconds, uses, notes: remarks }, open) {
+  const arrival = Object.assign(el('p', 'waiting', 'Waiting for the machine to join …'), { role: 'status' });
+  const step = open([
+    // From standard input, so that other users of that machine do not see it among the processes.
+    pasteable(`sudo weft join - <<END\n${token}\nEND`),
+    paragraph(`Whoever has these lines can join, so they are shown only once. Invite ${name} is valid for ${words.span(validitySeconds)}, for ${words.count(uses, 'machine')}.`, 'soft'),
+    ...notes(remarks),
+    arrival,
+  ]);
+  poll(step, async () => {
+    const { joined, state } = (await read('/v1/invites')).invites.find((one) => one.name === name);
+    if (joined.length > 0) {
+      arrival.className = 'good';
+      arrival.replaceChildren(isolated(words.some(joined.map((one) => one.name))), joined.length === 1 ? ' has joined.' : ' have joined.');
+    } else if (state !== 'open') {
+      arrival.className = 'problem';
+      arrival.replaceChildren(`The invite is ${state}.`);
+    }
+    return state !== 'open';
+  });
+}
+
+function withdraw({ name }) {
+  reviewAtOnce(`Withdraw the invite ${name}`, 'Withdraw', rehearsed({ withdrawal: name }, 'DELETE', `/v1/invites/${name}`));
+}
+
+function row(one) {
+  const given = [one.role, ...words.tags(one), one.ephemeralSeconds && 'short-lived', one.replaces && `replaces ${one.replaces.name}`];
+  return [one.name, given.filter(Boolean).join(', '), `${one.used} of ${one.uses}`, words.time(one.expiresAt), one.issuerName,
+    action('admin', 'Withdraw', `the invite ${one.name}`, () => withdraw(one))];
+}
+
+export function mount(root) {
+  const box = el('section', 'part');
+  box.id = 'invites';
+  root.append(box);
+  byId('shown').after(el('div', 'end', action('admin', 'Invite a machine', '', invite, 'primary'), locked('admin', 'Invite a machine')));
+  let digest = '';
+  let invites = [];
+  return async ({ status }) => {
+    if (digest !== status.ledger.digest) {
+      digest = status.ledger.digest;
+      await read('/v1/invites').then((answer) => { invites = answer.invites; }, () => { digest = ''; });
+    }
+    const open = invites.filter((one) => one.state === 'open' && Date.parse(one.expiresAt) > Date.now());
+    redraw(box, open, () => (open.length === 0 ? []
+      : [heading('Open invites'), table(['Invite', 'Joins as', 'Used', 'Valid until', 'Issued by', ''], open.map(row))]));
+  };
+}

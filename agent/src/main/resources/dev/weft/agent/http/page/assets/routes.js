@@ -1,0 +1,90 @@
+// The view of routes, exits and given names. What waits for an owner stands first.
+
+import { el } from './dom.js';
+import { items, textField } from './fields.js';
+import { read } from './live.js';
+import { action, heading, locked, notes, redraw, table } from './parts.js';
+import { openSheet, paragraph } from './sheet.js';
+import { mirrored, review, reviewAtOnce } from './signing.js';
+import * as words from './words.js';
+
+/** What an approved offer means for this machine. */
+const STATES = {
+  carrying: 'Carries it',
+  standby: 'Stands by',
+  available: 'Available',
+  pending: 'Not set up here yet',
+  blocked: 'Blocked',
+  own: 'This machine carries it',
+  local: 'Unused: this machine is in that network',
+};
+
+const isExit = (route) => route.range === 'exit';
+const subject = (route) => `${isExit(route) ? 'the exit' : route.range} of ${route.router.name}`;
+const request = (route) => ({ range: route.range, node: route.router.id });
+
+function destination(route) {
+  const term = route.lan ? `stands for ${route.lan}` : route.masquerade ? '' : 'site to site';
+  return [isExit(route) ? 'The internet (exit)' : route.range, ' ', el('span', 'tag', term)];
+}
+
+/** A route works only as long as the tunnel to its router does. */
+function state(route, members) {
+  const router = members.find((member) => member.id === route.router.id);
+  const { level, why } = router && !router.self ? words.judge(router) : { level: 'fine' };
+  const isWell = route.state !== 'blocked' && level === 'fine';
+  return el('span', isWell ? `mark ${['carrying', 'own'].includes(route.state) ? 'alive' : ''}` : 'mark dead',
+    (STATES[route.state] ?? route.state) + (level === 'fine' ? '' : `; router: ${why}`));
+}
+
+const approve = (route) => reviewAtOnce(`Approve ${subject(route)}`, 'Approve', mirrored('POST', '/v1/routes/approve', request(route)));
+const withdraw = (route) => reviewAtOnce(`Withdraw ${subject(route)}`, 'Withdraw', mirrored('POST', '/v1/routes/remove', request(route)));
+const removeName = ({ name }) => reviewAtOnce(`Remove the name ${name}.weft`, 'Remove', mirrored('DELETE', `/v1/names/${encodeURIComponent(name)}`));
+
+function nameHost() {
+  openSheet('Name a host',
+    textField('name', 'Name', 'It becomes NAME.weft on every machine.', { required: true }),
+    textField('addresses', 'Address', 'Such as 192.168.1.20. An IPv6 address may follow.', { required: true }),
+  ).offer('Preview', (values) => {
+    const name = values.name.trim();
+    return review(`Name a host ${name}`, 'Give the name', mirrored('POST', '/v1/names', { name, addresses: items(values.addresses) }));
+  });
+}
+
+function offers(waiting) {
+  return waiting.length === 0 ? [] : [
+    heading('Waiting for approval', 'An offer has no effect until an owner approves it. Its router can read the traffic.', locked('owner', 'Approve')),
+    table(['Leads to', 'Offered by', ''], waiting.map((route) => [destination(route), route.router.name,
+      action('owner', 'Approve', subject(route), () => approve(route), 'primary')])),
+  ];
+}
+
+function approved(routes, members) {
+  return routes.length === 0 ? el('p', 'empty', 'No route or exit is approved.')
+    : table(['Leads to', 'Router', 'From this machine', 'Approved by', ''], routes.map((route) => [
+      destination(route), route.router.name, state(route, members), route.approvedBy.name,
+      action('owner', 'Withdraw', subject(route), () => withdraw(route), 'quiet refused')]));
+}
+
+function hosts(names) {
+  return names.length === 0 ? el('p', 'empty', 'No host has been given a name.')
+    : table(['Name', 'Address', 'Given by', ''], names.map((host) => [`${host.name}.weft`, host.addresses.join(', '), host.givenBy.name,
+      action('owner', 'Remove', `the name ${host.name}`, () => removeName(host), 'quiet refused')]));
+}
+
+export function mount(root) {
+  const [waitingBox, routesBox, namesBox] = ['waiting', 'routes', 'names'].map((id) => Object.assign(el('div'), { id }));
+  root.append(waitingBox,
+    el('section', 'part', heading('Routes and exits', 'The networks behind members, and the members through which others can reach the internet.'), routesBox,
+      paragraph("A machine makes its own offers. There, run 'sudo weft route add 192.168.1.0/24' or 'sudo weft exit offer', and the offer appears here.", 'soft')),
+    el('section', 'part', heading('Names', 'For hosts that run no agent, such as a printer behind a router.',
+      action('owner', 'Name a host', '', nameHost), locked('owner', 'Name a host')), namesBox));
+  return async ({ members }) => {
+    const [{ routes, notes: remarks }, { names, tooOld }] = await Promise.all([read('/v1/routes'), read('/v1/names')]);
+    const waiting = routes.filter((route) => !route.approvedBy);
+    const rest = routes.filter((route) => route.approvedBy);
+    redraw(waitingBox, waiting, () => offers(waiting));
+    redraw(routesBox, [rest, remarks, rest.map((route) => state(route, members).textContent)], () => [approved(rest, members), ...notes(remarks)]);
+    redraw(namesBox, [names, tooOld], () => [hosts(names), ...notes(names.length > 0 && tooOld ? [tooOld] : [])]);
+  };
+}

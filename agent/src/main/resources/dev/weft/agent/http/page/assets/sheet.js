@@ -1,0 +1,88 @@
+// The one dialog in which a task asks, previews and reports, a step at a time.
+
+import { copy } from './copy.js';
+import { button, byId, el, isolated, say } from './dom.js';
+import * as words from './words.js';
+
+const dialog = byId('sheet');
+/** The step that is shown. */
+let current = null;
+
+export const paragraph = (text, className = '') => el('p', className, ...withCommands(text));
+
+/** A sentence from the agent, with the commands that it quotes set apart. */
+export function withCommands(text) {
+  return words.dated(text).split(/'((?:sudo )?weft [^']*)'/).map((part, place) => (place % 2 === 1 ? el('code', '', part) : isolated(part)));
+}
+
+/** Lines for a terminal, with a button that copies them. */
+export function pasteable(text) {
+  const copier = button('quiet', () => copy(`${text}\n`, copier, 'Copy'), 'Copy');
+  return el('div', 'pasteable', el('pre', '', text), copier);
+}
+
+/** Shows a step in place of the one before. */
+export function openSheet(title, ...content) {
+  current = new Step(title, content);
+  return current;
+}
+
+class Step {
+  #form = el('form');
+  #problem = el('p', 'problem');
+  #closer = button('quiet', () => this.close(), 'Close');
+  #actions = el('div', 'actions', this.#closer);
+  isBusy = false;
+
+  constructor(title, content) {
+    const heading = Object.assign(el('h2', '', isolated(title)), { id: 'sheet-title', tabIndex: -1 });
+    this.#problem.role = 'alert';
+    this.#form.append(heading, ...content, this.#problem, this.#actions);
+    dialog.replaceChildren(this.#form);
+    if (!dialog.open) dialog.showModal();
+    (this.#form.querySelector('input, select') ?? heading).focus();
+  }
+
+  get isShown() {
+    return current === this;
+  }
+
+  /** Adds the button that goes on. `act` gets the fields' values by name; what it throws is shown. */
+  offer(label, act, className = 'primary') {
+    const submit = el('button', className, label);
+    say(this.#closer, 'Cancel');
+    this.#actions.append(submit);
+    this.#form.addEventListener('submit', async (event) => {
+      event.preventDefault();
+      if (this.isBusy) return;
+      this.isBusy = this.#closer.disabled = true;
+      say(submit, 'Working …');
+      this.#problem.replaceChildren();
+      try {
+        await act(Object.fromEntries(new FormData(this.#form)));
+      } catch (error) {
+        this.complain(error);
+      } finally {
+        this.isBusy = this.#closer.disabled = false;
+        say(submit, label);
+      }
+    });
+    return this;
+  }
+
+  complain(error) {
+    this.#problem.replaceChildren(...withCommands(words.sentence(error.message)));
+  }
+
+  close() {
+    dialog.close();
+  }
+}
+
+// What is being signed may bring a secret that is shown only once.
+dialog.addEventListener('cancel', (event) => current?.isBusy && event.preventDefault());
+dialog.addEventListener('close', () => {
+  if (dialog.open) return;
+  current = null;
+  dialog.replaceChildren();
+});

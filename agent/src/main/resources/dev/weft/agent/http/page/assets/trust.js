@@ -1,0 +1,73 @@
+// What an admin can decide about a member: its tags, its role, and whether it stays.
+
+import { el } from './dom.js';
+import { checkbox, items, tagsField, textField } from './fields.js';
+import { roleField, showToken, terms, validityField } from './invites.js';
+import { action } from './parts.js';
+import { openSheet, paragraph } from './sheet.js';
+import { rehearsed, report, review, reviewAtOnce } from './signing.js';
+
+/** The buttons in a member's details. */
+export function memberActions(member) {
+  return [
+    action('owner', 'Set tags', `of ${member.name}`, () => setTags(member)),
+    action('owner', 'Set role', `of ${member.name}`, () => setRole(member)),
+    ...(member.self ? [] : [
+      action('owner', 'Replace', member.name, () => replace(member)),
+      action('admin', 'Revoke', member.name, () => revoke(member), 'quiet refused'),
+    ]),
+  ];
+}
+
+function setTags({ id, name, tags }) {
+  const title = `Set the tags of ${name}`;
+  openSheet(title, tagsField(tags), checkbox('declare', 'Accept tags that the rules do not know yet')).offer('Preview', (values) => {
+    const body = { tags: items(values.tags), declare: 'declare' in values };
+    return review(title, 'Set the tags', rehearsed({ tags: { member: id, ...body } }, 'PUT', `/v1/members/${id}/tags`, body));
+  });
+}
+
+function setRole({ id, name, role }) {
+  const title = `Set the role of ${name}`;
+  openSheet(title, roleField(role)).offer('Preview', (values) => {
+    const body = { node: id, role: values.role };
+    return review(title, 'Set the role', rehearsed({ role: body }, 'POST', '/v1/roles', body));
+  });
+}
+
+/** Only a member that may decide can have done harm that has to be undone. */
+function sinceField({ admin }) {
+  return !admin ? '' : textField('since', 'If it was stolen: since when?', 'What it has signed since then will not count. Leave this empty otherwise.', { type: 'datetime-local' });
+}
+
+const since = (values) => (values.since ? new Date(values.since).toISOString() : undefined);
+
+function revoke(member) {
+  const title = `Revoke ${member.name} for good`;
+  const change = (values) => {
+    const body = { node: member.id, since: since(values) };
+    return {
+      ...rehearsed({ revocations: [body] }, 'POST', '/v1/revocations', body),
+      isFinal: true,
+      done: ({ openInvites }) => report(`${member.name} is revoked`, openInvites.map((name) =>
+        paragraph(`It knows the invite ${name}, which is still open. Withdraw that below the list of machines.`, 'note')), '/v1/enforcement'),
+    };
+  };
+  if (member.admin) openSheet(title, sinceField(member)).offer('Preview', (values) => review(title, 'Revoke', change(values)));
+  else reviewAtOnce(title, 'Revoke', change({}));
+}
+
+function replace(member) {
+  const title = `Replace ${member.name}`;
+  openSheet(title,
+    el('p', '', 'The machine is revoked now. The one that joins with the new invite takes over its name, addresses, tags and routes.'),
+    roleField('member'), validityField(), sinceField(member),
+  ).offer('Preview', (values) => {
+    const body = { ...terms(values), replace: member.id, since: since(values) };
+    return review(title, 'Revoke and invite', {
+      ...rehearsed({ replacement: body }, 'POST', '/v1/invites', body),
+      isFinal: true,
+      done: (issued) => showToken(issued, (content) => report(`Paste this on the new ${member.name}`, content, '/v1/enforcement')),
+    });
+  });
+}
