@@ -64,15 +64,12 @@ class AgentPageTest extends PageInBrowser {
     @Test
     void guestsAreListedWithTheirLastHandshake() throws Exception {
         show(office(), TUNNELS);
-        open("");
-        browser.awaitText("#members tbody", "camera");
-        assertThat(browser.run("return document.getElementById('guests').hidden")
-                        .asBoolean())
-                .isTrue();
+        open("?view=phones");
+        browser.awaitText("#guests", "There are no guests");
 
         agent.controlPlane.snapshot = SampleFacts.withExitAndGuest(agent.controlPlane.snapshot, "wiki");
         agent.routing.guestHandshakes = Map.of(Samples.key(9), Instant.now().getEpochSecond());
-        open("");
+        open("?view=phones");
         browser.awaitText("#guests", "phone");
         assertThat(browser.text("#guests tbody")).contains("Valid", "10.254.").containsPattern("\\d:\\d\\d");
         browser.picture("agent-guests");
@@ -115,7 +112,9 @@ class AgentPageTest extends PageInBrowser {
 
         assertThat(browser.text("#members tr:nth-child(1):has(td)")).contains("this machine · owner", "node1.weft");
         assertThat(browser.text("#members tr:nth-child(2)")).contains("node2.weft", "7.1.0", "Not enforced");
+        browser.click("#tabs [data-view=rules]");
         assertThat(browser.text("#rules")).contains("Signed by node1", "allow node1 to node2 port 22");
+        browser.click("#tabs [data-view=machines]");
         browser.run("navigator.clipboard.writeText = async (text) => { window.copied = text; }");
         browser.window(390, 780, true);
         assertThat(browser.text("#members tr:nth-child(2)")).containsPattern("10\\.86\\.\\d+\\.\\d+");

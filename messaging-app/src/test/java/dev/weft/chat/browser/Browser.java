@@ -26,6 +26,7 @@ public final class Browser implements AutoCloseable {
     public static final String CONTROL = "\ue009";
     public static final String ALT = "\ue00a";
     public static final String ESCAPE = "\ue00c";
+    public static final String BACKSPACE = "\ue003";
     public static final String TAB = "\ue004";
     public static final String DELETE = "\ue017";
     public static final String RIGHT = "\ue014";
@@ -300,12 +301,12 @@ public final class Browser implements AutoCloseable {
         return lines;
     }
 
-    /** Saves a screenshot among the build artefacts. */
-    public void picture(String name) throws IOException {
+    /** Saves a screenshot among the build artefacts, and returns its file. */
+    public Path picture(String name) throws IOException {
         Path folder = Files.createDirectories(Path.of("target", "screenshots"));
         byte[] png = Base64.getDecoder()
                 .decode(ask("GET", session + "/screenshot", object()).asText());
-        Files.write(folder.resolve(name + ".png"), png);
+        return Files.write(folder.resolve(name + ".png"), png);
     }
 
     @Override

@@ -1,0 +1,254 @@
+package dev.weft.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.zxing.BinaryBitmap;
+import com.google.zxing.DecodeHintType;
+import com.google.zxing.RGBLuminanceSource;
+import com.google.zxing.ReaderException;
+import com.google.zxing.common.HybridBinarizer;
+import com.google.zxing.qrcode.QRCodeReader;
+import dev.weft.chat.browser.Browser;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An owner runs real agents from a real browser on node1, and packets show what each step has done. node2 routes a NAS. */
+@Tag("lab")
+@Timeout(600)
+class ConsoleLabTest {
+    private static final int ROUTER = 2;
+    private static final int PHONE = 3;
+    private static final int NAS = 4;
+
+    @TempDir
+    private Path scratch;
+
+    private LivingNetwork network;
+    private Sites sites;
+    private Browser browser;
+
+    @BeforeEach
+    void build() throws IOException {
+        network = new LivingNetwork("console", NAS, scratch);
+        sites = new Sites(network);
+        sites.lan(NAS, "192.168.1.20/24");
+        sites.plug(ROUTER, NAS, "192.168.1.2/24");
+        sites.serve(NAS, "nas", 80, 445);
+        sites.serve(1, "node1", 80);
+        sites.serve(ROUTER, "node2", 80);
+        browser = Browser.start(scratch, network.lab.environment(), network.lab.inNode(1, List.of()));
+        browser.window(1_280, 860, false);
+    }
+
+    @AfterEach
+    void down() {
+        browser.close();
+        sites.close();
+        network.close();
+    }
+
+    @Test
+    void ownerRunsTheNetworkFromThePage() throws Exception {
+        String link = sites.sh(1, "weft page --admin").strip();
+        browser.open(link);
+        browser.awaitText("#session", "Owner for");
+        assertThat(browser.address()).doesNotContain("#");
+
+        inviteTheRouter();
+        approveItsRoute();
+        nameTheNas();
+        addAPhone();
+        tightenTheRules();
+        tagTheRouter();
+        revokeTheRouter();
+        assertThat(browser.console()).isEmpty();
+
+        keepOthersOut(link);
+    }
+
+    private void inviteTheRouter() throws IOException {
+        press("Invite a machine");
+        browser.picture("console-invite");
+        submit("Create the invite");
+        browser.awaitText("#sheet", "Waiting for the machine");
+        List<String> lines = browser.text("#sheet pre").lines().toList();
+        assertThat(lines).hasSize(3).startsWith("sudo weft join - <<END").endsWith("END");
+
+        network.enrol(ROUTER, lines.get(1));
+        network.start(ROUTER);
+
+        browser.awaitText("#sheet", "node2 has joined");
+        browser.picture("console-joined");
+        browser.press(Browser.ESCAPE);
+        sites.awaitPage(1, "node2.weft", "node2");
+    }
+
+    private void approveItsRoute() throws IOException {
+        network.weft(ROUTER, "route", "add", "192.168.1.0/24");
+        browser.awaitText("#notices", "Review the offer");
+        assertThat(browser.text("#notices")).doesNotContain("weft route approve");
+        browser.click("#notices a");
+        browser.awaitText("#waiting", "192.168.1.0/24");
+        browser.picture("console-offer");
+        press("Approve 192.168.1.0/24 of node2");
+        browser.awaitText("#sheet", "This changes");
+        assertThat(sites.fetch(1, "192.168.1.20")).as("a preview opens nothing").isEmpty();
+
+        sign("Approve");
+
+        sites.awaitPage(1, "192.168.1.20", "nas");
+        browser.awaitText("#routes", "Carries it");
+    }
+
+    private void nameTheNas() throws IOException {
+        press("Name a host");
+        browser.type("nas" + Browser.TAB + "192.168.1.20" + Browser.ENTER);
+        sign("Give the name");
+        sites.awaitPage(1, "nas.weft", "nas");
+        browser.awaitText("#names", "nas.weft");
+        browser.picture("console-routes");
+    }
+
+    private void addAPhone() throws IOException, ReaderException {
+        browser.click("#tabs [data-view=phones]");
+        press("Add a phone");
+        browser.type("phone");
+        browser.picture("console-add-phone");
+        submit("Preview");
+        submit("Add and show the code");
+        browser.awaitText("#sheet", "In force on 2 of 2 machines");
+
+        String configuration = scan(browser.picture("console-code"));
+        browser.press(Browser.ESCAPE);
+        Path file = Files.writeString(scratch.resolve("phone.conf"), configuration);
+        sites.sh(PHONE, "grep -v ^DNS '" + file + "' >/run/weft.conf; wg-quick up /run/weft.conf >/run/wg-quick.log 2>&1 </dev/null");
+
+        sites.awaitPage(PHONE, "192.168.1.20:445", "nas");
+        String secret = configuration.replaceAll("(?s).*PrivateKey = (\\S+).*", "$1");
+        assertThat(network.log(1) + browser.text("body")).doesNotContain(secret);
+        browser.awaitText("#guests", "Valid");
+    }
+
+    /** Reads the QR code in a screenshot, as a camera would. */
+    private static String scan(Path screenshot) throws IOException, ReaderException {
+        BufferedImage image = ImageIO.read(screenshot.toFile());
+        int width = image.getWidth();
+        int height = image.getHeight();
+        RGBLuminanceSource pixels = new RGBLuminanceSource(width, height, image.getRGB(0, 0, width, height, null, 0, width));
+        return new QRCodeReader()
+                .decode(new BinaryBitmap(new HybridBinarizer(pixels)), Map.of(DecodeHintType.TRY_HARDER, true))
+                .getText();
+    }
+
+    private void tightenTheRules() throws IOException {
+        browser.click("#tabs [data-view=rules]");
+        browser.click("#rules-text");
+        browser.type("allow node1 to nas" + Browser.ENTER + "allow phone to nas port 80x");
+        browser.awaitText("#rules-verdict", "Line 2:");
+        assertThat(browser.count(".lines .fault:nth-child(2)")).isOne();
+        browser.picture("console-fault");
+        browser.press(Browser.BACKSPACE);
+        browser.awaitText("#rules-verdict .loses", "nas");
+        browser.picture("console-effects");
+
+        browser.click("#view-rules .actions .primary");
+        sign("Start the trial");
+
+        sites.awaitClosed(PHONE, "192.168.1.20:445");
+        sites.awaitPage(PHONE, "192.168.1.20", "nas");
+        browser.awaitText(".trial", "on trial");
+        browser.click(".question [name=from]");
+        browser.type("phone" + Browser.TAB + "nas" + Browser.TAB + "80" + Browser.ENTER);
+        browser.awaitText("#answer", "Line 2 of the rules signed by node1");
+        assertThat(browser.text("#answer")).startsWith("Yes");
+        browser.picture("console-trial");
+
+        press("Keep these rules");
+        closeWhenInForce();
+        browser.awaitNoText(".trial", "on trial");
+        assertThat(sites.fetch(PHONE, "192.168.1.20:445")).isEmpty();
+    }
+
+    private void tagTheRouter() {
+        browser.click("#tabs [data-view=machines]");
+        browser.click("#members tbody tr:nth-child(2) .state");
+        press("Set tags of node2");
+        browser.type("routers" + Browser.ENTER);
+        sign("Set the tags");
+        browser.awaitText("#members", "tag:routers");
+    }
+
+    private void revokeTheRouter() throws IOException {
+        String owner = String.valueOf(network.identity(1).meshIp4());
+        sites.awaitPage(ROUTER, owner, "node1");
+        press("Revoke node2");
+        browser.awaitText("#sheet", "192.168.1.0/24");
+        browser.picture("console-revoke");
+
+        sign("Revoke");
+
+        sites.awaitClosed(ROUTER, owner);
+        sites.awaitClosed(PHONE, "192.168.1.20");
+        sites.awaitPage(PHONE, owner, "node1");
+    }
+
+    private void keepOthersOut(String usedLink) {
+        String page = usedLink.replaceFirst("/#.*", "");
+        String name = "{\"name\":\"forged\",\"addresses\":[\"192.168.1.9\"]}";
+        String token = browser.run("return localStorage.getItem('weft-console')").asText();
+
+        String asAnother = "setpriv --reuid 65534 --regid 65534 --clear-groups ";
+        assertThat(sites.sh(1, asAnother + "curl -s --noproxy '*' -H 'X-Weft-Console: 1' --json '" + name + "' " + page + "/v1/names"))
+                .contains("403");
+
+        browser.open(page.replace("127.0.0.1", "localhost") + "/healthz");
+        assertThat(browser.await(
+                                "return (await fetch(arguments[0] + '/v1/names', {method: 'POST', body: arguments[2],"
+                                        + " headers: {Authorization: 'Bearer ' + arguments[1], 'X-Weft-Console': '1'}})).status",
+                                page, token, name)
+                        .asText())
+                .as("another origin, although it knows the token")
+                .startsWith("failed");
+        browser.open(usedLink.replace("127.0.0.1", "localhost"));
+        browser.awaitText("#ended", "That link was used before");
+
+        browser.open(page);
+        browser.awaitText("#session", "Owner for");
+        assertThat(network.weft(1, "page", "--end")).contains("Ended 1 session");
+        browser.awaitText("#ended", "The admin session has ended");
+        assertThat(network.weft(1, "name")).doesNotContain("forged");
+    }
+
+    private void press(String label) {
+        String selector = "button[aria-label='" + label + "']";
+        network.await(1, "the button " + label, () -> browser.count(selector) > 0);
+        browser.click(selector);
+    }
+
+    private void submit(String label) {
+        network.await(1, "the step that offers " + label, () -> browser.text("#sheet .primary").equals(label) || !browser.text("#sheet .problem").isEmpty());
+        assertThat(browser.text("#sheet .problem")).isEmpty();
+        browser.click("#sheet .primary");
+    }
+
+    private void sign(String label) {
+        submit(label);
+        closeWhenInForce();
+    }
+
+    private void closeWhenInForce() {
+        browser.awaitText("#sheet .confirmations .good", "In force on");
+        browser.click("#sheet .actions button");
+    }
+}
