@@ -3,7 +3,8 @@ package dev.weft.agent.cli.routing;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
-import dev.weft.agent.cli.text.DurationConverter;
+import dev.weft.agent.cli.text.DeadlineConverter;
+import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
@@ -134,10 +135,10 @@ public final class GuestCommand extends WeftCommand {
 
         @Option(
                 names = "--expires",
-                paramLabel = "DURATION",
-                converter = DurationConverter.class,
-                description = "After how long, from now, it stops working.")
-        private @Nullable Duration expires;
+                paramLabel = "TIME",
+                converter = DeadlineConverter.class,
+                description = "When it stops working, such as 30d or 2027-01-31.")
+        private @Nullable Deadline expires;
 
         @Option(names = "--no-expiry", description = "Let it work for good.")
         private boolean noExpiry;
@@ -166,7 +167,7 @@ public final class GuestCommand extends WeftCommand {
             }
             // To the agent, 0 means never.
             Long seconds = expires != null
-                    ? Long.valueOf(Math.max(1, expires.toSeconds()))
+                    ? Long.valueOf(Math.max(1, expires.left().toSeconds()))
                     : noExpiry ? Long.valueOf(0) : null;
             GuestsJson.Change request = new GuestsJson.Change(seconds, noTags ? List.of() : tags);
             change(

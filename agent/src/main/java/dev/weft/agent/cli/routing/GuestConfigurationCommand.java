@@ -2,7 +2,8 @@ package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
-import dev.weft.agent.cli.text.DurationConverter;
+import dev.weft.agent.cli.text.DeadlineConverter;
+import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
 import dev.weft.agent.cli.text.PathConverter;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.routing.GuestConfiguration;
@@ -43,10 +44,10 @@ abstract class GuestConfigurationCommand extends WeftCommand {
 
     @Option(
             names = "--expires",
-            paramLabel = "DURATION",
-            converter = DurationConverter.class,
-            description = "After how long it stops working, such as 12h or 30d (default: as before, or else never).")
-    private @Nullable Duration expires;
+            paramLabel = "TIME",
+            converter = DeadlineConverter.class,
+            description = "When it stops working, such as 30d or 2027-01-31 (default: as before, or else never).")
+    private @Nullable Deadline expires;
 
     @Option(
             names = "--tag",
@@ -104,7 +105,7 @@ abstract class GuestConfigurationCommand extends WeftCommand {
                         ? publicKey
                         : new BouncyCastleCrypto().agreementPublicKey(key).toString(),
                 gateway,
-                expires == null ? null : expires.toSeconds(),
+                expires == null ? null : expires.left().toSeconds(),
                 tags,
                 exit,
                 endpoint,

@@ -1,7 +1,8 @@
 package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.text.DurationConverter;
+import dev.weft.agent.cli.text.DeadlineConverter;
+import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
@@ -33,16 +34,16 @@ final class RulesApplyCommand extends WeftCommand {
     @Option(
             names = "--trial",
             paramLabel = "TIME",
-            converter = DurationConverter.class,
-            description = "They lapse after this time, such as 5m, unless you run 'weft rules keep'.")
-    private @Nullable Duration trial;
+            converter = DeadlineConverter.class,
+            description = "They lapse then, such as in 5m or at 18:00, unless you run 'weft rules keep'.")
+    private @Nullable Deadline trial;
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
     protected void run() {
-        RulesRequestJson request = input.request(this, trial);
+        RulesRequestJson request = input.request(this, trial == null ? null : trial.left());
         RulesCheckJson check = ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
         RulesJson rules = ask(agent -> agent.post("/v1/rules", request, RulesJson.class));
         EnforcementReport report = EnforcementReport.await(this);
@@ -50,7 +51,7 @@ final class RulesApplyCommand extends WeftCommand {
             printJson(report.addTo(rules));
             return;
         }
-        out().println("Signed" + (trial == null ? "" : " for " + DurationConverter.text(trial)) + ". " + report.text());
+        out().println("Signed" + (trial == null ? "" : " " + trial.text()) + ". " + report.text());
         Notes.print(check, out());
         if (trial != null) {
             out().println("They lapse automatically unless you run: " + command() + " rules keep");

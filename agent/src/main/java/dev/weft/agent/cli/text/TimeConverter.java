@@ -17,7 +17,7 @@ public final class TimeConverter implements ITypeConverter<TimeConverter.Moment>
 
     @Override
     public Moment convert(String text) {
-        TimeText reader = new TimeText(Instant.ofEpochSecond(Clock.system().epochSeconds()), ZoneId.systemDefault());
+        TimeText reader = TimeText.here();
         Instant time = reader.parse(text)
                 .orElseThrow(
                         () -> new TypeConversionException("'" + text + "' is not a time; write " + TimeText.EXAMPLES));

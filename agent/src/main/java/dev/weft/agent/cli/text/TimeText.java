@@ -1,5 +1,8 @@
 package dev.weft.agent.cli.text;
 
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import dev.weft.agent.os.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -14,14 +17,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses a past time as users type it ({@code 10:30}, {@code yesterday 18:00}, {@code 2026-12-18 10:30}, {@code 2h
- * ago}) or as programs write it. The default time zone is this machine's.
+ * Parses a time as users type it ({@code 10:30}, {@code yesterday 18:00}, {@code 2026-12-18 10:30}, {@code 2h}) or as
+ * programs write it. The default time zone is this machine's, and a date alone means the beginning of that day.
  */
 public record TimeText(Instant now, ZoneId zone) {
     public static final String EXAMPLES = "10:30, yesterday 18:00, 2026-12-18 10:30, 2h ago or 2026-01-02T03:04:05Z";
+    public static final String FUTURE_EXAMPLES = "90m, 1d12h, 2027-01-31, \"2027-01-31 14:00\" or tomorrow";
 
     private static final Pattern FORM = Pattern.compile(
-            "(?:(today|yesterday|\\d{4}-\\d{2}-\\d{2})(?:[ t]+|$))?(?:at )?(?:(\\d{1,2}):(\\d{2})(?::(\\d{2}))?)?");
+            "(?:(today|yesterday|tomorrow|\\d{4}[-/.]\\d{1,2}[-/.]\\d{1,2})(?:[ t]+|$))?(?:at )?(?:(\\d{1,2}):(\\d{2})(?::(\\d{2}))?)?");
     private static final Pattern TIMESTAMP = Pattern.compile("\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d+)?Z");
     private static final String LOCAL_PATTERN = "uuuu-MM-dd HH:mm:ss";
     private static final DateTimeFormatter LOCAL = DateTimeFormatter.ofPattern(LOCAL_PATTERN, Locale.ROOT);
@@ -40,36 +44,55 @@ public record TimeText(Instant now, ZoneId zone) {
                         .orElse(found.group()));
     }
 
+    static TimeText here() {
+        return new TimeText(Instant.ofEpochSecond(Clock.system().epochSeconds()), ZoneId.systemDefault());
+    }
+
+    /** A bare duration or time of day lies in the past. */
     Optional<Instant> parse(String typed) {
-        String text = typed.strip().replaceAll("[\\s\u00a0]+", " ");
-        Optional<Instant> exact = exact(text);
-        if (exact.isPresent()) {
-            return exact;
-        }
-        String plain = text.toLowerCase(Locale.ROOT);
-        if (plain.equals("now")) {
-            return Optional.of(now);
-        }
+        return parse(typed, -1);
+    }
+
+    /** A bare duration or time of day lies in the future. */
+    Optional<Instant> parseFuture(String typed) {
+        return parse(typed, 1);
+    }
+
+    /** Parses {@code 2h} and {@code in 2h}. */
+    static Optional<Duration> fromNow(String typed) {
+        return DurationText.parse(DurationText.plain(typed).replaceFirst("(?i)^in ", ""));
+    }
+
+    private Optional<Instant> parse(String typed, int direction) {
+        String text = DurationText.plain(typed);
+        String lower = text.toLowerCase(Locale.ROOT);
         try {
-            return plain.endsWith(" ago")
-                    ? DurationText.parse(text.substring(0, text.length() - " ago".length()))
-                            .map(now::minus)
-                    : ofDay(plain);
+            return exact(text)
+                    .or(() -> Optional.of(now).filter(time -> lower.equals("now")))
+                    .or(() -> DurationText.parse(text).map(length -> now.plus(length.multipliedBy(direction))))
+                    .or(() -> fromNow(text).map(now::plus))
+                    .or(() -> DurationText.parse(text.replaceFirst("(?i) ago$", ""))
+                            .map(now::minus))
+                    .or(() -> ofDay(lower, direction));
         } catch (DateTimeException | ArithmeticException e) {
             return Optional.empty();
         }
     }
 
-    /** Parses RFC 3339, which allows a space between date and time. */
+    /** Parses a date and time that names its offset, as in RFC 3339 and as {@link #show} writes it. */
     static Optional<Instant> exact(String text) {
+        String iso = text.toUpperCase(Locale.ROOT)
+                .replaceFirst("^(\\d{4}-\\d{2}-\\d{2}) (?=\\d)", "$1T")
+                .replaceFirst(" ?(?:UTC|GMT|Z)$", "Z")
+                .replaceFirst(" ?([+-]\\d{2}):?(\\d{2})$", "$1:$2");
         try {
-            return Optional.of(Instant.parse(text.replaceFirst("^(\\d{4}-\\d{2}-\\d{2}) (?=\\d)", "$1T")));
+            return Optional.of(OffsetDateTime.parse(iso).toInstant());
         } catch (DateTimeException e) {
             return Optional.empty();
         }
     }
 
-    private Optional<Instant> ofDay(String text) {
+    private Optional<Instant> ofDay(String text, int direction) {
         Matcher matcher = FORM.matcher(text);
         if (text.isEmpty() || !matcher.matches()) {
             return Optional.empty();
@@ -80,17 +103,16 @@ public record TimeText(Instant now, ZoneId zone) {
                 ? LocalTime.MIDNIGHT
                 : LocalTime.of(number(matcher, 2), number(matcher, 3), number(matcher, 4));
         if (day == null) {
-            // The most recent occurrence of this time of day.
-            Instant last = today.atTime(time).atZone(zone).toInstant();
-            return Optional.of(
-                    last.isAfter(now)
-                            ? today.minusDays(1).atTime(time).atZone(zone).toInstant()
-                            : last);
+            // The nearest occurrence of this time of day in that direction.
+            boolean isAhead = today.atTime(time).atZone(zone).toInstant().isAfter(now);
+            LocalDate date = isAhead == (direction > 0) ? today : today.plusDays(direction);
+            return Optional.of(date.atTime(time).atZone(zone).toInstant());
         }
         LocalDate date = switch (day) {
             case "today" -> today;
             case "yesterday" -> today.minusDays(1);
-            default -> LocalDate.parse(day);
+            case "tomorrow" -> today.plusDays(1);
+            default -> LocalDate.parse(day.replaceAll("[/.]", "-").replaceAll("-(\\d)\\b", "-0$1"));
         };
         return Optional.of(date.atTime(time).atZone(zone).toInstant());
     }

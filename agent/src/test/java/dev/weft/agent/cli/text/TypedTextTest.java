@@ -44,6 +44,12 @@ class TypedTextTest {
         "2h ago, 2026-12-18T10:00:00Z",
         "1 day ago, 2026-12-17T12:00:00Z",
         "now, 2026-12-18T12:00:00Z",
+        "1d12h, 2026-12-17T00:00:00Z",
+        "2026/7/1, 2026-06-30T22:00:00Z",
+        "2026-01-02T03:04Z, 2026-01-02T03:04:00Z",
+        "2026-01-02 04:04:05 +0100, 2026-01-02T03:04:05Z",
+        "2026-01-02 04:04:05 +01:00, 2026-01-02T03:04:05Z",
+        "2026-01-02 03:04:05 UTC, 2026-01-02T03:04:05Z",
         "2026-01-02T03:04:05Z, 2026-01-02T03:04:05Z",
         "2026-01-02 04:04:05+01:00, 2026-01-02T03:04:05Z",
     })
@@ -56,6 +62,32 @@ class TypedTextTest {
             strings = {"", " ", "25:00", "10:60", "2026-13-01", "2026-02-30 10:00", "someday", "ago", "5 ago", "12/18"})
     void invalidTimesAreRejected(String typed) {
         assertThat(TIMES.parse(typed)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "90m, 2026-12-18T13:30:00Z",
+        "in 2h, 2026-12-18T14:00:00Z",
+        "14:00, 2026-12-18T13:00:00Z",
+        "10:30, 2026-12-19T09:30:00Z",
+        "tomorrow 8:00, 2026-12-19T07:00:00Z",
+        "2027-01-31, 2027-01-30T23:00:00Z",
+        "2027-07-31 14:00, 2027-07-31T12:00:00Z",
+        "2027-01-31T14:00:00Z, 2027-01-31T14:00:00Z",
+    })
+    void futureTimesAreParsed(String typed, Instant meant) {
+        assertThat(TIMES.parseFuture(typed)).contains(meant);
+    }
+
+    @Test
+    void deadlineIsADurationOrADateThatHasNotPassed() {
+        DeadlineConverter deadlines = new DeadlineConverter();
+
+        assertThat(deadlines.convert("1d12h").left()).isEqualTo(Duration.ofHours(36));
+        assertThat(deadlines.convert("1d12h").text()).isEqualTo("for 36h");
+        assertThat(deadlines.convert("2999-01-31 14:00").text()).startsWith("until 2999-01-31 14:00:00 ");
+        Assertions.assertThatThrownBy(() -> deadlines.convert("2020-01-31")).hasMessageContaining("has passed");
+        Assertions.assertThatThrownBy(() -> deadlines.convert("01/02/2999")).hasMessageContaining("2027-01-31");
     }
 
     @Test
@@ -82,6 +114,8 @@ class TypedTextTest {
         "1D, P1D",
         "1w, P7D",
         "1 day, P1D",
+"PT30M, PT30M",
+"P1DT12H, PT36H",
         "2 weeks, P14D",
         "1h30m, PT90M",
         "1h 30 min, PT90M",
@@ -92,7 +126,7 @@ class TypedTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "1", "1M", "h", "1 month", "-1h", "1.5h", "1hx", "999999999h"})
+    @ValueSource(strings = {"", "1", "1M", "P1M", "P", "h", "1 month", "-1h", "1.5h", "1hx", "999999999h"})
     void invalidDurationsAreRejected(String typed) {
         assertThat(DurationText.parse(typed)).isEmpty();
     }
