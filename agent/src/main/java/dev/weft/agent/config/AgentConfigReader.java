@@ -119,9 +119,12 @@ public final class AgentConfigReader {
     }
 
     private static @Nullable PublicEndpoint publicEndpoint(TomlTable toml) {
-        String text = toml.text(ConfigKey.PUBLIC_ENDPOINT, "off");
+        String text = toml.textOrOff(ConfigKey.PUBLIC_ENDPOINT, null);
+        if (text == null) {
+ return null;
+}
         try {
-            return text.equals("off") ? null : PublicEndpoint.parse(text);
+            return PublicEndpoint.parse(text);
         } catch (IllegalArgumentException e) {
             toml.wrong(ConfigKey.PUBLIC_ENDPOINT, String.valueOf(e.getMessage()), text);
             return null;

@@ -19,15 +19,15 @@ public record TcpSettings(TcpUrl url, @Nullable Endpoint listen) {
 
     /** Returns null if the machine offers none. */
     static @Nullable TcpSettings read(TomlTable toml, boolean relay) {
-        String url = toml.text(ConfigKey.TCP_URL, "off");
+        String url = toml.textOrOff(ConfigKey.TCP_URL, null);
         String listen = toml.text(ConfigKey.TCP_LISTEN, "auto");
         Endpoint address = null;
         try {
-            address = listen.equals("auto") ? null : Endpoint.parse(listen);
+            address = TomlTable.word(listen).equals("auto") ? null : Endpoint.parse(listen);
         } catch (IllegalArgumentException e) {
             toml.wrong(ConfigKey.TCP_LISTEN, listen);
         }
-        if (url.equals("off")) {
+        if (url == null) {
             if (address != null) {
                 toml.wrong(ConfigKey.TCP_LISTEN, "it needs tcpUrl, which tells the others where to connect", listen);
             }

@@ -1,5 +1,8 @@
 package dev.weft.agent.config;
 
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.rules.OwnRules;
@@ -20,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class TomlTable {
     private static final String ALLOW = "allow";
     private static final String DENY = "deny";
+
+    private static final String OFF = "off";
+    private static final Map<String, Boolean> FLAGS =
+            Map.of("true", true, "yes", true, "on", true, "1", true, "false", false, "no", false, OFF, false, "0", false);
+    /** Without leading zeros, which some read as octal. */
+    private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,8}");
 
     private final TomlText toml;
     private final boolean explaining;
@@ -62,6 +71,26 @@ final class TomlTable {
         return value.isTextual() ? value.textValue() : wrong(key, otherwise);
     }
 
+    /** A text, or null if the file says {@code "off"} or {@code false}. */
+    @Nullable
+    String textOrOff(ConfigKey key, @Nullable String otherwise) {
+        JsonNode value = value(key);
+        if (value == null) {
+            return otherwise;
+        }
+        String text = isOff(value) ? OFF : text(key, Objects.requireNonNullElse(otherwise, OFF));
+        return text.equals(OFF) ? null : text;
+    }
+
+    private static boolean isOff(JsonNode value) {
+        return Set.of(OFF, "false").contains(word(value.asText()));
+    }
+
+    /** A keyword or a number, whatever its case and the spaces around it. */
+    static String word(String text) {
+        return text.strip().toLowerCase(Locale.ROOT);
+    }
+
     boolean has(ConfigKey key) {
         return value(key) != null;
     }
@@ -71,7 +100,8 @@ final class TomlTable {
         if (value == null) {
             return otherwise;
         }
-        return value.isBoolean() ? value.booleanValue() : wrong(key, otherwise);
+        Boolean meant = value.isValueNode() ? FLAGS.get(word(value.asText())) : null;
+        return meant == null ? wrong(key, otherwise) : meant;
     }
 
     int number(ConfigKey key, int otherwise, int minimum, int maximum) {
@@ -79,21 +109,19 @@ final class TomlTable {
         if (value == null) {
             return otherwise;
         }
-        boolean fits = value.isIntegralNumber()
-                && value.canConvertToInt()
-                && value.intValue() >= minimum
-                && value.intValue() <= maximum;
-        return fits ? value.intValue() : wrong(key, otherwise);
+        String digits = word(value.asText());
+        int number = NUMBER.matcher(digits).matches() ? Integer.parseInt(digits) : -1;
+        return number >= minimum && number <= maximum ? number : wrong(key, otherwise);
     }
 
     int numberOrZero(ConfigKey key, int otherwise, int minimum, int maximum) {
         JsonNode value = value(key);
-        boolean zero = value != null && value.isIntegralNumber() && value.asLong() == 0;
+        boolean zero = value != null && word(value.asText()).equals("0");
         return zero ? 0 : number(key, otherwise, minimum, maximum);
     }
 
     <E extends Enum<E>> E choice(ConfigKey key, E otherwise) {
-        String word = text(key, otherwise.name().toLowerCase(Locale.ROOT));
+        String word = word(text(key, otherwise.name()));
         for (E each : otherwise.getDeclaringClass().getEnumConstants()) {
             if (each.name().toLowerCase(Locale.ROOT).equals(word)) {
                 return each;
@@ -109,7 +137,7 @@ final class TomlTable {
         if (value == null) {
             return otherwise;
         }
-        if (value.isTextual() && value.textValue().equals("off")) {
+        if (isOff(value)) {
             return null;
         }
         Endpoint endpoint = endpoint(key, value).orElse(otherwise);
@@ -119,8 +147,8 @@ final class TomlTable {
     /** An absolute path; null when the file says {@code "off"}. */
     @Nullable
     Path fileOrOff(ConfigKey key, Path otherwise) {
-        String text = text(key, otherwise.toString());
-        if (text.equals("off")) {
+        String text = textOrOff(key, otherwise.toString());
+        if (text == null) {
             return null;
         }
         try {
@@ -142,11 +170,11 @@ final class TomlTable {
         if (value == null) {
             return List.of();
         }
-        if (!value.isArray() || value.size() > maximum) {
+        if (elements(value).size() > maximum) {
             return wrong(key, List.of());
         }
         List<Endpoint> endpoints = new ArrayList<>();
-        for (JsonNode element : value) {
+        for (JsonNode element : elements(value)) {
             Optional<PublicEndpoint> named = element.isTextual() ? named(key, element.textValue()) : Optional.empty();
             if (named.isPresent()) {
                 return wrong(
@@ -181,13 +209,20 @@ final class TomlTable {
             return Set.of();
         }
         Set<String> texts = new HashSet<>();
-        for (JsonNode element : value) {
+        for (JsonNode element : elements(value)) {
             if (!element.isTextual() || !isValid.test(element.textValue())) {
                 return wrong(key, Set.of());
             }
             texts.add(element.textValue());
         }
-        return value.isArray() ? texts : wrong(key, Set.of());
+        return texts;
+    }
+
+    /** A single value stands for a list of one. */
+    private static List<JsonNode> elements(JsonNode value) {
+        List<JsonNode> elements = new ArrayList<>();
+        (value.isArray() ? value : List.of(value)).forEach(elements::add);
+        return elements;
     }
 
     /** Reads the table of inbound access rules. */
@@ -251,10 +286,8 @@ final class TomlTable {
     /** Records an invalid value with a cause other than its format, and returns the fallback. */
     <T> T wrong(ConfigKey key, String cause, T otherwise) {
         String meant = meant(key.key());
-        JsonNode value = value(key);
-        boolean quoted = meant != null && value != null && value.isTextual() && !meant.contains("\"");
-        String because = quoted ? "the quotes make it a string, so remove them; " + cause : cause;
-        faults.add(new SettingsFault(toml.lineOf(key.key()), key.key(), toml.written(key.key()), because, meant));
+        
+        faults.add(new SettingsFault(toml.lineOf(key.key()), key.key(), toml.written(key.key()), cause, meant));
         return otherwise;
     }
 

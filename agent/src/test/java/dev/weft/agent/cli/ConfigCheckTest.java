@@ -36,7 +36,7 @@ class ConfigCheckTest {
 
     @Test
     void everyFaultIsPrintedOnItsOwnLine() throws IOException {
-        Files.writeString(file, "listenPort = \"51900\"\nrelay = maybe\n");
+        Files.writeString(file, "listenPort = 051900\nrelay = maybe\n");
 
         CommandRun run = check("config", "check", file.toString());
 
@@ -47,7 +47,7 @@ class ConfigCheckTest {
 
     @Test
     void jsonOutputGivesTheLineKeyAndExampleOfAFault() throws IOException {
-        Files.writeString(file, "\nlistenPort = \"51900\"\n");
+        Files.writeString(file, "\nlistenPort = 051900\n");
 
         CommandRun run = check("config", "check", "--json", file.toString());
 

@@ -216,7 +216,6 @@ class AgentConfigReaderTest {
         refuses("httpListen = true", "httpListen", "true");
         refuses("metricsPort = 65536", "metricsPort", "65536");
         refuses("metricsPort = -1", "metricsPort", "-1");
-        refuses("metricsPort = \"9586\"", "metricsPort", "9586");
     }
 
     @Test
@@ -244,24 +243,26 @@ class AgentConfigReaderTest {
                     interface = "sixteencharacter" | interface
                     listenPort = 0                 | listenPort
                     listenPort = 65536             | listenPort
-                    listenPort = "51820"           | listenPort
+                    listenPort = "65536"           | listenPort
+                    listenPort = "051820"          | listenPort
+                    listenPort = true              | listenPort
+                    relay = "maybe"                | relay
+                    relay = 2                      | relay
+                    hostsFile = true               | hostsFile
+                    membersFile = false            | membersFile
                     listenPort = 51820.5           | listenPort
                     listenPort = 99999999999999    | listenPort
                     controlPort = -1               | controlPort
                     mtu = 1279                     | mtu
                     mtu = 9001                     | mtu
                     keepaliveSeconds = 601         | keepaliveSeconds
-                    endpoints = "192.0.2.1:1"      | endpoints
                     endpoints = ["192.0.2.1"]      | endpoints
                     endpoints = ["host.name:1"]    | endpoints
                     endpoints = [7]                | endpoints
                     controlEndpoints = ["[::1]:0"] | controlEndpoints
-                    announceLocalAddresses = "yes" | announceLocalAddresses
                     hostsFile = "hosts"            | hostsFile
                     hostsFile = "/"                | hostsFile
                     hostsFile = "/e\\u0000/hosts"  | hostsFile
-                    hostsFile = false              | hostsFile
-                    shortNames = "cloud"           | shortNames
                     shortNames = true              | shortNames
                     shortNames = [7]               | shortNames
                     shortNames = ["*"]             | shortNames

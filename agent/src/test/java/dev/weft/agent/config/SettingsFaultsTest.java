@@ -35,7 +35,7 @@ class SettingsFaultsTest {
     void allFaultsAreReportedAtOnceInFileOrder() throws IOException {
         ConfigException e = refused("""
                 relay = yes
-                listenPort = "51900"
+                listenPort = "port"
 
                 # a comment
                 mtu = 99
@@ -50,19 +50,16 @@ class SettingsFaultsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\0', textBlock = """
-                    listenPort = "51900"              | listenPort = 51900
                     listenPort: 51900                 | listenPort = 51900
                     listen_port = 51900               | listenPort = 51900
                     listenPort = 051900               | listenPort = 51900
                     name = web1                       | name = "web1"
                     name = “web1”                     | name = "web1"
                     name = "Web1"                     | name = "web1"
-                    relay = "true"                    | relay = true
                     relay = Yes                       | relay = true
                     hostsFile = /etc/hosts # as usual | hostsFile = "/etc/hosts"
-                    endpoints = "192.0.2.1:7"         | endpoints = ["192.0.2.1:7"]
                     endpoints = [192.0.2.1:7, [::1]:8] | endpoints = ["192.0.2.1:7"]
-                    logLevel = DEBUG                  | logLevel = "debug"
+                    logLevel = DEBUG                  | logLevel = "DEBUG"
                     """)
     void typoIsShownWithItsCorrection(String written, String right) throws IOException {
         ConfigException e = refused(written);
@@ -74,11 +71,28 @@ class SettingsFaultsTest {
         }
     }
 
-    @Test
-    void quotesAroundANumberAreNamedAsTheCause() throws IOException {
-        assertThat(refused("listenPort = \"51900\""))
-                .hasMessageStartingWith(file + " line 1: listenPort cannot be \"51900\": the quotes make it a string")
-                .hasMessageEndingWith("; for example: listenPort = 51900");
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '\0', textBlock = """
+                    logLevel = "DEBUG"         | logLevel = "debug"
+                    logFormat = " Json"        | logFormat = "json"
+                    plane = "Static"           | plane = "static"
+                    guestPort = "51830"        | guestPort = 51830
+                    keepaliveSeconds = "0"     | keepaliveSeconds = 0
+                    relay = "True"             | relay = true
+                    relay = "yes"              | relay = true
+                    portMapping = "off"        | portMapping = false
+                    portMapping = 0            | portMapping = false
+                    httpListen = "OFF"         | httpListen = "off"
+                    hostsFile = false          | hostsFile = "off"
+                    publicEndpoint = "Off"     | publicEndpoint = "off"
+                    tcpUrl = false             | tcpUrl = "off"
+                    tcpListen = "Auto"         | tcpListen = "auto"
+                    endpoints = "192.0.2.1:7"  | endpoints = ["192.0.2.1:7"]
+                    shortNames = "nas"         | shortNames = ["nas"]
+                    """)
+    void valueWithOneMeaningIsAccepted(String written, String meant) throws IOException {
+        assertThat(AgentConfigReader.read(Files.writeString(file, written), "h"))
+                .isEqualTo(AgentConfigReader.read(Files.writeString(file, meant), "h"));
     }
 
     @Test
