@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, offers and uses exits. */
 @Command(
         name = "exit",
-        description = "List the exits, or send this machine's internet traffic through one.",
+        description = "List, use, offer, approve or remove exits: members that carry internet traffic.",
         subcommands = {
             ExitCommand.Use.class,
             ExitCommand.Off.class,
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             ExitCommand.Approve.class,
             ExitCommand.Remove.class
         },
-        footer = {"", "Examples:", "  weft exit", "  weft exit use node2", "  weft exit off"})
+        footer = {"", "An approved exit is available until this machine uses it.", "", "Examples:", "  weft exit", "  weft exit use node2", "  weft exit off"})
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class ExitCommand extends RoutesCommand {
     private static final String CHOICE = "/v1/exit";

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "If several members offer a range, one carries it and the others stand by. A machine's own networks always",
-            "win over a route.",
+            "win over a route. A route is pending until this machine has set it up.",
             "",
             "Examples:",
             "  weft route",

@@ -12,7 +12,13 @@ import org.jspecify.annotations.Nullable;
 public record RoutesJson(List<RouteJson> routes, @Nullable NamedNodeJson exit, List<String> notes) {
     public static final String UNAPPROVED = "unapproved";
     public static final String CARRYING = "carrying";
+    /** It would take over from the router that carries the range. */
     public static final String STANDBY = "standby";
+    /** An approved exit that this machine has not chosen. */
+    public static final String AVAILABLE = "available";
+    /** An approved route that this machine has not set up through any router yet. */
+    public static final String PENDING = "pending";
+
     public static final String BLOCKED = "blocked";
     public static final String OWN = "own";
     public static final String LOCAL = "local";

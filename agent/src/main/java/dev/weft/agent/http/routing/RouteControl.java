@@ -1,5 +1,6 @@
 package dev.weft.agent.http.routing;
 
+import dev.weft.agent.routing.Topology;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.routing.Flow;
@@ -95,11 +96,15 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
             return RoutesJson.OWN;
         } else if (route.offer().isExit()) {
             String chosen = routing != null && routing.usesExit() ? RoutesJson.CARRYING : RoutesJson.BLOCKED;
-            return route.router().equals(machine.exit()) ? chosen : RoutesJson.STANDBY;
+            return route.router().equals(machine.exit()) ? chosen : RoutesJson.AVAILABLE;
         }
-        return routing != null && route.router().equals(routing.carriers().get(range))
-                ? RoutesJson.CARRYING
-                : RoutesJson.STANDBY;
+        NodeId carrier = routing == null ? null : routing.carriers().get(range);
+        if (carrier != null) {
+            return carrier.equals(route.router()) ? RoutesJson.CARRYING : RoutesJson.STANDBY;
+        }
+        boolean isRoutedHere =
+                !Topology.of(snapshot.view(), self, 0).remoteRoutes().containsKey(range);
+        return isRoutedHere ? RoutesJson.STANDBY : RoutesJson.PENDING;
     }
 
     /** An owner's offer is approved in the same step. */
