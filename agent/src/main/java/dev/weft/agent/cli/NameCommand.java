@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, gives and removes the names of hosts that run no agent. */
 @Command(
         name = "name",
-        description = "List the names that owners have given to hosts behind routers.",
+        description = "List, give or remove the network's names for hosts behind routers.",
         subcommands = {NameCommand.Add.class, NameCommand.Remove.class},
         footer = {
             "",

@@ -69,13 +69,13 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.BEYOND, "route", RouteCommand.class),
                     new Subcommand(Task.BEYOND, "exit", ExitCommand.class),
                     new Subcommand(Task.BEYOND, "guest", GuestCommand.class),
+                    new Subcommand(Task.BEYOND, "name", NameCommand.class),
                     new Subcommand(Task.MACHINE, "up", UpCommand.class),
                     new Subcommand(Task.MACHINE, "down", DownCommand.class),
                     new Subcommand(Task.MACHINE, "agent", AgentCommand.class),
                     new Subcommand(Task.MACHINE, "config", ConfigCommand.class),
                     new Subcommand(Task.MACHINE, "whoami", WhoamiCommand.class),
                     new Subcommand(Task.MACHINE, "hosts", HostsCommand.class),
-                    new Subcommand(Task.MACHINE, "name", NameCommand.class),
                     new Subcommand(Task.MACHINE, "plan", PlanCommand.class),
                     new Subcommand(Task.MACHINE, "take-over", TakeOverCommand.class),
                     new Subcommand(Task.HISTORY, "ledger", LedgerCommand.class),
@@ -119,7 +119,11 @@ record Subcommands(List<Subcommand> list) {
     }
 
     void addTo(CommandLine weft) {
-        list.forEach(each -> weft.addSubcommand(each.name, each.type));
+        for (Subcommand each : list) {
+            CommandLine command = new CommandLine(each.type);
+            weft.addSubcommand(each.name, command);
+            Listings.addTo(command, each.type);
+        }
         UsageMessageSpec usage = weft.getCommandSpec().usageMessage();
         usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, this::byTask);
         usage.optionListHeading("%nOptions:%n");

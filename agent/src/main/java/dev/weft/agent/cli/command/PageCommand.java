@@ -20,6 +20,9 @@ public abstract class PageCommand<T> extends WeftCommand {
     @Option(names = "--no-color", description = "No colours, even on a terminal.")
     private boolean noColour;
 
+    @Option(names = "--wide", description = OutputOptions.WIDE)
+    private boolean wide;
+
     @Option(
             names = "--watch",
             arity = "0..1",
@@ -56,7 +59,7 @@ public abstract class PageCommand<T> extends WeftCommand {
     private void print(Screen screen, boolean compact) {
         T answer = ask(this::fetch);
         if (!json) {
-            show(answer, screen);
+            show(answer, wide ? screen.wide() : screen);
         } else if (compact) {
             screen.out().println(new String(Json.bytes(answer), StandardCharsets.UTF_8));
         } else {

@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.rules;
 
+import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
@@ -31,17 +32,14 @@ final class RulesCheckCommand extends WeftCommand {
     @Mixin
     private RulesInput input;
 
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
-    @Option(names = "--no-color", description = "No colours, even on a terminal.")
-    private boolean noColour;
+    @Mixin
+    private OutputOptions output;
 
     @Override
     protected void run() {
         RulesRequestJson request = input.request(this, null);
         RulesCheckJson check = ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
-        if (json) {
+        if (output.isJson()) {
             printJson(check);
             return;
         }
@@ -57,7 +55,7 @@ final class RulesCheckCommand extends WeftCommand {
                         new Table.Cell(row.ports(), changes ? Style.YELLOW : Style.PLAIN),
                         Table.Cell.of(changes ? row.before() : "the same"));
             }
-            table.print(Screen.of(out(), noColour, weft().environment()));
+            table.print(output.screen(this));
         }
         Notes.print(check, out());
         check.cut().forEach(connection -> out().println("An open connection would end: " + connection));

@@ -49,6 +49,11 @@ public record Screen(PrintWriter out, boolean colour, int width, int height) {
                         .orElse(this);
     }
 
+    /** This screen without a limit to its width. */
+    public Screen wide() {
+        return new Screen(out, colour, UNBOUNDED, height);
+    }
+
     /** This screen with its output redirected to another writer. */
     public Screen into(PrintWriter other) {
         return new Screen(other, colour, width, height);

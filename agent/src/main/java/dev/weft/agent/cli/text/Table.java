@@ -86,7 +86,7 @@ public final class Table {
                 .mapToObj(column -> rows.get(0).get(column).text())
                 .collect(Collectors.joining(", "));
         if (!leftOut.isEmpty()) {
-            String hint = "(not shown here: " + leftOut + ")";
+            String hint = "(--wide shows " + leftOut + ")";
             screen.out().println(Style.DIM.paint(cut(hint, screen.width()), screen.colour()));
         }
     }

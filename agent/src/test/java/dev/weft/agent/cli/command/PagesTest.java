@@ -43,7 +43,7 @@ class PagesTest {
     void leastImportantColumnsAreDroppedFirst(int width, String leftOut) {
         table().print(screen(width));
 
-        String hint = leftOut == null ? "" : "(not shown here: " + leftOut.replace("+", ", ") + ")\n";
+        String hint = leftOut == null ? "" : "(--wide shows " + leftOut.replace("+", ", ") + ")\n";
         assertThat(text.toString()).endsWith(hint.length() <= width + 1 ? hint : "…\n");
         assertThat(text.toString().lines())
                 .hasSize(leftOut == null ? 2 : 3)
