@@ -1,6 +1,8 @@
 package dev.weft.agent.rules;
 
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.rules.Protocol;
+import dev.weft.controlplane.rules.Rulebook;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public interface RulesControl {
     /** Returns all rules in force. */
     RulesJson state();
+
+    /** The rules that are in force at this moment. */
+    Rulebook rulebook(Snapshot snapshot);
 
     /** Reports what the rules would change, without signing them. */
     RulesCheckJson check(RulesRequestJson request);

@@ -66,6 +66,11 @@ public final class SignedRulesControl implements RulesControl {
     }
 
     @Override
+    public Rulebook rulebook(Snapshot snapshot) {
+        return access.rulebook(snapshot);
+    }
+
+    @Override
     public RulesJson state() {
         Snapshot snapshot = controlPlane.snapshot();
         MemberNames names = new MemberNames(snapshot.view());

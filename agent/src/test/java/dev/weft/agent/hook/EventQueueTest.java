@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.json.EventJson;
 import dev.weft.agent.http.json.MemberJson;
+import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.MemberStatus;
-import dev.weft.controlplane.Role;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,11 @@ class EventQueueTest {
                 kind,
                 7,
                 "author/3",
-                MemberJson.of(Samples.member(3, name, MemberStatus.DEAD), Role.MEMBER, false, null));
+                MemberJson.of(
+                        Samples.member(3, name, MemberStatus.DEAD),
+                        SampleLedger.snapshot(SampleLedger.revoked()),
+                        Map.of(),
+                        null));
     }
 
     @Test

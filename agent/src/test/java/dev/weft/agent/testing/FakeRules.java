@@ -5,7 +5,10 @@ import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesControl;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.rules.Protocol;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.RulesInForce;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 public final class FakeRules implements RulesControl {
     private static final String ENTRY = Samples.node(1) + "/12";
     private static final String SINCE = "2026-01-02T03:04:05Z";
+
+    @Override
+    public Rulebook rulebook(Snapshot snapshot) {
+        return RulesInForce.lasting(snapshot.view());
+    }
 
     @Override
     public RulesJson state() {

@@ -18,10 +18,12 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -210,6 +212,24 @@ public final class Rulebook {
     /** Maps each member that has the name of members that the rules mention to those; see {@link Namesakes}. */
     public SortedMap<NodeId, SortedSet<NodeId>> namesakes(AuthorRules ruleSet) {
         return ruleSet.isSettings() ? new TreeMap<>() : Namesakes.in(ruleSet.file(), members);
+    }
+
+    /**
+     * The tags of each member and guest that has any, sorted: those that an owner has given, and those of the network's
+     * rules. Any member can write a tag line into its own rules, so those do not count.
+     */
+    public Map<NodeId, List<String>> tags() {
+        List<AuthorRules> network = founder == null ? List.of() : of(founder);
+        Scope scope = new Scope(List.of(network), members, givenTags);
+        SortedSet<String> all = new TreeSet<>(givenTags.keySet());
+        network.forEach(ruleSet -> all.addAll(ruleSet.file().tags().keySet()));
+        Map<NodeId, List<String>> tags = new HashMap<>();
+        for (String tag : all) {
+            Objects.requireNonNull(scope.of(new Party.Tagged(tag)).certain())
+                    .forEach(holder -> tags.computeIfAbsent(holder, same -> new ArrayList<>())
+                            .add(tag));
+        }
+        return tags;
     }
 
     /** The tags that the rules use and nobody assigns any more. */

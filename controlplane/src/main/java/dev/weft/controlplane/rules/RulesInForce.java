@@ -61,6 +61,11 @@ public final class RulesInForce {
         return after(0, view, wallMillis, monotonicMillis);
     }
 
+    /** The rules that remain when all trials are over, for those who have no clock. */
+    public static Rulebook lasting(View view) {
+        return new RulesInForce().after(Long.MAX_VALUE, view, 0, 0);
+    }
+
     /** The ends of these authors' running trials, earliest first. Of too many, the first ones and the last. */
     public synchronized List<TrialEnd> trialEnds(
             View view, Collection<NodeId> authors, long wallMillis, long monotonicMillis) {

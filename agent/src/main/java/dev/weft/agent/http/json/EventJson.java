@@ -2,6 +2,7 @@ package dev.weft.agent.http.json;
 
 import dev.weft.controlplane.MembershipEvent;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.rules.RulesInForce;
 
 /**
  * The data of an event about one member.
@@ -19,8 +20,8 @@ public record EventJson(String event, long viewVersion, String entry, MemberJson
                 event.member().cause().toString(),
                 MemberJson.of(
                         event.member(),
-                        snapshot.view().owners().roleOf(event.member()),
-                        event.member().id().equals(snapshot.self()),
+                        snapshot,
+                        RulesInForce.lasting(snapshot.view()).tags(),
                         null));
     }
 }

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param forked whether it signed contradicting entries: its state was cloned or rolled back
  * @param self whether this is the responding node
  * @param tunnel the state of the WireGuard link to it; null for the node itself
- * @param tags the tags that its invite gave it; left out if there are none
+ * @param tags those that an owner has given it and those of the network's rules, sorted; left out if there are none
  * @param ephemeralSeconds after how long an absence it is removed; left out for a permanent member
  */
 public record MemberJson(
@@ -55,7 +58,10 @@ public record MemberJson(
         tags = Objects.requireNonNullElse(tags, List.of());
     }
 
-    public static MemberJson of(Member member, Role role, boolean self, @Nullable TunnelJson tunnel) {
+    /** @param tags those of all members, from {@link dev.weft.controlplane.rules.Rulebook#tags} */
+    public static MemberJson of(
+            Member member, Snapshot snapshot, Map<NodeId, List<String>> tags, @Nullable TunnelJson tunnel) {
+        boolean self = member.id().equals(snapshot.self());
         InetAddress meshIp4 = member.meshIp4();
         return new MemberJson(
                 member.id().toString(),
@@ -69,11 +75,11 @@ public record MemberJson(
                 member.endpoints().stream().map(Endpoint::toString).toList(),
                 member.services().stream().map(ServiceJson::of).toList(),
                 member.admin(),
-                role.word(),
+                snapshot.view().owners().roleOf(member).word(),
                 member.forked(),
                 self,
                 self ? null : tunnel,
-                member.terms().tags(),
+                tags.getOrDefault(member.id(), List.of()),
                 member.terms().isEphemeral() ? Long.valueOf(member.terms().ephemeralSeconds()) : null);
     }
 }

@@ -1,7 +1,10 @@
 package dev.weft.agent.http.json;
 
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.RulesInForce;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The data of the {@code reset} event, which replaces the client's entire state.
@@ -13,15 +16,12 @@ import java.util.List;
  */
 public record ResetJson(String reason, long viewVersion, List<MemberJson> members) {
     public static ResetJson of(String reason, Snapshot snapshot) {
+        Map<NodeId, List<String>> tags = RulesInForce.lasting(snapshot.view()).tags();
         return new ResetJson(
                 reason,
                 snapshot.version(),
                 snapshot.view().members().stream()
-                        .map(member -> MemberJson.of(
-                                member,
-                                snapshot.view().owners().roleOf(member),
-                                member.id().equals(snapshot.self()),
-                                null))
+                        .map(member -> MemberJson.of(member, snapshot, tags, null))
                         .toList());
     }
 }

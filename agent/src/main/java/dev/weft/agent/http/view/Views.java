@@ -18,8 +18,11 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
 import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.program.http.Problem;
 import java.net.InetAddress;
 import java.time.Instant;
@@ -34,11 +37,17 @@ import org.jspecify.annotations.Nullable;
 public final class Views {
     private Views() {}
 
+    /** The members of a view of any time. Their tags are those that outlast a trial of rules. */
     public static MembersJson members(Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels) {
+        return members(snapshot, tunnels, RulesInForce.lasting(snapshot.view()));
+    }
+
+    private static MembersJson members(Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels, Rulebook rulebook) {
+        Map<NodeId, List<String>> tags = rulebook.tags();
         return new MembersJson(
                 snapshot.version(),
                 snapshot.view().members().stream()
-                        .map(member -> member(member, snapshot, tunnels))
+                        .map(member -> MemberJson.of(member, snapshot, tags, tunnel(member, tunnels)))
                         .toList(),
                 HostNames.byId(snapshot.view()),
                 null);
@@ -46,16 +55,18 @@ public final class Views {
 
     /** The present members and guests. */
     public static MembersJson members(AgentNode agent) {
-        return members(agent.controlPlane().snapshot(), agent.tunnels())
+        Snapshot snapshot = agent.controlPlane().snapshot();
+        return members(snapshot, agent.tunnels(), agent.rules().rulebook(snapshot))
                 .withGuests(new GuestControl(agent.controlPlane(), agent.routing()).guests());
     }
 
     public static MemberJson member(Member member, Snapshot snapshot, Map<PublicKey32, TunnelJson> tunnels) {
         return MemberJson.of(
-                member,
-                snapshot.view().owners().roleOf(member),
-                member.id().equals(snapshot.self()),
-                tunnels.getOrDefault(member.wireguardKey(), TunnelJson.NONE));
+                member, snapshot, RulesInForce.lasting(snapshot.view()).tags(), tunnel(member, tunnels));
+    }
+
+    private static TunnelJson tunnel(Member member, Map<PublicKey32, TunnelJson> tunnels) {
+        return tunnels.getOrDefault(member.wireguardKey(), TunnelJson.NONE);
     }
 
     /** Finds a member by id, name or short id. A name never shadows another member's full id. */
