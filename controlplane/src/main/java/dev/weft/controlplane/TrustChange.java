@@ -4,6 +4,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** A change of who belongs to the network, or of who may decide. {@link Governance#preview} shows its outcome. */
 public sealed interface TrustChange {
@@ -25,6 +26,12 @@ public sealed interface TrustChange {
 
     /** Promotes or demotes a member. */
     record SetRole(NodeId member, Role role) implements TrustChange {}
+
+    /** See {@link Governance#state}. */
+    record State<T>(Topic<T> topic, String key, @Nullable T value) implements TrustChange {}
+
+    /** See {@link ControlPlane#signRules} and, with {@code onlyOwn}, {@link Governance#signOwnRules}. */
+    record SignRules(String text, long trialMillis, boolean onlyOwn) implements TrustChange {}
 
     /** This machine leaves. */
     record Leave() implements TrustChange {}

@@ -5,10 +5,10 @@ import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.FeedWriter;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import dev.weft.controlplane.ledger.event.LedgerLimits;
-import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Signs facts, and their removal. */
-public record FactWriter(NodeId self, Ledger ledger, EntryIntake intake) {
+public record FactWriter(NodeId self, Ledger ledger, FeedWriter feed) {
     /** Signs nothing if the fact is in force already. A null value removes it. */
     public <T> void state(Topic<T> topic, String key, @Nullable T value) {
         boolean byOwners = topic.byOwners();
@@ -40,7 +40,7 @@ public record FactWriter(NodeId self, Ledger ledger, EntryIntake intake) {
         }
         long version = ledger.facts().nextVersion(self, topic.name(), byOwners, key);
         try {
-            intake.publish(new Stated(topic.name(), byOwners, key, version, new TreeMap<>(fields)));
+            feed.publish(new Stated(topic.name(), byOwners, key, version, new TreeMap<>(fields)));
         } catch (IllegalArgumentException e) {
             throw new ControlPlaneException(String.valueOf(e.getMessage()), e);
         }

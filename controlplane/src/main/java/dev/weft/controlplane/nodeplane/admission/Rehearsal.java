@@ -47,6 +47,10 @@ public final class Rehearsal {
                 new OwnerDecisions(ledger, draft, clock).vacate(replacement);
             } else if (change instanceof TrustChange.SetRole set) {
                 new OwnerDecisions(ledger, draft, clock).setRole(set.member(), set.role());
+            } else if (change instanceof TrustChange.State<?> fact) {
+                state(new FactWriter(self, ledger, draft), fact);
+            } else if (change instanceof TrustChange.SignRules rules) {
+                new RulesWriter(self, ledger, draft).sign(rules.text(), rules.trialMillis(), rules.onlyOwn());
             } else if (change instanceof TrustChange.Recover recovery) {
                 Ledger outcome = new RecoveryPlan(
                                 ledger, crypto, recovery.phrase(), self, recovery.losses(), clock.wallMillis())
@@ -57,5 +61,9 @@ public final class Rehearsal {
             }
         }
         return new Governance.Preview(before, draft.ledger().copy());
+    }
+
+    private static <T> void state(FactWriter writer, TrustChange.State<T> fact) {
+        writer.state(fact.topic(), fact.key(), fact.value());
     }
 }

@@ -3,11 +3,11 @@ package dev.weft.controlplane.nodeplane.admission;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Owners;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.FeedWriter;
 import dev.weft.controlplane.ledger.Ledger;
 import dev.weft.controlplane.ledger.NodeRecord;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.RulesText;
-import dev.weft.controlplane.nodeplane.replication.EntryIntake;
 import dev.weft.controlplane.rules.RuleFile;
 import java.util.List;
 
@@ -15,12 +15,12 @@ import java.util.List;
 public final class RulesWriter {
     private final NodeId self;
     private final Ledger ledger;
-    private final EntryIntake intake;
+    private final FeedWriter feed;
 
-    public RulesWriter(NodeId self, Ledger ledger, EntryIntake intake) {
+    public RulesWriter(NodeId self, Ledger ledger, FeedWriter feed) {
         this.self = self;
         this.ledger = ledger;
-        this.intake = intake;
+        this.feed = feed;
     }
 
     /**
@@ -51,6 +51,6 @@ public final class RulesWriter {
                     + " entries, but a member that is not an admin is limited to " + RulesText.MAX_OWN_PARTS
                     + ": its rules apply only to this machine, so a few lines are enough");
         }
-        parts.forEach(intake::publish);
+        parts.forEach(feed::publish);
     }
 }
