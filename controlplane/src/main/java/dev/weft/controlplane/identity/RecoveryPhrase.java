@@ -41,6 +41,12 @@ public final class RecoveryPhrase {
     public static RecoveryPhrase parse(String text) {
         List<String> words = words(text);
         if (words.size() != WORDS) {
+            // A digit or a sign in the place of a letter has split a word in two.
+            for (int position = 1; position < words.size() && words.size() > WORDS; position++) {
+                if (words.get(position - 1).length() + words.get(position).length() <= WORD_LETTERS) {
+                    throw mistyped(position);
+                }
+            }
             throw new IllegalArgumentException("a recovery phrase has " + WORDS + " words, not " + words.size());
         }
         ByteBuffer bits = ByteBuffer.allocate(Short.BYTES * WORDS);
@@ -71,12 +77,16 @@ public final class RecoveryPhrase {
             String alphabet = alphabet(letter);
             int digit = word.length() == WORD_LETTERS ? alphabet.indexOf(word.charAt(letter)) : -1;
             if (digit < 0) {
-                throw new IllegalArgumentException("word " + position + " of the recovery phrase is mistyped: each has"
-                        + " five letters, with a, i, o or u in the second and fourth place");
+                throw mistyped(position);
             }
             value = value * alphabet.length() + digit;
         }
         return (short) value;
+    }
+
+    private static IllegalArgumentException mistyped(int position) {
+        return new IllegalArgumentException("word " + position + " of the recovery phrase is mistyped: each has"
+                + " five letters and no digit, with a, i, o or u in the second and fourth place");
     }
 
     private static String alphabet(int letter) {

@@ -35,6 +35,17 @@ class RecoveryPhraseTest {
     }
 
     @Test
+    void digitInPlaceOfAnyLetterNamesItsWord() {
+        for (int at = 0; at < words.length(); at++) {
+            if (words.charAt(at) != ' ') {
+                String typed = words.substring(0, at) + "0" + words.substring(at + 1);
+                assertThatThrownBy(() -> RecoveryPhrase.parse(typed)).hasMessageStartingWith("word " + (at / 6 + 1) + " of");
+            }
+        }
+        assertThatThrownBy(() -> RecoveryPhrase.parse(words + " babab")).hasMessageContaining("9 words, not 10");
+    }
+
+    @Test
     void aMistakeIsNamedWithoutRepeatingTheSecret() {
         String swapped = words.substring(6, 12) + words.substring(0, 6) + words.substring(12);
         Map.of(
