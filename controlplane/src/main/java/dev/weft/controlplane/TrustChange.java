@@ -33,6 +33,9 @@ public sealed interface TrustChange {
     /** See {@link ControlPlane#signRules} and, with {@code onlyOwn}, {@link Governance#signOwnRules}. */
     record SignRules(String text, long trialMillis, boolean onlyOwn) implements TrustChange {}
 
+    /** See {@link ControlPlane#withdrawInvite}. */
+    record Withdraw(String invite) implements TrustChange {}
+
     /** This machine leaves. */
     record Leave() implements TrustChange {}
 

@@ -1,5 +1,7 @@
 package dev.weft.agent.cli;
 
+import dev.weft.agent.cli.membership.TagCommand;
+
 import dev.weft.agent.cli.manual.CompletionCommand;
 import dev.weft.agent.cli.manual.HelpCommand;
 import dev.weft.agent.cli.membership.InitCommand;
@@ -63,6 +65,7 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.MEMBERSHIP, "revoke", RevokeCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "leave", LeaveCommand.class),
                     new Subcommand(Task.ACCESS, "role", RoleCommand.class),
+                    new Subcommand(Task.ACCESS, "tag", TagCommand.class),
                     new Subcommand(Task.ACCESS, "recover", RecoverCommand.class),
                     new Subcommand(Task.ACCESS, "rules", RulesCommand.class),
                     new Subcommand(Task.ACCESS, "rotate-key", RotateKeyCommand.class),

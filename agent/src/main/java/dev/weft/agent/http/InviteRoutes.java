@@ -149,10 +149,10 @@ final class InviteRoutes {
         return value == null ? otherwise : value;
     }
 
-    private void withdraw(Context context) throws IOException {
-        String wanted = context.pathParam("name").toLowerCase(Locale.ROOT);
-        LedgerCopy ledger = Routes.await(agent.controlPlane().ledger());
-        List<String> names = invites(ledger).stream()
+    /** The full name of the one invite whose name begins so. */
+    static String find(String typed, LedgerCopy ledger, Clock clock) {
+        String wanted = typed.toLowerCase(Locale.ROOT);
+        List<String> names = Invites.of(ledger, Instant.ofEpochSecond(clock.epochSeconds())).stream()
                 .map(item -> item.invite().name())
                 .filter(name -> name.startsWith(wanted))
                 .distinct()
@@ -163,7 +163,11 @@ final class InviteRoutes {
         if (names.size() > 1) {
             throw new Problem(409, "several invites begin with '" + wanted + "': " + String.join(", ", names));
         }
-        String name = names.get(0);
+        return names.get(0);
+    }
+
+    private void withdraw(Context context) throws IOException {
+        String name = find(context.pathParam("name"), Routes.await(agent.controlPlane().ledger()), clock);
         Routes.await(agent.controlPlane().withdrawInvite(name));
         LedgerCopy after = Routes.await(agent.controlPlane().ledger());
         Answers.json(context, new WithdrawalJson(name, joined(name, after)));

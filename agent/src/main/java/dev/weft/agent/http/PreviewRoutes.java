@@ -1,5 +1,7 @@
 package dev.weft.agent.http;
 
+import java.util.function.UnaryOperator;
+
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
@@ -9,14 +11,11 @@ import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.rules.Disagreements;
 import dev.weft.controlplane.Governance;
-import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Readmissions;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.inquiry.Difference;
-import dev.weft.controlplane.routing.Guest;
-import dev.weft.controlplane.routing.Offer;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,11 +62,13 @@ final class PreviewRoutes {
                                 request.role(),
                                 request.replacement(),
                                 request.recovery(),
+                                request.tags(),
+                                request.withdrawal(),
                                 Boolean.TRUE.equals(request.leave()) ? "" : null)
                         .filter(Objects::nonNull)
                         .count()
                 != 1) {
-            throw new Problem(400, "give exactly one of revocations, role, replacement, recovery and leave");
+            throw new Problem(400, "give exactly one of revocations, role, tags, replacement, recovery, withdrawal and leave");
         }
         TrustRequests requests = new TrustRequests(agent.controlPlane());
         if (request.revocations() != null) {
@@ -85,10 +85,14 @@ final class PreviewRoutes {
                     request.replacement(), agent.controlPlane().snapshot().view());
             TrustRequests.Revoking revoking = requests.replacement(request.replacement());
             Governance.Preview preview = rehearse(List.of(new TrustChange.Replace(revoking.change())));
-            return json(
-                    preview,
-                    List.of(revoking),
-                    inheritance(revoking.target(), preview.after().view()));
+            Succession succession = new Succession(revoking.target(), preview.after().view());
+            return json(preview, List.of(revoking), succession.notes(), succession::reword);
+        } else if (request.tags() != null) {
+            TagRoutes.Plan plan = TagRoutes.plan(agent, request.tags());
+            return json(rehearse(plan.changes()), List.of(), plan.notes());
+        } else if (request.withdrawal() != null) {
+            String name = InviteRoutes.find(TrustRequests.required("withdrawal", request.withdrawal()), Routes.await(agent.controlPlane().ledger()), clock);
+            return json(rehearse(List.of(new TrustChange.Withdraw(name))), List.of(), List.of());
         } else if (request.recovery() != null) {
             Governance.Preview preview = rehearse(List.of(requests.recovery(request.recovery())));
             requests.requireUpgraded(preview.after().view(), request.recovery());
@@ -112,7 +116,13 @@ final class PreviewRoutes {
     }
 
     private PreviewJson json(Governance.Preview preview, List<TrustRequests.Revoking> revocations, List<String> given) {
-        List<String> notes = new ArrayList<>(given);
+        return json(preview, revocations, given, UnaryOperator.identity());
+    }
+
+    private PreviewJson json(Governance.Preview preview, List<TrustRequests.Revoking> revocations, List<String> given, UnaryOperator<Difference.Change> wording) {
+        List<String> notes = new ArrayList<>();
+        revocations.forEach(revoking -> notes.addAll(revoking.notes()));
+        notes.addAll(given);
         View after = preview.after().view();
         if (after.owners().bySeniority().isEmpty()
                 && !preview.before().view().owners().bySeniority().isEmpty()) {
@@ -123,6 +133,7 @@ final class PreviewRoutes {
         Disagreements.note(after, member -> true).ifPresent(notes::add);
         return new PreviewJson(
                 Difference.of(preview, Instant.ofEpochSecond(clock.epochSeconds())).stream()
+                        .map(wording)
                         .map(PreviewJson.ChangeJson::of)
                         .toList(),
                 union(revocations.stream().map(TrustRequests.Revoking::keptOut).toList()),
@@ -142,22 +153,5 @@ final class PreviewRoutes {
             decisions.addAll(some.decisions());
         }
         return ReadmissionsJson.of(new Readmissions(members, invites, decisions));
-    }
-
-    /** The successor has no key yet, so the replay cannot show it. */
-    private static List<String> inheritance(Member old, View after) {
-        String routes = after.facts().of(Offer.APPROVED).stream()
-                .filter(approval -> approval.key().equals(approval.value().approvalKey(old.id())))
-                .map(approval -> approval.value().key())
-                .collect(Collectors.joining(", "));
-        List<String> notes = new ArrayList<>(List.of(
-                "the machine that joins inherits the name, the addresses, the tags and the place in the rules of "
-                        + old.name() + (routes.isEmpty() ? "" : ", and its offers with their approvals: " + routes)));
-        if (Guest.in(after).stream().anyMatch(guest -> guest.value().gateway().equals(old.id()))) {
-            notes.add(
-                    "it cannot inherit the key for guests: once it has joined, 'weft guest renew NAME' moves each guest to it");
-        }
-        Disagreements.ofReplacement(after).ifPresent(notes::add);
-        return notes;
     }
 }

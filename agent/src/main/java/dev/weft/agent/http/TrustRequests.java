@@ -1,5 +1,8 @@
 package dev.weft.agent.http;
 
+import java.util.ArrayList;
+import dev.weft.agent.http.json.ReadmissionsJson;
+
 import dev.weft.agent.http.connection.Times;
 import dev.weft.agent.http.json.InviteRequestJson;
 import dev.weft.agent.http.json.RecoveryRequestJson;
@@ -44,7 +47,18 @@ record TrustRequests(ControlPlane controlPlane) {
     private static final int MAX_LOSSES = 100;
 
     /** @param keptOut what the member has closed after the cut, and the request does not restore */
-    record Revoking(Member target, TrustChange.Revoke change, Readmissions keptOut) {}
+    record Revoking(Member target, TrustChange.Revoke change, Readmissions keptOut) {
+        /** Explains the cut, which a user who gave a time has never heard of. */
+        List<String> notes() {
+            List<String> notes = new ArrayList<>();
+            change.cut().ifPresent(cut -> notes.add("the cut is entry " + cut + " of " + target.name()
+                    + ": what it signed up to there counts, and what it signed later is void"));
+            if (keptOut.decisions().contains(ReadmissionsJson.RULES)) {
+                notes.add(ReadmissionsJson.RULES_KEPT);
+            }
+            return notes;
+        }
+    }
 
     Revoking revocation(RevocationRequestJson request) {
         String node = request.node();

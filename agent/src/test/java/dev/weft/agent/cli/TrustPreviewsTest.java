@@ -1,5 +1,13 @@
 package dev.weft.agent.cli;
 
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Random;
+import dev.weft.controlplane.identity.RecoveryPhrase;
+import dev.weft.controlplane.rules.ReservedNames;
+import dev.weft.controlplane.Topic;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -90,7 +98,8 @@ class TrustPreviewsTest {
         CommandRun refused = runOn(1, "leave");
 
         assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).contains("owner -> none", "no owner would be left", "needs --yes");
+        assertThat(refused.err()).contains("owner -> none", "no owner would be left");
+        assertThat(refused.err().lines().findFirst().orElseThrow()).contains("nothing was done", "needs --yes");
         assertThat(print("leave", "--dry-run")).contains("no owner would be left", "Nothing was signed.");
         assertThat(agent.controlPlane.left).isFalse();
     }
@@ -163,8 +172,9 @@ class TrustPreviewsTest {
 
         assertThat(print("invite", "--replace", "node2", "--dry-run"))
                 .contains("its offers with their approvals: 192.168.1.0/24", "'weft guest renew NAME'")
+                .contains("approved -> passes to the successor", "once the successor has joined: weft guest renew phone\n")
                 .contains("Nothing was signed.")
-                .doesNotContain(FakeControlPlane.TOKEN);
+                .doesNotContain(FakeControlPlane.TOKEN, "--via");
         assertThat(agent.controlPlane.revoked).isEmpty();
         assertThat(runOn(1, "invite", "--dry-run").exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
     }
@@ -193,6 +203,87 @@ class TrustPreviewsTest {
         assertThat(mesh.view().owners().bySeniority()).hasSize(1);
         assertThat(print("role", "set", "node2", "owner")).contains("In force on 0 of 3 machines", "node3 (offline");
         assertThat(mesh.view().owners().bySeniority()).hasSize(2);
+    }
+
+    @Test
+    void plainMemberIsCalledSo() {
+        assertThat(print("role", "set", "node2", "admin", "--dry-run")).contains("member -> admin");
+        mesh.setRole(mesh.id(second), Role.OWNER);
+        assertThat(print("role", "set", "node2", "member", "--dry-run")).contains("owner -> member");
+        assertThat(print("role", "list")).containsPattern("owners +node1 .*node2");
+    }
+
+    @Test
+    void revokingAGuestRemovesIt() {
+        mesh.add(phone(second));
+
+        assertThat(print("revoke", "Phone.weft", "--dry-run")).containsPattern("guest +phone: valid .* -> none");
+        assertThat(runOn(1, "revoke", "phone", "--since", "1h").err()).contains("phone is a guest and signs nothing");
+        assertThat(runOn(1, "revoke", "phone", "node3").err()).contains("'phone' is a guest");
+        assertThat(Guest.in(mesh.view())).hasSize(1);
+        assertThat(print("revoke", "phone", "--yes")).contains("Removed the guest phone.", "Until its gateway node2");
+        assertThat(Guest.in(mesh.view())).isEmpty();
+        assertThat(agent.controlPlane.revoked).isEmpty();
+    }
+
+    @Test
+    void givenNameIsRefusedWithTheCommandThatRemovesIt() {
+        mesh.state(1, new Topic<Map<String, String>>(ReservedNames.TOPIC, true, fields -> fields, (key, fields) -> fields), "nas", Map.of("addresses", "192.168.1.20"));
+
+        for (String command : List.of("revoke nas", "role set nas admin --dry-run", "invite --replace nas --dry-run", "tag set nas")) {
+            assertThat(runOn(1, command.split(" ", -1)).err()).as(command).contains("given to a host", "weft name remove nas");
+        }
+    }
+
+    @Test
+    void withdrawalIsPreviewed() {
+        String invite = mesh.after(Duration.ofSeconds(1)).invite(Role.ADMIN, JoinTerms.NONE);
+
+        assertThat(print("invite", "withdraw", invite.substring(0, 6), "--dry-run"))
+                .contains(invite + " of node1 (admin): open -> closed", "Nothing was signed.");
+        assertThat(runOn(second, "invite", "withdraw", invite, "--dry-run").err()).contains("can only be withdrawn by node1");
+        assertThat(runOn(1, "invite", "withdraw", "zz", "--dry-run").err()).contains("no invite is called 'zz'");
+    }
+
+    @Test
+    void inviteAndDeadForTakeADate() {
+        mesh.kill(1, third);
+
+        assertThat(runOn(1, "invite", "--expires", LocalDate.now(ZoneOffset.UTC).plusDays(10).toString()).err()).contains("valid until");
+        assertThat(agent.controlPlane.invites.get(0).validity()).isBetween(Duration.ofDays(8), Duration.ofDays(11));
+        assertThat(print("revoke", "--dead-for", "2026-01-04", "--dry-run")).contains("node3");
+        assertThat(print("revoke", "--dead-for", "2025-12-31", "--dry-run")).contains("No member has been dead");
+    }
+
+    @Test
+    void cutIsExplainedAndKeptRulesAreNotCalledOut() {
+        mesh.setRole(mesh.id(second), Role.OWNER);
+        mesh.after(Duration.ofHours(2)).signNetworkRules(second, "deny " + mesh.id(third) + " to all");
+
+        CommandRun run = runOn(1, "revoke", "node2", "--since=2026-01-02T04:00:00Z");
+
+        assertThat(run.err()).containsPattern("the cut is entry [0-9]+ of node2").contains("stay in force beside");
+        assertThat(run.out()).contains("stay in force beside").doesNotContain("Still out");
+    }
+
+    @Test
+    void recoveryShowsTheThiefsGuestAndSignsNothing() {
+        RecoveryPhrase phrase = RecoveryPhrase.random(new Random(1));
+        mesh.setRecoveryKey(phrase);
+        mesh.after(Duration.ofHours(2)).add(phone(third));
+        agent.controlPlane.follow(mesh, second);
+
+        CommandRun run = CommandRun.withInput(
+                phrase.reveal(), folder, "recover", "node1", "--since=2026-01-02T04:00:00Z", "--dry-run");
+
+        assertThat(run.out())
+                .as(run.err())
+                .containsPattern("member +node1 .* -> out")
+                .containsPattern("role +node2 .*: member -> owner")
+                .containsPattern("guest +phone: valid .* -> none")
+                .contains("Nothing was signed.")
+                .doesNotContain(phrase.reveal());
+        assertThat(agent.controlPlane.recoveries).hasValue(0);
     }
 
     @Test

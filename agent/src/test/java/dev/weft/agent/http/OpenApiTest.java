@@ -150,6 +150,9 @@ class OpenApiTest {
                         "POST|/v1/guests/{name}/renew|/v1/guests/anna/renew|{}",
                         "POST|/v1/guests/{name}|/v1/guests/anna|{\"expiresSeconds\":60}",
                         "POST|/v1/guests/{name}|/v1/guests/nobody|{}",
+                        "PUT|/v1/members/{idOrName}/tags|/v1/members/node2/tags|{\"tags\":[\"web\"]}",
+                        "PUT|/v1/members/{idOrName}/tags|/v1/members/node2/tags|{}",
+                        "GET|/v1/tags|/v1/tags|",
                         "GET|/v1/invites|/v1/invites|",
                         "GET|/v1/enforcement/all|/v1/enforcement/all|",
                         "POST|/v1/previews|/v1/previews|{}",
@@ -319,6 +322,7 @@ class OpenApiTest {
                 "GuestChange",
                 "PreviewRequest",
                 "RoleRequest",
+                "TagsRequest",
                 "RecoveryRequest",
                 "RecoveryKeyRequest");
         List<String> names = new ArrayList<>();

@@ -49,6 +49,7 @@ public final class FakeControlPlane implements ControlPlane {
     public volatile String note = "";
     public volatile Map<String, Long> counters = Map.of("dropped.malformed", 2L);
     public volatile List<Fork> forks = List.of();
+    public final AtomicInteger recoveries = new AtomicInteger();
     public final AtomicInteger surveys = new AtomicInteger();
     public volatile Map<NodeId, TunnelReport> tunnelReports = Map.of(
             SampleLedger.copy().self(), new TunnelReport(TunnelReport.State.UP, new TreeMap<>(), new TreeMap<>()));
@@ -180,6 +181,7 @@ public final class FakeControlPlane implements ControlPlane {
 
         @Override
         public CompletableFuture<View> recover(RecoveryPhrase phrase, List<Loss> losses, boolean dryRun) {
+            recoveries.addAndGet(dryRun ? 0 : 1);
             return CompletableFuture.completedFuture(snapshot.view());
         }
 

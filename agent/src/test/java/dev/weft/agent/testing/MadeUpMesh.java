@@ -1,5 +1,7 @@
 package dev.weft.agent.testing;
 
+import dev.weft.controlplane.identity.RecoveryPhrase;
+
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Governance;
@@ -249,7 +251,17 @@ public final class MadeUpMesh {
 
     /** The founder signs this very text. */
     public void signRules(String text) {
-        RulesText.split(ledger.asNetworkRules(id(1), text), 0).forEach(feed(1)::write);
+        signNetworkRules(1, text);
+    }
+
+    /** The same for any owner. */
+    public void signNetworkRules(int owner, String text) {
+        RulesText.split(ledger.asNetworkRules(id(owner), text), 0).forEach(feed(owner)::write);
+    }
+
+    /** The founder gives the network this phrase. */
+    public void setRecoveryKey(RecoveryPhrase phrase) {
+        new OwnerDecisions(ledger, feed(1)::write, clock()).setRecoveryKey(CRYPTO.signingPublicKey(phrase.key()));
     }
 
     /** A member signs this text for itself and for those who joined through it. */

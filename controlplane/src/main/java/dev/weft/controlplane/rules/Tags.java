@@ -1,5 +1,7 @@
 package dev.weft.controlplane.rules;
 
+import java.util.function.UnaryOperator;
+
 import dev.weft.controlplane.SignedRules;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.JoinTerms;
@@ -42,16 +44,29 @@ public final class Tags {
      */
     public static List<String> parse(List<String> typed, View view) {
         List<String> tags = parse(typed);
-        Set<String> known = inRules(view);
+        requireKnown(
+                tags,
+                inRules(view),
+                tag -> "add the line 'tag " + tag + " =' and the rules about tag:" + tag + ", and apply them first");
+        return tags;
+    }
+
+    /**
+     * Refuses a tag that is not known, and suggests the nearest one.
+     *
+     * @param declaring says how to declare a tag
+     */
+    public static void requireKnown(List<String> tags, SortedSet<String> known, UnaryOperator<String> declaring) {
         for (String tag : tags) {
             if (!known.contains(tag)) {
                 throw new IllegalArgumentException("the rules have no tag '" + tag + "'"
                         + (known.isEmpty() ? "" : ", only " + String.join(", ", known))
-                        + ": add the line 'tag " + tag + " =' and the rules about tag:" + tag
-                        + ", and apply them first");
+                        + NearestName.to(tag, known.stream())
+                                .map(near -> "; did you mean '" + near + "'? If it is a new tag, ")
+                                .orElse(": ")
+                        + declaring.apply(tag));
             }
         }
-        return tags;
     }
 
     /** The same, without asking the rules. */
@@ -96,7 +111,14 @@ public final class Tags {
         return declaring.equals(file) ? Optional.empty() : Optional.of(SignedText.write(declaring, view));
     }
 
-    private static Stream<RuleFile> read(SignedRules rules) {
+    /** The tags that the rules in force refer to. */
+    public static Set<String> used(Rulebook rulebook) {
+        return rulebook.ruleSets().stream()
+                .flatMap(ruleSet -> ruleSet.file().usedTags().stream())
+                .collect(Collectors.toSet());
+    }
+
+    static Stream<RuleFile> read(SignedRules rules) {
         try {
             return Stream.of(RuleFile.parseSigned(rules.text()));
         } catch (RuleException e) {

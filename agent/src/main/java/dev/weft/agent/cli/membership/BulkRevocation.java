@@ -9,11 +9,9 @@ import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.RevocationJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
-import dev.weft.agent.os.Clock;
 import dev.weft.controlplane.MemberStatus;
 import dev.weft.program.command.CliException;
 import dev.weft.program.json.Json;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,9 +25,9 @@ record BulkRevocation(WeftCommand command, Confirmation confirmation, boolean js
     /** The output of {@code --json}. */
     record Outcome(List<NamedNodeJson> members, boolean signed) {}
 
-    /** @param deadFor selects the members instead of the names, unless it is null */
-    void run(List<String> names, @Nullable Duration deadFor) {
-        List<MemberJson> members = deadFor == null ? named(names) : dead(deadFor);
+    /** @param deadBefore selects the members instead of the names, unless it is null */
+    void run(List<String> names, @Nullable Instant deadBefore) {
+        List<MemberJson> members = deadBefore == null ? named(names) : dead(deadBefore);
         List<NamedNodeJson> named = members.stream()
                 .map(member -> new NamedNodeJson(member.id(), member.name()))
                 .toList();
@@ -37,13 +35,13 @@ record BulkRevocation(WeftCommand command, Confirmation confirmation, boolean js
             command.out()
                     .println(json ? Json.pretty(new Outcome(named, false)) : "No member has been dead for that long.");
             return;
-        } else if (deadFor != null && confirmation.isUnattended()) {
+        } else if (deadBefore != null && confirmation.isUnattended()) {
             // A machine that is cut off sees everybody as dead, so a script has to say that it means the selection.
             throw new CliException("without a terminal, --dead-for needs --yes; --dry-run shows whom it would revoke");
         }
         String list = members.stream()
                 .map(member -> "\n  " + member.name() + " (" + member.id() + ")"
-                        + (deadFor == null ? "" : ", dead since " + TimeText.local(member.since())))
+                        + (deadBefore == null ? "" : ", dead since " + TimeText.local(member.since())))
                 .collect(Collectors.joining());
         List<RevocationRequestJson> requests = members.stream()
                 .map(member -> new RevocationRequestJson(member.id(), null, null, null))
@@ -74,8 +72,7 @@ record BulkRevocation(WeftCommand command, Confirmation confirmation, boolean js
         return List.copyOf(byId.values());
     }
 
-    private List<MemberJson> dead(Duration deadFor) {
-        Instant latest = Instant.ofEpochSecond(Clock.system().epochSeconds()).minus(deadFor);
+    private List<MemberJson> dead(Instant latest) {
         return command.ask(agent -> agent.get("/v1/members", MembersJson.class)).members().stream()
                 .filter(member -> member.status().equals(MemberStatus.DEAD.word())
                         && Instant.parse(member.since()).isBefore(latest))

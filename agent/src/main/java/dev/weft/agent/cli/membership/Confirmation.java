@@ -1,5 +1,8 @@
 package dev.weft.agent.cli.membership;
 
+import dev.weft.agent.http.client.AgentClient;
+import java.util.function.Predicate;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.ConfirmationPrompt;
@@ -22,6 +25,9 @@ final class Confirmation {
     /** Of each kind; {@code --json} has all. */
     private static final int MAX_LINES = 40;
 
+    /** How an agent's answer begins if it does not know a route, rather than a name. */
+    private static final String NO_SUCH_ROUTE = "there is nothing at ";
+
     @Option(names = "--dry-run", description = "Show what would change, and sign nothing.")
     private boolean dryRun;
 
@@ -31,8 +37,17 @@ final class Confirmation {
     /** Null until it is asked for, and if the running agent is too old to give one. */
     private @Nullable PreviewJson preview;
 
+    private @Nullable Predicate<PreviewJson> needsYes;
+    private String whyYes = "";
+
     boolean isDryRun() {
         return dryRun;
+    }
+
+    /** Has {@link #ask} refuse an unattended run for this reason, if the preview is unknown or passes the test. */
+    void requireYes(Predicate<PreviewJson> when, String reason) {
+        needsYes = when;
+        whyYes = reason;
     }
 
     /** Whether nobody is there to ask, and the script has not said {@code --yes} either. */
@@ -57,8 +72,19 @@ final class Confirmation {
             PreviewRequestJson request,
             String question,
             @Nullable Function<PreviewJson, Object> json) {
+        return ask(command, agent -> agent.post("/v1/previews", request, PreviewJson.class), question, json);
+    }
+
+    /** The same for a change that has a route of its own for its preview. */
+    boolean ask(
+            WeftCommand command,
+            Function<AgentClient, PreviewJson> request,
+            String question,
+            @Nullable Function<PreviewJson, Object> json) {
         preview = fetch(command, request);
-        if (dryRun) {
+        if (needsYes != null && isUnattended() && (preview == null || needsYes.test(preview))) {
+            throw new CliException("nothing was done: without a terminal, this needs --yes, because " + whyYes + ".\n" + text("It would do this: " + question));
+        } else if (dryRun) {
             if (preview == null) {
                 throw new CliException(
                         "the running agent is of an earlier version, and cannot show what would change: restart it");
@@ -83,11 +109,11 @@ final class Confirmation {
         return !dryRun;
     }
 
-    private static @Nullable PreviewJson fetch(WeftCommand command, PreviewRequestJson request) {
+    private static @Nullable PreviewJson fetch(WeftCommand command, Function<AgentClient, PreviewJson> request) {
         try {
-            return command.ask(agent -> agent.post("/v1/previews", request, PreviewJson.class));
+            return command.ask(request);
         } catch (RefusedException e) {
-            if (e.status() == 404 && !String.valueOf(e.getMessage()).startsWith("no member")) {
+            if (e.status() == 404 && String.valueOf(e.getMessage()).startsWith(NO_SUCH_ROUTE)) {
                 return null;
             }
             throw e;

@@ -1,5 +1,7 @@
 package dev.weft.agent.cli.membership;
 
+import dev.weft.agent.cli.text.DeadlineConverter;
+
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.DurationConverter;
@@ -47,12 +49,12 @@ public final class InviteCommand extends WeftCommand {
     private int uses;
 
     @Option(
-            names = "--valid",
+            names = {"--valid", "--expires"},
             paramLabel = "TIME",
             defaultValue = "1h",
-            converter = DurationConverter.class,
-            description = "How long, such as 30m, 1h or 7d: 1m to 365d (default: ${DEFAULT-VALUE}).")
-    private Duration valid;
+            converter = DeadlineConverter.class,
+            description = "For how long or until when, such as 30m, 7d or 2027-01-31: 1m to 365d (default: ${DEFAULT-VALUE}).")
+    private DeadlineConverter.Deadline valid;
 
     @Option(names = "--admin", description = "Those who join with it may invite others, and revoke only those.")
     private boolean admin;
@@ -117,7 +119,7 @@ public final class InviteCommand extends WeftCommand {
         }
         RevocationRequestJson revocation = cut.request(String.valueOf(replaced), this);
         InviteRequestJson request = new InviteRequestJson(
-                valid.toSeconds(),
+                valid.left().toSeconds(),
                 uses,
                 admin,
                 noCoordinator ? Boolean.FALSE : null,
@@ -153,7 +155,7 @@ public final class InviteCommand extends WeftCommand {
         out().println(invite.token());
         out().flush();
         String machines = uses == 1 ? "one machine" : uses + " machines";
-        err().println("Invite " + invite.name() + ": valid for " + DurationConverter.text(valid) + ", for " + machines
+        err().println("Invite " + invite.name() + ": valid " + valid.text() + ", for " + machines
                 + ". There, run 'weft join' and paste it.");
         if (replaced != null) {
             err().println(replaced + " is revoked, and the machine that joins takes its place. "

@@ -8,7 +8,6 @@ import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.StatusJson;
 import dev.weft.agent.instance.Service;
-import dev.weft.program.command.CliException;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,6 +33,8 @@ public final class LeaveCommand extends WeftCommand {
 
     @Override
     protected void run() {
+        confirmation.requireYes(
+                preview -> preview.changes().size() > 1, "the network may lose more than a plain member");
         if (!confirmation.ask(
                 this,
                 PreviewRequestJson.LEAVE,
@@ -42,9 +43,6 @@ public final class LeaveCommand extends WeftCommand {
             return;
         }
         PreviewJson preview = confirmation.preview();
-        if (confirmation.isUnattended() && (preview == null || preview.changes().size() > 1)) {
-            throw new CliException("nothing was done: without a terminal, this needs --yes");
-        }
         // An agent of an earlier version does not ask the members.
         LeaveJson left =
                 preview == null ? null : ask(agent -> agent.post("/v1/leave?confirm=true", Map.of(), LeaveJson.class));

@@ -1,8 +1,12 @@
 package dev.weft.agent.cli.membership;
 
+import dev.weft.agent.http.json.GuestJson;
+import dev.weft.controlplane.time.Moment;
+import java.util.Optional;
+import dev.weft.agent.cli.text.TimeConverter;
+
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
-import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.ReadmissionsJson;
@@ -11,7 +15,6 @@ import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.controlplane.Role;
 import dev.weft.program.command.CliException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -49,15 +52,15 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class RevokeCommand extends WeftCommand {
-    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Its name, its id or the first 8 characters of it.")
+    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Its name, its id or the first 8 characters of it; or one guest, which is then removed.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(
             names = "--dead-for",
             paramLabel = "TIME",
-            converter = DurationConverter.class,
-            description = "Revoke every member that has been dead for this long, such as 30d.")
-    private @Nullable Duration deadFor;
+            converter = TimeConverter.class,
+            description = "Revoke every member that has been dead for this long, such as 30d, or since before a date.")
+    private TimeConverter.@Nullable Moment deadFor;
 
     @Mixin
     private CutOptions cut;
@@ -82,10 +85,19 @@ public final class RevokeCommand extends WeftCommand {
                 throw new ParameterException(
                         commandLine(), "--cut, --since and --restore are for one member at a time");
             }
-            new BulkRevocation(this, confirmation, json).run(nodes, deadFor);
+            new BulkRevocation(this, confirmation, json).run(nodes, deadFor == null ? null : deadFor.time());
             return;
         }
         RevocationRequestJson typed = cut.request(nodes.get(0), this);
+        Optional<GuestJson> guest = GuestRevocation.find(this, nodes.get(0));
+        if (guest.isPresent()) {
+            if (cut.isGiven()) {
+                throw new ParameterException(
+                        commandLine(), guest.get().name() + " is a guest and signs nothing, so it needs no --cut, --since or --restore");
+            }
+            new GuestRevocation(this, confirmation, json).run(guest.get());
+            return;
+        }
         MemberJson member = ask(agent -> agent.get("/v1/members/" + piece(nodes.get(0), "member"), MemberJson.class));
         // By id, so that the name cannot pass to another machine while the question stands.
         RevocationRequestJson request =
@@ -132,8 +144,12 @@ public final class RevokeCommand extends WeftCommand {
         // An agent that has not been restarted since the update leaves both out.
         ReadmissionsJson keptOut = Objects.requireNonNullElse(done.keptOut(), ReadmissionsJson.NONE);
         ReadmissionsJson restored = Objects.requireNonNullElse(done.restored(), ReadmissionsJson.NONE);
-        if (!keptOut.text().isEmpty()) {
-            out().println("Still out, now by your signature instead of its own: " + keptOut.text());
+        String out = keptOut.withoutRules().text();
+        if (!out.isEmpty()) {
+            out().println("Still out, now by your signature instead of its own: " + out);
+        }
+        if (keptOut.decisions().contains(ReadmissionsJson.RULES)) {
+            out().println("Note: " + ReadmissionsJson.RULES_KEPT + ".");
         }
         if (!restored.text().isEmpty()) {
             out().println("Restored: " + restored.text());

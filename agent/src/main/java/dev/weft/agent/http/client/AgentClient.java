@@ -40,6 +40,10 @@ public final class AgentClient {
         return call("POST", path, body, type);
     }
 
+    public <T> T put(String path, Object body, Class<T> type) {
+        return call("PUT", path, body, type);
+    }
+
     public <T> T delete(String path, Class<T> type) {
         return call("DELETE", path, null, type);
     }

@@ -18,6 +18,13 @@ import java.util.stream.Stream;
 public record ReadmissionsJson(List<NamedNodeJson> members, List<String> invites, List<String> decisions) {
     public static final ReadmissionsJson NONE = new ReadmissionsJson(List.of(), List.of(), List.of());
 
+    /** The decision that stands for a change of the network's rules. */
+    public static final String RULES = "rules";
+
+    /** What it means that {@link #RULES} are kept. */
+    public static final String RULES_KEPT =
+            "the rules that it signed after the cut stay in force beside the earlier ones, so traffic has to pass both";
+
     /** An older agent omits the decisions. */
     public ReadmissionsJson {
         decisions = Objects.requireNonNullElse(decisions, List.of());
@@ -31,6 +38,12 @@ public record ReadmissionsJson(List<NamedNodeJson> members, List<String> invites
                         .toList(),
                 some.invites().stream().sorted().toList(),
                 some.decisions().stream().sorted().toList());
+    }
+
+    /** All but the rules, which are not out but stay in force. */
+    public ReadmissionsJson withoutRules() {
+        return new ReadmissionsJson(
+                members, invites, decisions.stream().filter(each -> !each.equals(RULES)).toList());
     }
 
     /** All of them, for people; empty if there are none. */

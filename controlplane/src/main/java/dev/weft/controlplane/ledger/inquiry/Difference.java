@@ -1,5 +1,7 @@
 package dev.weft.controlplane.ledger.inquiry;
 
+import dev.weft.controlplane.rules.RuleFile;
+
 import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
@@ -43,6 +45,7 @@ public final class Difference {
     public enum Kind {
         MEMBER("out"),
         ROLE("none"),
+        TAGS("none"),
         INVITE("closed"),
         RULES("not in force"),
         ACCESS(""),
@@ -78,12 +81,14 @@ public final class Difference {
     private final View view;
     private final MemberNames names;
     private final Rulebook rulebook;
+    private final Map<NodeId, List<String>> tags;
     private final Map<Key, Item> items = new HashMap<>();
 
     private Difference(LedgerCopy ledger, Instant now) {
         this.view = ledger.view();
         this.names = new MemberNames(view);
         this.rulebook = new RulesInForce().at(view, now.toEpochMilli(), 0);
+        this.tags = rulebook.tags();
         view.members().stream().filter(MemberNames::isCurrent).forEach(this::add);
         Invites.of(ledger, now).stream()
                 .filter(invite -> invite.state() == Invites.State.OPEN)
@@ -107,6 +112,7 @@ public final class Difference {
         Difference after = new Difference(preview.after(), now);
         Set<Key> keys = new HashSet<>(before.items.keySet());
         keys.addAll(after.items.keySet());
+        keys.removeIf(key -> isImplied(key, before.items.get(key), after.items.get(key)));
         Stream<Change> access = new AccessMatrix(after.view, before.rulebook, after.rulebook, after.names)
                 .rows().stream().map(row -> {
                     String pair = (row.others() ? "all others" : String.join(", ", row.from())) + " to "
@@ -119,6 +125,14 @@ public final class Difference {
                         .thenComparing(Change::subject)
                         .thenComparing(Change::id))
                 .toList();
+    }
+
+    /** The line of a member that comes or goes says enough about its tags, and about the role of a plain member. */
+    private static boolean isImplied(Key key, @Nullable Item before, @Nullable Item after) {
+        return (before == null || after == null)
+                && (key.kind() == Kind.TAGS
+                        || (key.kind() == Kind.ROLE
+                                && Objects.requireNonNullElse(before, after).state().equals(Role.MEMBER.word())));
     }
 
     private static String ports(String text) {
@@ -149,10 +163,8 @@ public final class Difference {
                 "at "
                         + Objects.<InetAddress>requireNonNullElse(member.meshIp4(), member.meshIp6())
                                 .getHostAddress() + tagged(member.terms().tags()));
-        Role role = view.owners().roleOf(member);
-        if (role != Role.MEMBER) {
-            put(Kind.ROLE, id, subject, role.word());
-        }
+        put(Kind.ROLE, id, subject, view.owners().roleOf(member).word());
+        put(Kind.TAGS, id, subject, String.join(", ", tags.getOrDefault(member.id(), List.of(Kind.TAGS.absent))));
     }
 
     private static String tagged(List<String> tags) {
@@ -170,12 +182,15 @@ public final class Difference {
                 "open");
     }
 
-    /** Rules are the same if their lines are, whoever has signed them. */
+    /** Rules are the same if their lines are, whoever has signed them. The network's tag lines show as tags. */
     private void add(AuthorRules ruleSet) {
         SignedRules signed = Objects.requireNonNull(ruleSet.signed());
         if (!ruleSet.file().rules().isEmpty()) {
-            byte[] lines = ruleSet.file().write(NodeId::toString).strip().getBytes(StandardCharsets.UTF_8);
             boolean isOfNetwork = rulebook.isOfNetwork(ruleSet);
+            RuleFile compared = new RuleFile(ruleSet.file().lines().stream()
+                    .filter(line -> !isOfNetwork || (line.tag() == null && line.name() == null))
+                    .toList());
+            byte[] lines = compared.write(NodeId::toString).strip().getBytes(StandardCharsets.UTF_8);
             items.put(
                     new Key(
                             Kind.RULES,
@@ -216,7 +231,7 @@ public final class Difference {
                         .map(Member::name)
                         .orElse(guest.gateway().shortText())
                 + (guest.exit() ? " as its exit" : "")
-                + tagged(guest.tags())
+                + tagged(tags.getOrDefault(guest.id(), List.of()))
                 + (expires == null ? "" : ", until " + expires)
                 + ", key " + guest.key().toString().substring(0, NodeId.SHORT_LENGTH);
         items.put(

@@ -51,6 +51,8 @@ public final class Rehearsal {
                 state(new FactWriter(self, ledger, draft), fact);
             } else if (change instanceof TrustChange.SignRules rules) {
                 new RulesWriter(self, ledger, draft).sign(rules.text(), rules.trialMillis(), rules.onlyOwn());
+            } else if (change instanceof TrustChange.Withdraw withdrawal) {
+                int unusedJoined = new Authority(ledger, draft, clock).withdraw(withdrawal.invite());
             } else if (change instanceof TrustChange.Recover recovery) {
                 Ledger outcome = new RecoveryPlan(
                                 ledger, crypto, recovery.phrase(), self, recovery.losses(), clock.wallMillis())
