@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** Shows the members' names in the hosts file, or puts them there. */
 @Command(
         name = "hosts",
-        description = "Show the members' names as they appear in the hosts file.",
+        description = "List the network's names in this machine's hosts file, or write them there.",
         footer = {
             "",
             "An agent that may write the hosts file keeps them there by itself. One that may not, as under systemd, leaves",

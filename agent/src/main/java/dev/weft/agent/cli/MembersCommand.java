@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 /** Lists the members. */
 @Command(
         name = "members",
-        description = "List the members with their status, tunnel and addresses.",
+        description = "List the members and guests, with their status, tunnel, addresses and tags.",
         footer = {
             "",
             "STATUS is the membership (alive, suspect, dead, left, revoked); TUNNEL is the link from this machine",
@@ -30,11 +30,12 @@ import picocli.CommandLine.Command;
             "round-trip time inside it. Membership and tunnel are two different facts; 'weft status' says what may be",
             "wrong with a tunnel that is down. A forked member's state was used twice; 'weft status' says what to do.",
             "A relay is marked readable if it can read the traffic, because it or one end runs version 0.2 or older.",
-            "On a narrow terminal some columns are left out.",
+            "A terminal gets the columns that fit; --wide, a pipe and a file get all of them.",
             "",
             "Examples:",
             "  weft members",
-            "  weft members --watch",
+            "  weft members --wide",
+"  weft members --watch",
             "  weft members --json",
         })
 final class MembersCommand extends PageCommand<MembersJson> {
@@ -69,8 +70,9 @@ final class MembersCommand extends PageCommand<MembersJson> {
                         "ENDPOINT",
                         "ROLE",
                         "VERSION",
-                        "ID")
-                .leavingOut("VERSION", "MESH IPV6", "ENDPOINT", "ID", "ROLE", "RTT", "MESH IPV4");
+                        "ID",
+"TAGS")
+.leavingOut("MESH IPV6", "VERSION", "ENDPOINT", "ID", "TAGS", "ROLE", "RTT", "MESH IPV4");
         members.stream().sorted(BY_NAME).forEach(member -> add(table, member, withTunnels));
         table.print(screen);
     }
@@ -93,7 +95,8 @@ final class MembersCommand extends PageCommand<MembersJson> {
                         member.endpoints().isEmpty() ? "-" : member.endpoints().get(0)),
                 Table.Cell.of(isOut ? "-" : member.role()),
                 Table.Cell.of(version(member)),
-                Table.Cell.of(member.id().substring(0, SHORT_ID_LENGTH)));
+                Table.Cell.of(member.id().substring(0, SHORT_ID_LENGTH)),
+Table.Cell.of(member.tags().isEmpty() ? "-" : String.join(",", member.tags())));
     }
 
     /** Agents before 0.3 announce none. The text is the member's own, so it may be anything. */

@@ -1,5 +1,6 @@
 package dev.weft.agent.cli;
 
+import dev.weft.agent.cli.command.DryRunOptions;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.Style;
@@ -88,10 +89,17 @@ final class NameCommand extends WeftCommand {
         @Mixin
         private OutputOptions output;
 
-        @Override
-        protected void run() {
-            NamesJson.Request request = new NamesJson.Request(name, new ArrayList<>(addresses));
-            print(ask(agent -> agent.post(PATH, request, NamesJson.class)), output, this);
+        @Mixin
+    private DryRunOptions dryRun;
+
+@Override
+ protected void run() {
+ NamesJson.Request request = new NamesJson.Request(name, new ArrayList<>(addresses));
+            if (dryRun.isGiven()) {
+ dryRun.show(this, "Give the name " + name + "?", output.isJson(), PATH, request);
+ } else {
+ print(ask(agent -> agent.post(PATH, request, NamesJson.class)), output, this);
+ }
         }
     }
 
@@ -107,9 +115,17 @@ final class NameCommand extends WeftCommand {
         @Mixin
         private OutputOptions output;
 
-        @Override
-        protected void run() {
-            print(ask(agent -> agent.delete(PATH + "/" + piece(name, "name"), NamesJson.class)), output, this);
+        @Mixin
+    private DryRunOptions dryRun;
+
+@Override
+ protected void run() {
+ String path = PATH + "/" + piece(name, "name");
+ if (dryRun.isGiven()) {
+ dryRun.show(this, "Remove the name " + name + "?", output.isJson(), path, null);
+ } else {
+ print(ask(agent -> agent.delete(path, NamesJson.class)), output, this);
+ }
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.agent.http;
 
+import dev.weft.controlplane.TrustChange;
 import dev.weft.agent.hosts.GivenNames;
 import dev.weft.agent.hosts.HostNames;
 import dev.weft.agent.hosts.NamedHost;
@@ -32,15 +33,17 @@ final class NameRoutes {
 
     void register(RoutesConfig routes) {
         Answers.read(routes, "/v1/names", context -> Answers.json(context, list(view())));
-        routes.post("/v1/names", this::add);
-        routes.delete("/v1/names/{name}", this::remove);
+        routes.post("/v1/names", context -> state(context, add(context)));
+        routes.delete("/v1/names/{name}", context -> state(context, remove(context)));
+        routes.post(DryRun.PATH + "/names", context -> Answers.json(context, DryRun.of(agent, List.of(add(context)))));
+        routes.delete(DryRun.PATH + "/names/{name}", context -> Answers.json(context, DryRun.of(agent, List.of(remove(context)))));
     }
 
     private View view() {
         return agent.controlPlane().snapshot().view();
     }
 
-    private void add(Context context) throws IOException {
+    private TrustChange.State<NamedHost> add(Context context) throws IOException {
         NamesJson.Request request = RequestBody.read(context, NamesJson.Request.class, AgentServer.MAX_BODY_BYTES);
         String name = Routes.checked("name", () -> GivenNames.label(Objects.requireNonNullElse(request.name(), "")));
         List<@Nullable String> given = request.addresses();
@@ -53,22 +56,22 @@ final class NameRoutes {
                         || HostNames.of(view()).taken().contains(name))) {
             throw new Problem(409, "a member or a guest is called '" + name + "', and keeps that name: choose another");
         }
-        state(context, name, new NamedHost(name, addresses));
+        return new TrustChange.State<>(GivenNames.TOPIC, name, new NamedHost(name, addresses));
     }
 
-    private void remove(Context context) throws IOException {
+    private TrustChange.State<NamedHost> remove(Context context) {
         String name = Routes.checked("name", () -> GivenNames.label(context.pathParam("name")));
         if (view().facts().of(GivenNames.TOPIC).stream()
                 .noneMatch(fact -> fact.key().equals(name))) {
             throw new Problem(
                     404, "no owner has given the name '" + name + "'; 'weft name' lists those that were given");
         }
-        state(context, name, null);
+        return new TrustChange.State<>(GivenNames.TOPIC, name, null);
     }
 
-    private void state(Context context, String name, @Nullable NamedHost host) throws IOException {
+    private void state(Context context, TrustChange.State<NamedHost> fact) throws IOException {
         Answers.json(
-                context, list(Routes.await(agent.controlPlane().governance().state(GivenNames.TOPIC, name, host))));
+                context, list(Routes.await(agent.controlPlane().governance().state(fact.topic(), fact.key(), fact.value()))));
     }
 
     private NamesJson list(View view) {

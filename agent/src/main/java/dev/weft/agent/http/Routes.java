@@ -63,6 +63,7 @@ final class Routes {
         Answers.read(routes, "/v1/plan", context -> Answers.json(context, agent.plan()));
         new PlaneRoutes(agent).register(routes);
         new RulesRoutes(agent).register(routes);
+        new RulesPreviewRoutes(agent).register(routes);
         new RoutingRoutes(agent).register(routes);
         events.register(routes);
         new ServiceRoutes(agent).register(routes);

@@ -1,5 +1,8 @@
 package dev.weft.agent.http;
 
+import dev.weft.controlplane.TrustChange;
+import java.util.List;
+import java.util.function.BiFunction;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.http.json.RoutesJson;
@@ -26,27 +29,25 @@ final class RoutingRoutes {
 
     void register(RoutesConfig routes) {
         Answers.read(routes, "/v1/routes", context -> Answers.json(context, routes().list()));
-        routes.post("/v1/routes", context -> decide(context, routes()::offer));
-        routes.post("/v1/routes/approve", context -> decide(context, routes()::approve));
-        routes.post("/v1/routes/remove", context -> decide(context, routes()::remove));
-        routes.post("/v1/exit", context -> decide(context, request -> routes().useExit(request.node())));
+        decide(routes, "/routes", request -> routes().offer(request));
+        decide(routes, "/routes/approve", request -> routes().approve(request));
+        decide(routes, "/routes/remove", request -> routes().remove(request));
+        post(routes, "/v1/exit", RoutesJson.Request.class, (context, request) -> routes().useExit(request.node()));
         Answers.read(routes, "/v1/guests", context -> Answers.json(context, guests().list()));
-        routes.post("/v1/guests", context -> {
-            GuestsJson.Request request =
-                    RequestBody.read(context, GuestsJson.Request.class, AgentServer.MAX_BODY_BYTES);
-            answer(context, () -> guests().add(request));
-        });
-        routes.post("/v1/guests/{name}", context -> {
-            GuestsJson.Change change = RequestBody.read(context, GuestsJson.Change.class, AgentServer.MAX_BODY_BYTES);
-            answer(context, () -> guests().set(context.pathParam("name"), change));
-        });
-        routes.post("/v1/guests/{name}/renew", context -> {
-            GuestsJson.Request request =
-                    RequestBody.read(context, GuestsJson.Request.class, AgentServer.MAX_BODY_BYTES);
-            answer(context, () -> guests().renew(context.pathParam("name"), request));
-        });
+        post(routes, "/v1/guests", GuestsJson.Request.class, (context, request) -> guests().add(request));
+        post(routes, "/v1/guests/{name}", GuestsJson.Change.class, (context, change) -> guests().set(name(context), change));
+        post(routes, "/v1/guests/{name}/renew", GuestsJson.Request.class, (context, request) -> guests().renew(name(context), request));
+        routes.delete("/v1/guests/{name}", context -> answer(context, () -> guests().remove(name(context))));
+        preview(routes, "/guests", GuestsJson.Request.class, (context, request) -> guests().toAdd(request));
+        preview(routes, "/guests/{name}", GuestsJson.Change.class, (context, change) -> guests().toSet(name(context), change));
+        preview(routes, "/guests/{name}/renew", GuestsJson.Request.class, (context, request) -> guests().toRenew(name(context), request));
         routes.delete(
-                "/v1/guests/{name}", context -> answer(context, () -> guests().remove(context.pathParam("name"))));
+                DryRun.PATH + "/guests/{name}",
+                context -> answer(context, () -> DryRun.of(agent, guests().toRemove(name(context)))));
+    }
+
+    private static String name(Context context) {
+        return context.pathParam("name");
     }
 
     private RouteControl routes() {
@@ -57,9 +58,20 @@ final class RoutingRoutes {
         return new GuestControl(agent.controlPlane(), agent.routing());
     }
 
-    private static void decide(Context context, Function<RoutesJson.Request, RoutesJson> decision) throws IOException {
-        RoutesJson.Request request = RequestBody.read(context, RoutesJson.Request.class, AgentServer.MAX_BODY_BYTES);
-        answer(context, () -> decision.apply(request));
+    private void decide(RoutesConfig routes, String path, Function<RoutesJson.Request, List<TrustChange>> decision) {
+        post(routes, "/v1" + path, RoutesJson.Request.class, (context, request) -> routes().sign(decision.apply(request)));
+        preview(routes, path, RoutesJson.Request.class, (context, request) -> decision.apply(request));
+    }
+
+    private <T> void preview(RoutesConfig routes, String path, Class<T> body, BiFunction<Context, T, List<TrustChange>> decision) {
+        post(routes, DryRun.PATH + path, body, (context, request) -> DryRun.of(agent, decision.apply(context, request)));
+    }
+
+    private static <T> void post(RoutesConfig routes, String path, Class<T> body, BiFunction<Context, T, Object> action) {
+        routes.post(path, context -> {
+            T request = RequestBody.read(context, body, AgentServer.MAX_BODY_BYTES);
+            answer(context, () -> action.apply(context, request));
+        });
     }
 
     private static void answer(Context context, Supplier<Object> action) throws IOException {

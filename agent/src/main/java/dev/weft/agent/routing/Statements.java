@@ -1,5 +1,7 @@
 package dev.weft.agent.routing;
 
+import dev.weft.controlplane.TrustChange;
+import java.util.List;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Topic;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +22,23 @@ public final class Statements {
      */
     public static <T> void state(ControlPlane controlPlane, Topic<T> topic, String key, @Nullable T value) {
         await(controlPlane.governance().state(topic, key, value));
+    }
+
+    /** Signs facts and rules one after the other, and returns once all are stored. */
+    public static void sign(ControlPlane controlPlane, List<TrustChange> changes) {
+        for (TrustChange change : changes) {
+            if (change instanceof TrustChange.SignRules rules) {
+                await(rules.onlyOwn()
+                        ? controlPlane.governance().signOwnRules(rules.text(), rules.trialMillis())
+                        : controlPlane.signRules(rules.text(), rules.trialMillis()));
+            } else {
+                state(controlPlane, (TrustChange.State<?>) change);
+            }
+        }
+    }
+
+    private static <T> void state(ControlPlane controlPlane, TrustChange.State<T> fact) {
+        state(controlPlane, fact.topic(), fact.key(), fact.value());
     }
 
     /** Returns once the entry is stored, or throws what has kept it from being signed. */

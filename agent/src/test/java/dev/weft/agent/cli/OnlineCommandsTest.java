@@ -91,12 +91,12 @@ class OnlineCommandsTest {
         assertThat(lines).hasSize(4);
         assertThat(lines.get(0))
                 .startsWith("NAME   STATUS  TUNNEL  RTT   MESH IPV4   ")
-                .endsWith("ROLE    VERSION  ID");
+                .endsWith("ROLE    VERSION  ID        TAGS");
         assertThat(lines.get(1)).startsWith("node1  alive   (self)  -     10.86.0.17  ");
         assertThat(lines.get(2)).startsWith("node2  alive   up      3 ms  10.86.0.18  ");
         assertThat(lines.get(3))
                 .startsWith("node3  dead    -       -     10.86.0.19  ")
-                .endsWith(Samples.node(3).shortText());
+                .endsWith(Samples.node(3).shortText() + "  -");
     }
 
     @Test

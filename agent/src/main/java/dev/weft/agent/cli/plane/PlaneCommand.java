@@ -25,9 +25,8 @@ import picocli.CommandLine.Mixin;
             "  weft plane check coordinator    what would change",
             "  weft plane use gossip --all     change it on all machines",
         })
-@SuppressWarnings("NullAway.Init")
-public // picocli fills the annotated fields before it runs a command
-final class PlaneCommand extends WeftCommand {
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
+public final class PlaneCommand extends WeftCommand {
     @Mixin
     private OutputOptions output;
 

@@ -96,10 +96,10 @@ public final class ExitCommand extends RoutesCommand {
                 "Example:",
                 "  weft exit offer",
             })
-    static final class Offering extends RoutesCommand {
+    static final class Offering extends RouteDecisionCommand {
         @Override
         protected void run() {
-            show(post(PATH, of(null)), true);
+            offer(of(null));
         }
     }
 
@@ -107,13 +107,13 @@ public final class ExitCommand extends RoutesCommand {
             name = "approve",
             description = "Let a member be the exit that it offers to be.",
             footer = {"", "Only an owner can do that.", "", "Example:", "  weft exit approve node2"})
-    static final class Approve extends RoutesCommand {
+    static final class Approve extends RouteDecisionCommand {
         @Parameters(paramLabel = "NODE", description = NODE)
         private String node;
 
         @Override
         protected void run() {
-            show(post(PATH + "/approve", of(node)), true);
+            approve(of(node));
         }
     }
 
@@ -128,13 +128,13 @@ public final class ExitCommand extends RoutesCommand {
                 "  weft exit remove",
                 "  weft exit remove node2"
             })
-    static final class Remove extends RoutesCommand {
+    static final class Remove extends RouteDecisionCommand {
         @Parameters(arity = "0..1", paramLabel = "NODE", description = "The exit, unless it is this machine.")
         private @Nullable String node;
 
         @Override
         protected void run() {
-            remove(of(node), true);
+            remove(of(node));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.routing;
 
+import dev.weft.agent.cli.command.DryRunOptions;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, changes and removes guests. */
 @Command(
         name = "guest",
-        description = "List, add, change or remove phones and other devices with the stock WireGuard app.",
+        description = "List, add, renew, change or remove phones and other devices with the stock WireGuard app.",
         subcommands = {
             GuestConfigurationCommand.Add.class,
             GuestConfigurationCommand.Renew.class,
@@ -154,11 +155,14 @@ public final class GuestCommand extends WeftCommand {
         private boolean noTags;
 
         @Mixin
-        private OutputOptions output;
+    private DryRunOptions dryRun;
 
-        @Override
-        protected void run() {
-            if ((noExpiry && expires != null)
+@Mixin
+ private OutputOptions output;
+
+ @Override
+ protected void run() {
+ if ((noExpiry && expires != null)
                     || (noTags && tags != null)
                     || (!noExpiry && !noTags && expires == null && tags == null)) {
                 throw new ParameterException(
@@ -170,12 +174,12 @@ public final class GuestCommand extends WeftCommand {
                     ? Long.valueOf(Math.max(1, expires.left().toSeconds()))
                     : noExpiry ? Long.valueOf(0) : null;
             GuestsJson.Change request = new GuestsJson.Change(seconds, noTags ? List.of() : tags);
-            change(
-                    name,
-                    "Changed",
-                    agent -> agent.post(PATH + "/" + piece(name, "guest"), request, GuestsJson.class),
-                    output,
-                    this);
+            String path = PATH + "/" + piece(name, "guest");
+ if (dryRun.isGiven()) {
+ dryRun.show(this, "Change the guest " + name + "?", output.isJson(), path, request);
+ } else {
+ change(name, "Changed", agent -> agent.post(path, request, GuestsJson.class), output, this);
+ }
         }
     }
 
@@ -190,14 +194,17 @@ public final class GuestCommand extends WeftCommand {
         @Mixin
         private OutputOptions output;
 
-        @Override
-        protected void run() {
-            change(
-                    name,
-                    "Removed",
-                    agent -> agent.delete(PATH + "/" + piece(name, "guest"), GuestsJson.class),
-                    output,
-                    this);
+        @Mixin
+    private DryRunOptions dryRun;
+
+@Override
+ protected void run() {
+ String path = PATH + "/" + piece(name, "guest");
+ if (dryRun.isGiven()) {
+ dryRun.show(this, "Remove the guest " + name + "?", output.isJson(), path, null);
+ } else {
+ change(name, "Removed", agent -> agent.delete(path, GuestsJson.class), output, this);
+ }
         }
     }
 }

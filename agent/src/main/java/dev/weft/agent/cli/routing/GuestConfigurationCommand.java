@@ -1,5 +1,8 @@
 package dev.weft.agent.cli.routing;
 
+import dev.weft.agent.cli.command.DryRunOptions;
+import java.nio.file.LinkOption;
+import picocli.CommandLine.Mixin;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.DeadlineConverter;
@@ -82,8 +85,14 @@ abstract class GuestConfigurationCommand extends WeftCommand {
     @Option(names = "--json", description = "Print JSON, with the configuration in it.")
     private boolean json;
 
-    /** Sends the request to the agent. */
-    abstract GuestsJson.Added send(String name, GuestsJson.Request request);
+    @Mixin
+    private DryRunOptions dryRun;
+
+/** Where the request goes. */
+    abstract String path(String name);
+
+    /** The heading of a dry run. */
+    abstract String question(String name);
 
     /** Such as "Added". */
     abstract String verb();
@@ -94,10 +103,7 @@ abstract class GuestConfigurationCommand extends WeftCommand {
     @Override
     protected void run() {
         Path target = file == null || file.toString().equals("-") ? null : file;
-        if (target != null) {
-            // Before anything is signed: a guest whose key is lost is of no use.
-            create(target);
-        }
+        
         PrivateKey32 key = PrivateKey32.random(Entropy.secure());
         GuestsJson.Request request = new GuestsJson.Request(
                 name,
@@ -110,9 +116,21 @@ abstract class GuestConfigurationCommand extends WeftCommand {
                 exit,
                 endpoint,
                 noDns ? false : null);
+        String path = path(name);
+        if (dryRun.isGiven()) {
+            if (target != null) {
+                requireNew(target);
+            }
+            String sample = publicKey == null ? " The key below is only an example." : "";
+            dryRun.show(this, question(name) + sample, json, path, request);
+            return;
+        } else if (target != null) {
+            // Before anything is signed: a guest whose key is lost is of no use.
+            create(target);
+        }
         GuestsJson.Added added;
         try {
-            added = send(name, request);
+            added = ask(agent -> agent.post(path, request, GuestsJson.Added.class));
         } catch (RuntimeException e) {
             if (target != null && !target.toFile().delete()) {
                 err().println("The empty file " + target + " is left.");
@@ -143,14 +161,30 @@ abstract class GuestConfigurationCommand extends WeftCommand {
         conclude();
     }
 
+    private static void requireNew(Path file) {
+        Path folder = file.toAbsolutePath().resolveSibling("");
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw exists(file);
+        } else if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+            throw cannotCreate(file);
+        }
+    }
+
+    private static CliException exists(Path file) {
+        return new CliException(file + " exists already: name a new file");
+    }
+
+    private static CliException cannotCreate(Path file) {
+        return new CliException("cannot create " + file + ": its folder is missing, or this user may not write there");
+    }
+
     private static void create(Path file) {
         try {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (FileAlreadyExistsException e) {
-            throw new CliException(file + " exists already: name a new file");
+            throw exists(file);
         } catch (IOException e) {
-            throw new CliException(
-                    "cannot create " + file + ": its folder is missing, or this user may not write there");
+            throw cannotCreate(file);
         }
     }
 
@@ -177,8 +211,13 @@ abstract class GuestConfigurationCommand extends WeftCommand {
             })
     static final class Add extends GuestConfigurationCommand {
         @Override
-        GuestsJson.Added send(String name, GuestsJson.Request request) {
-            return ask(agent -> agent.post(GuestCommand.PATH, request, GuestsJson.Added.class));
+        String path(String name) {
+ return GuestCommand.PATH;
+ }
+
+ @Override
+ String question(String name) {
+ return "Add the guest " + name + "?";
         }
 
         @Override
@@ -202,9 +241,13 @@ abstract class GuestConfigurationCommand extends WeftCommand {
             })
     static final class Renew extends GuestConfigurationCommand {
         @Override
-        GuestsJson.Added send(String name, GuestsJson.Request request) {
-            return ask(agent -> agent.post(
-                    GuestCommand.PATH + "/" + piece(name, "guest") + "/renew", request, GuestsJson.Added.class));
+        String path(String name) {
+ return GuestCommand.PATH + "/" + piece(name, "guest") + "/renew";
+ }
+
+ @Override
+ String question(String name) {
+ return "Renew the guest " + name + "?";
         }
 
         @Override

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, offers, approves and removes routes. */
 @Command(
         name = "route",
-        description = "List the networks behind members, or offer, approve or remove one.",
+        description = "List, offer, approve or remove routes to the networks behind members.",
         subcommands = {RouteCommand.Add.class, RouteCommand.Approve.class, RouteCommand.Remove.class},
         footer = {
             "",
@@ -41,7 +41,7 @@ public final class RouteCommand extends RoutesCommand {
                 "  weft route add 192.168.1.0/24",
                 "  weft route add 192.168.1.0/24 --as 10.201.1.0/24",
             })
-    static final class Add extends RoutesCommand {
+    static final class Add extends RouteDecisionCommand {
         @Parameters(paramLabel = "RANGE", description = RANGE)
         private String range;
 
@@ -60,7 +60,7 @@ public final class RouteCommand extends RoutesCommand {
 
         @Override
         protected void run() {
-            show(post(PATH, new RoutesJson.Request(range, null, as, !siteToSite)), false);
+            offer(new RoutesJson.Request(range, null, as, !siteToSite));
         }
     }
 
@@ -74,7 +74,7 @@ public final class RouteCommand extends RoutesCommand {
                 "Example:",
                 "  weft route approve node2 192.168.1.0/24"
             })
-    static final class Approve extends RoutesCommand {
+    static final class Approve extends RouteDecisionCommand {
         @Parameters(index = "0", paramLabel = "NODE", description = NODE)
         private String node;
 
@@ -83,7 +83,7 @@ public final class RouteCommand extends RoutesCommand {
 
         @Override
         protected void run() {
-            show(post(PATH + "/approve", new RoutesJson.Request(range, node, null, null)), false);
+            approve(new RoutesJson.Request(range, node, null, null));
         }
     }
 
@@ -92,7 +92,7 @@ public final class RouteCommand extends RoutesCommand {
             description = "Withdraw an offer of this machine or, as an owner, the approval of another's.",
             footer = {"", "Examples:", "  weft route remove 192.168.1.0/24", "  weft route remove node2 192.168.1.0/24"
             })
-    static final class Remove extends RoutesCommand {
+    static final class Remove extends RouteDecisionCommand {
         @Parameters(
                 arity = "1..2",
                 paramLabel = "[NODE] RANGE",
@@ -103,7 +103,7 @@ public final class RouteCommand extends RoutesCommand {
         @Override
         protected void run() {
             String node = words.size() > 1 ? words.get(0) : null;
-            remove(new RoutesJson.Request(words.get(words.size() - 1), node, null, null), false);
+            remove(new RoutesJson.Request(words.get(words.size() - 1), node, null, null));
         }
     }
 }

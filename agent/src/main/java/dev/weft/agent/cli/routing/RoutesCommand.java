@@ -18,7 +18,7 @@ abstract class RoutesCommand extends WeftCommand {
     static final String NODE = "Its name, its id or the first 8 characters of it.";
 
     @Mixin
-    private OutputOptions output;
+    OutputOptions output;
 
     final RoutesJson post(String path, RoutesJson.Request request) {
         return ask(agent -> agent.post(path, request, RoutesJson.class));
@@ -26,19 +26,6 @@ abstract class RoutesCommand extends WeftCommand {
 
     final RoutesJson list() {
         return ask(agent -> agent.get(PATH, RoutesJson.class));
-    }
-
-    /** Withdraws an offer or an approval. A withdrawn approval closes the route only where it is confirmed. */
-    final void remove(RoutesJson.Request request, boolean onlyExits) {
-        RoutesJson answer = post(PATH + "/remove", request);
-        EnforcementReport report = request.node() == null ? null : EnforcementReport.awaitAll(this);
-        if (report != null && output.isJson()) {
-            printJson(report.addTo(answer));
-            return;
-        } else if (report != null) {
-            out().println("Withdrawn. " + report.text());
-        }
-        show(answer, onlyExits);
     }
 
     /** @param onlyExits whether to leave out the routes to networks */

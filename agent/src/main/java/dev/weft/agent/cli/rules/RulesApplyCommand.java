@@ -1,5 +1,6 @@
 package dev.weft.agent.cli.rules;
 
+import dev.weft.agent.cli.command.DryRunOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.DeadlineConverter;
 import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Option;
 /** Signs access rules. */
 @Command(
         name = "apply",
-        description = "Sign these rules in the place of this machine's, or on an owner the network's.",
+        description = "Sign rules: they replace this machine's or, on an owner, the network's.",
         footer = {
             "",
             "Waits up to 5 s for the members to confirm, and names those that have not. On trial, the rules lapse by",
@@ -41,17 +42,25 @@ final class RulesApplyCommand extends WeftCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Override
+    @Mixin
+    private DryRunOptions dryRun;
+
+@Override
     protected void run() {
-        RulesRequestJson request = input.request(this, trial == null ? null : trial.left());
-        RulesCheckJson check = ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
+        String period = trial == null ? "" : " " + trial.text();
+ RulesRequestJson request = input.request(this, trial == null ? null : trial.left());
+        if (dryRun.isGiven()) {
+ dryRun.show(this, "Sign these rules" + period + "?", json, "/v1/rules", request);
+ return;
+ }
+ RulesCheckJson check = ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
         RulesJson rules = ask(agent -> agent.post("/v1/rules", request, RulesJson.class));
         EnforcementReport report = EnforcementReport.await(this);
         if (json) {
             printJson(report.addTo(rules));
             return;
         }
-        out().println("Signed" + (trial == null ? "" : " " + trial.text()) + ". " + report.text());
+        out().println("Signed" + period + ". " + report.text());
         Notes.print(check, out());
         if (trial != null) {
             out().println("They lapse automatically unless you run: " + command() + " rules keep");

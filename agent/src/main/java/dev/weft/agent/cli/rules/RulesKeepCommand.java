@@ -1,5 +1,8 @@
 package dev.weft.agent.cli.rules;
 
+import dev.weft.agent.cli.command.DryRunOptions;
+import java.util.Map;
+import picocli.CommandLine.Mixin;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.rules.RulesJson;
 import picocli.CommandLine.Command;
@@ -10,13 +13,21 @@ import picocli.CommandLine.Option;
         name = "keep",
         description = "Make this machine's trial rules permanent.",
         footer = {"", "Examples:", "  weft rules keep"})
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class RulesKeepCommand extends WeftCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Override
-    protected void run() {
-        RulesJson rules = ask(agent -> agent.post("/v1/rules/keep", java.util.Map.of(), RulesJson.class));
+    @Mixin
+    private DryRunOptions dryRun;
+
+@Override
+ protected void run() {
+ if (dryRun.isGiven()) {
+ dryRun.show(this, "Keep the rules that are on trial?", json, "/v1/rules/keep", Map.of());
+ return;
+ }
+        RulesJson rules = ask(agent -> agent.post("/v1/rules/keep", Map.of(), RulesJson.class));
         EnforcementReport report = EnforcementReport.await(this);
         if (json) {
             printJson(report.addTo(rules));

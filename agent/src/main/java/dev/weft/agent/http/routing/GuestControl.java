@@ -1,5 +1,6 @@
 package dev.weft.agent.http.routing;
 
+import dev.weft.controlplane.TrustChange;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.routing.Flow;
@@ -112,6 +113,15 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
 
     /** Signs the guest, and waits for the gateway to confirm where it receives it. */
     public GuestsJson.Added add(GuestsJson.Request request) {
+        return configure(added(request), null, request);
+    }
+
+    /** What {@link #add} would sign. */
+    public List<TrustChange> toAdd(GuestsJson.Request request) {
+        return toConfigure(added(request), null, request);
+    }
+
+    private Guest added(GuestsJson.Request request) {
         View view = view();
         String name = NodeName.check(Decisions.required("name", request.name()).toLowerCase(Locale.ROOT));
         if (ReservedNames.in(view).hosts().contains(name)) {
@@ -126,12 +136,22 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         PublicKey32 key = freeKey(request, name, view);
         Guest blank = new Guest(
                 name, key, freeNumber(view, key), controlPlane.snapshot().self(), null, List.of(), false);
-        return configure(changed(blank, key, request), null, request);
+        return changed(blank, key, request);
     }
 
     /** Gives a guest a new key, and perhaps another gateway. Its name, addresses and place in the rules stay. */
     public GuestsJson.Added renew(String name, GuestsJson.Request request) {
         Guest before = find(name).value();
+        return configure(renewed(before, request), before, request);
+    }
+
+    /** What {@link #renew} would sign. */
+    public List<TrustChange> toRenew(String name, GuestsJson.Request request) {
+        Guest before = find(name).value();
+        return toConfigure(renewed(before, request), before, request);
+    }
+
+    private Guest renewed(Guest before, GuestsJson.Request request) {
         Guest guest = changed(before, freeKey(request, before.name(), view()), request);
         if (guest.hasExpired(machine.epochSeconds())) {
             throw new ControlPlaneException(
@@ -139,13 +159,13 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
         } else if (guest.gateway().equals(before.gateway()) && StrandedGuests.includes(guest, view())) {
             throw new ControlPlaneException(guest.name() + " needs a new key, since the old one is listed as stranded");
         }
-        return configure(guest, before, request);
+        return guest;
     }
 
-    /** Changes a guest's tags or its expiry, which leaves its configuration valid. */
-    public GuestsJson set(String name, GuestsJson.Change change) {
+    /** What {@link #set} would sign. */
+    public List<TrustChange> toSet(String name, GuestsJson.Change change) {
         Guest before = find(name).value();
-        state(
+        return changes(
                 before,
                 new Guest(
                         before.name(),
@@ -156,6 +176,11 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
                         tags(before, change.tags()),
                         before.exit(),
                         before.firstKey()));
+    }
+
+    /** Changes a guest's tags or its expiry, which leaves its configuration valid. */
+    public GuestsJson set(String name, GuestsJson.Change change) {
+        Statements.sign(controlPlane, toSet(name, change));
         machine.catchUp();
         GuestsJson all = list();
         return new GuestsJson(
@@ -180,21 +205,29 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
     }
 
     /** @param after null to remove the guest */
-    private void state(Guest before, @Nullable Guest after) {
+    private List<TrustChange> changes(Guest before, @Nullable Guest after) {
+        List<TrustChange> changes = new ArrayList<>();
         if (view().owners().contains(controlPlane.snapshot().self())) {
             List<String> lost = before.tags().stream()
                     .filter(tag -> after == null || !after.tags().contains(tag))
                     .toList();
-            Tags.declaration(lost, view()).ifPresent(rules -> Statements.await(controlPlane.signRules(rules, 0)));
+            Tags.declaration(lost, view()).ifPresent(rules -> changes.add(new TrustChange.SignRules(rules, 0, false)));
         }
-        Statements.state(controlPlane, Guest.TOPIC, before.name(), after);
+        changes.add(new TrustChange.State<>(Guest.TOPIC, before.name(), after));
+        return changes;
+    }
+
+    private List<TrustChange> toConfigure(Guest guest, @Nullable Guest before, GuestsJson.Request request) {
+        // A gateway that the guest could not find is refused before anything is signed.
+        GuestEndpoint unused = GuestEndpoint.of(request.endpoint(), view().member(guest.gateway()).orElseThrow());
+        return changes(Objects.requireNonNullElse(before, guest), guest);
     }
 
     /** @param before what to go back to if the gateway does not confirm; null for a new guest */
     private GuestsJson.Added configure(Guest guest, @Nullable Guest before, GuestsJson.Request request) {
         Member gateway = view().member(guest.gateway()).orElseThrow();
         GuestEndpoint endpoint = GuestEndpoint.of(request.endpoint(), gateway);
-        state(Objects.requireNonNullElse(before, guest), guest);
+        Statements.sign(controlPlane, toConfigure(guest, before, request));
         Gateway receiving = awaitGateway(guest).orElse(null);
         if (receiving == null) {
             Statements.state(controlPlane, Guest.TOPIC, guest.name(), before);
@@ -344,8 +377,13 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
                         .isEmpty();
     }
 
+    /** What {@link #remove} would sign. */
+    public List<TrustChange> toRemove(String typed) {
+        return changes(find(typed).value(), null);
+    }
+
     public GuestsJson remove(String typed) {
-        state(find(typed).value(), null);
+        Statements.sign(controlPlane, toRemove(typed));
         machine.catchUp();
         return list();
     }

@@ -1,5 +1,6 @@
 package dev.weft.agent.http.routing;
 
+import dev.weft.controlplane.TrustChange;
 import dev.weft.agent.routing.Topology;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.RoutesJson;
@@ -45,6 +46,12 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
             Decisions.tooOld(view).ifPresent(notes::add);
         }
         return new RoutesJson(routes, exit == null ? null : Decisions.named(view, exit), notes);
+    }
+
+    /** Signs what {@link #offer}, {@link #approve} or {@link #remove} has returned. */
+    public RoutesJson sign(List<TrustChange> changes) {
+        Statements.sign(controlPlane, changes);
+        return listAfterChange();
     }
 
     private RoutesJson listAfterChange() {
@@ -108,7 +115,7 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
     }
 
     /** An owner's offer is approved in the same step. */
-    public RoutesJson offer(RoutesJson.Request request) {
+    public List<TrustChange> offer(RoutesJson.Request request) {
         Snapshot snapshot = controlPlane.snapshot();
         Offer offer = Offer.EXIT;
         if (!Offer.EXIT_KEY.equals(request.range())) {
@@ -126,23 +133,21 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         offer.objection(snapshot.view()).ifPresent(objection -> {
             throw new IllegalArgumentException(objection);
         });
-        Statements.state(controlPlane, Offer.OFFERED, offer.key(), offer);
-        if (snapshot.view().owners().contains(snapshot.self())) {
-            Statements.state(controlPlane, Offer.APPROVED, offer.approvalKey(snapshot.self()), offer);
-        }
-        return listAfterChange();
+        TrustChange offering = new TrustChange.State<>(Offer.OFFERED, offer.key(), offer);
+        return snapshot.view().owners().contains(snapshot.self())
+                ? List.of(offering, new TrustChange.State<>(Offer.APPROVED, offer.approvalKey(snapshot.self()), offer))
+                : List.of(offering);
     }
 
-    public RoutesJson approve(RoutesJson.Request request) {
+    public List<TrustChange> approve(RoutesJson.Request request) {
         View view = controlPlane.snapshot().view();
         Member router = Decisions.member(view, Decisions.required("node", request.node()));
         Offer offer = offerOf(router, request, view).orElseThrow(() -> notOffered(router, request));
-        Statements.state(controlPlane, Offer.APPROVED, offer.approvalKey(router.id()), offer);
-        return listAfterChange();
+        return List.of(new TrustChange.State<>(Offer.APPROVED, offer.approvalKey(router.id()), offer));
     }
 
     /** A router withdraws its offer, and an owner the approval. */
-    public RoutesJson remove(RoutesJson.Request request) {
+    public List<TrustChange> remove(RoutesJson.Request request) {
         Snapshot snapshot = controlPlane.snapshot();
         View view = snapshot.view();
         Member router = Decisions.member(
@@ -156,13 +161,14 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         if (offer.isEmpty() && !isApproved) {
             throw notOffered(router, request);
         }
+        List<TrustChange> changes = new ArrayList<>();
         if (!isOwn || view.owners().contains(snapshot.self())) {
-            Statements.state(controlPlane, Offer.APPROVED, approval, null);
+            changes.add(new TrustChange.State<>(Offer.APPROVED, approval, null));
         }
         if (isOwn && offer.isPresent()) {
-            Statements.state(controlPlane, Offer.OFFERED, offer.get().key(), null);
+            changes.add(new TrustChange.State<>(Offer.OFFERED, offer.get().key(), null));
         }
-        return listAfterChange();
+        return changes;
     }
 
     private static String key(RoutesJson.Request request) {

@@ -1,0 +1,70 @@
+package dev.weft.agent.http;
+
+import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.http.connection.Answers;
+import dev.weft.program.http.Problem;
+import dev.weft.program.http.RequestBody;
+import dev.weft.agent.http.json.EmptyBodyJson;
+import dev.weft.agent.rules.RulesRequestJson;
+import io.javalin.config.RoutesConfig;
+import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.rules.RulesCheckJson;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.SignedText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Shows what signing or keeping rules would change. Unlike a check, it also fails wherever signing would. */
+final class RulesPreviewRoutes {
+    private final AgentNode agent;
+
+    RulesPreviewRoutes(AgentNode agent) {
+        this.agent = agent;
+    }
+
+    void register(RoutesConfig routes) {
+        routes.post(DryRun.PATH + "/rules", context -> {
+            RulesRequestJson request = RequestBody.read(context, RulesRequestJson.class, AgentServer.MAX_BODY_BYTES);
+            Answers.json(context, Routes.checked("text", () -> preview(request)));
+        });
+        routes.post(DryRun.PATH + "/rules/keep", context -> {
+            RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
+            Answers.json(context, Routes.checked("text", () -> preview(trial())));
+        });
+    }
+
+    /** The request that signs this machine's trial rules for good. */
+    private RulesRequestJson trial() {
+        String self = agent.controlPlane().snapshot().self().toString();
+        return agent.rules().state().rules().stream()
+                .filter(signed -> signed.id().equals(self) && signed.trialSecondsLeft() > 0)
+                .reduce((older, newer) -> newer)
+                .map(signed -> new RulesRequestJson(signed.text(), null, null, !signed.self()))
+                .orElseThrow(() -> new Problem(409, "no rules of this machine are on trial now"));
+    }
+
+    private PreviewJson preview(RulesRequestJson request) {
+        String text = request.text();
+        Long trialSeconds = request.trialSeconds();
+        if (text == null) {
+            throw Problem.ofField("text", "the text of the rules is missing");
+        } else if (trialSeconds != null && trialSeconds < 1) {
+            throw Problem.ofField("trialSeconds", "a trial takes at least a second");
+        }
+        RulesCheckJson check = agent.rules().check(request);
+        List<String> notes = new ArrayList<>(check.notes());
+        check.open().forEach(member -> notes.add(member + " stays open, as its agent is older"));
+        check.cut().forEach(connection -> notes.add("an open connection would end: " + connection));
+        Snapshot snapshot = agent.controlPlane().snapshot();
+        boolean onlyOwn = Boolean.TRUE.equals(request.own());
+        NodeId author = !onlyOwn && snapshot.view().owners().contains(snapshot.self())
+                ? Objects.requireNonNullElse(snapshot.view().owners().founder(), snapshot.self())
+                : snapshot.self();
+        String signed = SignedText.write(agent.rules().rulebook(snapshot).parse(text, author, snapshot.view()), snapshot.view());
+        return DryRun.of(
+                agent, List.of(new TrustChange.SignRules(signed, trialSeconds == null ? 0 : trialSeconds * 1_000, onlyOwn)), notes);
+    }
+}
