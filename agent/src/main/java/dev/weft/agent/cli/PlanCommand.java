@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 /** Shows the plan. */
 @Command(
         name = "plan",
-        description = "Show the agent's pending changes to this machine's interfaces, routes and packet filter.",
+        description = "Show the agent's pending changes to this machine's interface and routing.",
         footer = {"", "Examples:", "  weft plan", "  weft plan --json"})
 final class PlanCommand extends WeftCommand {
     @Option(names = "--json", description = "Print JSON.")

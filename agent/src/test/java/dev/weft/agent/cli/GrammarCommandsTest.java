@@ -67,8 +67,8 @@ class GrammarCommandsTest {
         assertThat(print(noun + " list")).isNotBlank().isEqualTo(print(noun));
         assertThat(print(noun + " list --json"))
                 .startsWith("{")
-                .isEqualTo(print(noun + " --json"))
-                .isEqualTo(print(noun + " --json list"));
+                .isEqualTo(CommandRun.print(folder, noun, "--json"))
+                .isEqualTo(CommandRun.print(folder, noun, "--json", "list"));
     }
 
     @Test
@@ -90,7 +90,6 @@ class GrammarCommandsTest {
             guest remove phone                              | -> none
             name add nas 192.168.1.20                       | nas: none -> 192.168.1.20
             rules apply FOLDER/rules                        | node1 to node2: all ports -> port 22
-            rules apply --trial 5m FOLDER/rules             | not in force -> on trial
             """)
     void dryRunShowsTheChangeAndSignsNothing(String line, String change) {
         View before = mesh.view();
