@@ -23,17 +23,37 @@ class GrammarTest {
      */
     private static final Set<String> OTHERS = Set.of(
             // They only show or test something.
-            "status", "ping", "page", "explain", "whoami", "rules check", "config", "config check", "plane check",
-            "export", "help", "completion",
+            "status",
+            "ping",
+            "page",
+            "explain",
+            "whoami",
+            "rules check",
+            "config",
+            "config check",
+            "plane check",
+            "export",
+            "help",
+            "completion",
             // They set up or run this machine, and give nobody else a right.
-            "init", "join", "up", "down", "agent", "doctor", "take-over", "rotate-key", "exit use", "exit off",
+            "init",
+            "join",
+            "up",
+            "down",
+            "agent",
+            "doctor",
+            "take-over",
+            "rotate-key",
+            "exit use",
+            "exit off",
             "coordinator",
             // Every plane reads the same signed ledger.
             "plane use");
 
     @Test
     void everyCommandFollowsTheGrammar() {
-        CommandSpec weft = Weft.commandLine(InputStream.nullInputStream(), Map.of()).getCommandSpec();
+        CommandSpec weft =
+                Weft.commandLine(InputStream.nullInputStream(), Map.of()).getCommandSpec();
 
         assertThat(below(weft).map(GrammarTest::name)).hasSizeGreaterThan(70).containsAll(OTHERS);
         assertThat(below(weft).flatMap(command -> faults(command).stream())).isEmpty();
@@ -51,9 +71,7 @@ class GrammarTest {
         assertThat(faults(listing)).containsExactly("peer has no list", "peer has no --json", "peer has no example");
         assertThat(faults(change))
                 .containsExactly(
-                        "peer add has no --dry-run",
-                        "peer add has no --yes",
-                        "peer add has no converter for --for");
+                        "peer add has no --dry-run", "peer add has no --yes", "peer add has no converter for --for");
     }
 
     private static Stream<CommandSpec> below(CommandSpec command) {

@@ -35,7 +35,7 @@ import picocli.CommandLine.Command;
             "Examples:",
             "  weft members",
             "  weft members --wide",
-"  weft members --watch",
+            "  weft members --watch",
             "  weft members --json",
         })
 final class MembersCommand extends PageCommand<MembersJson> {
@@ -71,8 +71,8 @@ final class MembersCommand extends PageCommand<MembersJson> {
                         "ROLE",
                         "VERSION",
                         "ID",
-"TAGS")
-.leavingOut("MESH IPV6", "VERSION", "ENDPOINT", "ID", "TAGS", "ROLE", "RTT", "MESH IPV4");
+                        "TAGS")
+                .leavingOut("MESH IPV6", "VERSION", "ENDPOINT", "ID", "TAGS", "ROLE", "RTT", "MESH IPV4");
         members.stream().sorted(BY_NAME).forEach(member -> add(table, member, withTunnels));
         table.print(screen);
     }
@@ -96,7 +96,7 @@ final class MembersCommand extends PageCommand<MembersJson> {
                 Table.Cell.of(isOut ? "-" : member.role()),
                 Table.Cell.of(version(member)),
                 Table.Cell.of(member.id().substring(0, SHORT_ID_LENGTH)),
-Table.Cell.of(member.tags().isEmpty() ? "-" : String.join(",", member.tags())));
+                Table.Cell.of(member.tags().isEmpty() ? "-" : String.join(",", member.tags())));
     }
 
     /** Agents before 0.3 announce none. The text is the member's own, so it may be anything. */

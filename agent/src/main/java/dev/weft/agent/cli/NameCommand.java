@@ -90,16 +90,16 @@ final class NameCommand extends WeftCommand {
         private OutputOptions output;
 
         @Mixin
-    private DryRunOptions dryRun;
+        private DryRunOptions dryRun;
 
-@Override
- protected void run() {
- NamesJson.Request request = new NamesJson.Request(name, new ArrayList<>(addresses));
+        @Override
+        protected void run() {
+            NamesJson.Request request = new NamesJson.Request(name, new ArrayList<>(addresses));
             if (dryRun.isGiven()) {
- dryRun.show(this, "Give the name " + name + "?", output.isJson(), PATH, request);
- } else {
- print(ask(agent -> agent.post(PATH, request, NamesJson.class)), output, this);
- }
+                dryRun.show(this, "Give the name " + name + "?", output.isJson(), PATH, request);
+            } else {
+                print(ask(agent -> agent.post(PATH, request, NamesJson.class)), output, this);
+            }
         }
     }
 
@@ -116,16 +116,16 @@ final class NameCommand extends WeftCommand {
         private OutputOptions output;
 
         @Mixin
-    private DryRunOptions dryRun;
+        private DryRunOptions dryRun;
 
-@Override
- protected void run() {
- String path = PATH + "/" + piece(name, "name");
- if (dryRun.isGiven()) {
- dryRun.show(this, "Remove the name " + name + "?", output.isJson(), path, null);
- } else {
- print(ask(agent -> agent.delete(path, NamesJson.class)), output, this);
- }
+        @Override
+        protected void run() {
+            String path = PATH + "/" + piece(name, "name");
+            if (dryRun.isGiven()) {
+                dryRun.show(this, "Remove the name " + name + "?", output.isJson(), path, null);
+            } else {
+                print(ask(agent -> agent.delete(path, NamesJson.class)), output, this);
+            }
         }
     }
 }

@@ -121,8 +121,8 @@ public final class AgentConfigReader {
     private static @Nullable PublicEndpoint publicEndpoint(TomlTable toml) {
         String text = toml.textOrOff(ConfigKey.PUBLIC_ENDPOINT, null);
         if (text == null) {
- return null;
-}
+            return null;
+        }
         try {
             return PublicEndpoint.parse(text);
         } catch (IllegalArgumentException e) {

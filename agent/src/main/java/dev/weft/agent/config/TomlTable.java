@@ -1,8 +1,5 @@
 package dev.weft.agent.config;
 
-import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.rules.OwnRules;
@@ -14,9 +11,12 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Returns validated values. An invalid value is recorded and replaced by its default, so that all errors are found. */
@@ -25,8 +25,8 @@ final class TomlTable {
     private static final String DENY = "deny";
 
     private static final String OFF = "off";
-    private static final Map<String, Boolean> FLAGS =
-            Map.of("true", true, "yes", true, "on", true, "1", true, "false", false, "no", false, OFF, false, "0", false);
+    private static final Map<String, Boolean> FLAGS = Map.of(
+            "true", true, "yes", true, "on", true, "1", true, "false", false, "no", false, OFF, false, "0", false);
     /** Without leading zeros, which some read as octal. */
     private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,8}");
 
@@ -286,7 +286,7 @@ final class TomlTable {
     /** Records an invalid value with a cause other than its format, and returns the fallback. */
     <T> T wrong(ConfigKey key, String cause, T otherwise) {
         String meant = meant(key.key());
-        
+
         faults.add(new SettingsFault(toml.lineOf(key.key()), key.key(), toml.written(key.key()), cause, meant));
         return otherwise;
     }

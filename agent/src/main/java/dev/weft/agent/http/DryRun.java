@@ -1,8 +1,8 @@
 package dev.weft.agent.http;
 
-import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.json.ReadmissionsJson;
+import dev.weft.agent.http.view.AgentNode;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.ledger.inquiry.Difference;
@@ -24,7 +24,8 @@ final class DryRun {
     }
 
     static PreviewJson of(AgentNode agent, List<TrustChange> changes, List<String> notes) {
-        Governance.Preview preview = Routes.await(agent.controlPlane().governance().preview(changes));
+        Governance.Preview preview =
+                Routes.await(agent.controlPlane().governance().preview(changes));
         return new PreviewJson(
                 Difference.of(preview, Instant.ofEpochSecond(agent.routing().epochSeconds())).stream()
                         .map(PreviewJson.ChangeJson::of)

@@ -1,6 +1,5 @@
 package dev.weft.agent.http;
 
-import dev.weft.controlplane.TrustChange;
 import dev.weft.agent.hosts.GivenNames;
 import dev.weft.agent.hosts.HostNames;
 import dev.weft.agent.hosts.NamedHost;
@@ -11,6 +10,7 @@ import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.view.OwnerNotes;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.rules.ReservedNames;
 import dev.weft.program.http.Problem;
@@ -36,7 +36,9 @@ final class NameRoutes {
         routes.post("/v1/names", context -> state(context, add(context)));
         routes.delete("/v1/names/{name}", context -> state(context, remove(context)));
         routes.post(DryRun.PATH + "/names", context -> Answers.json(context, DryRun.of(agent, List.of(add(context)))));
-        routes.delete(DryRun.PATH + "/names/{name}", context -> Answers.json(context, DryRun.of(agent, List.of(remove(context)))));
+        routes.delete(
+                DryRun.PATH + "/names/{name}",
+                context -> Answers.json(context, DryRun.of(agent, List.of(remove(context)))));
     }
 
     private View view() {
@@ -71,7 +73,8 @@ final class NameRoutes {
 
     private void state(Context context, TrustChange.State<NamedHost> fact) throws IOException {
         Answers.json(
-                context, list(Routes.await(agent.controlPlane().governance().state(fact.topic(), fact.key(), fact.value()))));
+                context,
+                list(Routes.await(agent.controlPlane().governance().state(fact.topic(), fact.key(), fact.value()))));
     }
 
     private NamesJson list(View view) {

@@ -1,8 +1,5 @@
 package dev.weft.agent.http;
 
-import dev.weft.controlplane.TrustChange;
-import java.util.List;
-import java.util.function.BiFunction;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.http.json.RoutesJson;
@@ -11,11 +8,14 @@ import dev.weft.agent.http.routing.RouteControl;
 import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.os.MachineException;
 import dev.weft.controlplane.ControlPlaneException;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -35,12 +35,28 @@ final class RoutingRoutes {
         post(routes, "/v1/exit", RoutesJson.Request.class, (context, request) -> routes().useExit(request.node()));
         Answers.read(routes, "/v1/guests", context -> Answers.json(context, guests().list()));
         post(routes, "/v1/guests", GuestsJson.Request.class, (context, request) -> guests().add(request));
-        post(routes, "/v1/guests/{name}", GuestsJson.Change.class, (context, change) -> guests().set(name(context), change));
-        post(routes, "/v1/guests/{name}/renew", GuestsJson.Request.class, (context, request) -> guests().renew(name(context), request));
+        post(
+                routes,
+                "/v1/guests/{name}",
+                GuestsJson.Change.class,
+                (context, change) -> guests().set(name(context), change));
+        post(
+                routes,
+                "/v1/guests/{name}/renew",
+                GuestsJson.Request.class,
+                (context, request) -> guests().renew(name(context), request));
         routes.delete("/v1/guests/{name}", context -> answer(context, () -> guests().remove(name(context))));
         preview(routes, "/guests", GuestsJson.Request.class, (context, request) -> guests().toAdd(request));
-        preview(routes, "/guests/{name}", GuestsJson.Change.class, (context, change) -> guests().toSet(name(context), change));
-        preview(routes, "/guests/{name}/renew", GuestsJson.Request.class, (context, request) -> guests().toRenew(name(context), request));
+        preview(
+                routes,
+                "/guests/{name}",
+                GuestsJson.Change.class,
+                (context, change) -> guests().toSet(name(context), change));
+        preview(
+                routes,
+                "/guests/{name}/renew",
+                GuestsJson.Request.class,
+                (context, request) -> guests().toRenew(name(context), request));
         routes.delete(
                 DryRun.PATH + "/guests/{name}",
                 context -> answer(context, () -> DryRun.of(agent, guests().toRemove(name(context)))));
@@ -59,15 +75,25 @@ final class RoutingRoutes {
     }
 
     private void decide(RoutesConfig routes, String path, Function<RoutesJson.Request, List<TrustChange>> decision) {
-        post(routes, "/v1" + path, RoutesJson.Request.class, (context, request) -> routes().sign(decision.apply(request)));
+        post(
+                routes,
+                "/v1" + path,
+                RoutesJson.Request.class,
+                (context, request) -> routes().sign(decision.apply(request)));
         preview(routes, path, RoutesJson.Request.class, (context, request) -> decision.apply(request));
     }
 
-    private <T> void preview(RoutesConfig routes, String path, Class<T> body, BiFunction<Context, T, List<TrustChange>> decision) {
-        post(routes, DryRun.PATH + path, body, (context, request) -> DryRun.of(agent, decision.apply(context, request)));
+    private <T> void preview(
+            RoutesConfig routes, String path, Class<T> body, BiFunction<Context, T, List<TrustChange>> decision) {
+        post(
+                routes,
+                DryRun.PATH + path,
+                body,
+                (context, request) -> DryRun.of(agent, decision.apply(context, request)));
     }
 
-    private static <T> void post(RoutesConfig routes, String path, Class<T> body, BiFunction<Context, T, Object> action) {
+    private static <T> void post(
+            RoutesConfig routes, String path, Class<T> body, BiFunction<Context, T, Object> action) {
         routes.post(path, context -> {
             T request = RequestBody.read(context, body, AgentServer.MAX_BODY_BYTES);
             answer(context, () -> action.apply(context, request));

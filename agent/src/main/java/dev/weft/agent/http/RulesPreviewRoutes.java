@@ -1,18 +1,18 @@
 package dev.weft.agent.http;
 
-import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.http.connection.Answers;
-import dev.weft.program.http.Problem;
-import dev.weft.program.http.RequestBody;
 import dev.weft.agent.http.json.EmptyBodyJson;
-import dev.weft.agent.rules.RulesRequestJson;
-import io.javalin.config.RoutesConfig;
 import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.agent.http.view.AgentNode;
 import dev.weft.agent.rules.RulesCheckJson;
+import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.rules.SignedText;
+import dev.weft.program.http.Problem;
+import dev.weft.program.http.RequestBody;
+import io.javalin.config.RoutesConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -63,8 +63,11 @@ final class RulesPreviewRoutes {
         NodeId author = !onlyOwn && snapshot.view().owners().contains(snapshot.self())
                 ? Objects.requireNonNullElse(snapshot.view().owners().founder(), snapshot.self())
                 : snapshot.self();
-        String signed = SignedText.write(agent.rules().rulebook(snapshot).parse(text, author, snapshot.view()), snapshot.view());
+        String signed = SignedText.write(
+                agent.rules().rulebook(snapshot).parse(text, author, snapshot.view()), snapshot.view());
         return DryRun.of(
-                agent, List.of(new TrustChange.SignRules(signed, trialSeconds == null ? 0 : trialSeconds * 1_000, onlyOwn)), notes);
+                agent,
+                List.of(new TrustChange.SignRules(signed, trialSeconds == null ? 0 : trialSeconds * 1_000, onlyOwn)),
+                notes);
     }
 }

@@ -1,9 +1,9 @@
 package dev.weft.agent.routing;
 
-import dev.weft.controlplane.TrustChange;
-import java.util.List;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.Topic;
+import dev.weft.controlplane.TrustChange;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -28,9 +28,10 @@ public final class Statements {
     public static void sign(ControlPlane controlPlane, List<TrustChange> changes) {
         for (TrustChange change : changes) {
             if (change instanceof TrustChange.SignRules rules) {
-                await(rules.onlyOwn()
-                        ? controlPlane.governance().signOwnRules(rules.text(), rules.trialMillis())
-                        : controlPlane.signRules(rules.text(), rules.trialMillis()));
+                await(
+                        rules.onlyOwn()
+                                ? controlPlane.governance().signOwnRules(rules.text(), rules.trialMillis())
+                                : controlPlane.signRules(rules.text(), rules.trialMillis()));
             } else {
                 state(controlPlane, (TrustChange.State<?>) change);
             }

@@ -1,27 +1,27 @@
 package dev.weft.agent.cli;
 
-import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.agent.http.view.Views;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weft.agent.http.AgentServer;
+import dev.weft.agent.http.view.Views;
 import dev.weft.agent.testing.FakeAgentNode;
 import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.FeatureLevel;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.weft.controlplane.identity.JoinTerms;
-import dev.weft.controlplane.View;
-import java.io.IOException;
-import java.nio.file.Files;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,19 +102,20 @@ class GrammarCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "route add 192.168.1.1/24",
-        "route approve node2 192.168.1.0/24",
-        "exit remove nobody",
-        "guest add phone --via node2",
-        "guest add anna --via node2 --exit --expires 999w",
-        "guest add anna --via node2 --endpoint host:port",
-        "guest add anna --via node2 --output FOLDER/rules",
-        "guest add anna --via node2 --output FOLDER/missing/anna",
-        "guest remove nobody",
-        "name add node2 192.168.1.20",
-        "name remove nas"
-    })
+    @ValueSource(
+            strings = {
+                "route add 192.168.1.1/24",
+                "route approve node2 192.168.1.0/24",
+                "exit remove nobody",
+                "guest add phone --via node2",
+                "guest add anna --via node2 --exit --expires 999w",
+                "guest add anna --via node2 --endpoint host:port",
+                "guest add anna --via node2 --output FOLDER/rules",
+                "guest add anna --via node2 --output FOLDER/missing/anna",
+                "guest remove nobody",
+                "name add node2 192.168.1.20",
+                "name remove nas"
+            })
     void dryRunFailsAsTheChangeWould(String line) {
         CommandRun dry = run(line + " --dry-run");
 

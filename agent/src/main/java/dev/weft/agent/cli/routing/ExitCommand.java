@@ -21,7 +21,15 @@ import picocli.CommandLine.Parameters;
             ExitCommand.Approve.class,
             ExitCommand.Remove.class
         },
-        footer = {"", "An approved exit is available until this machine uses it.", "", "Examples:", "  weft exit", "  weft exit use node2", "  weft exit off"})
+        footer = {
+            "",
+            "An approved exit is available until this machine uses it.",
+            "",
+            "Examples:",
+            "  weft exit",
+            "  weft exit use node2",
+            "  weft exit off"
+        })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class ExitCommand extends RoutesCommand {
     private static final String CHOICE = "/v1/exit";

@@ -14,7 +14,6 @@ import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.controlplane.rules.MemberFinder;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -155,14 +154,14 @@ public final class GuestCommand extends WeftCommand {
         private boolean noTags;
 
         @Mixin
-    private DryRunOptions dryRun;
+        private DryRunOptions dryRun;
 
-@Mixin
- private OutputOptions output;
+        @Mixin
+        private OutputOptions output;
 
- @Override
- protected void run() {
- if ((noExpiry && expires != null)
+        @Override
+        protected void run() {
+            if ((noExpiry && expires != null)
                     || (noTags && tags != null)
                     || (!noExpiry && !noTags && expires == null && tags == null)) {
                 throw new ParameterException(
@@ -175,11 +174,11 @@ public final class GuestCommand extends WeftCommand {
                     : noExpiry ? Long.valueOf(0) : null;
             GuestsJson.Change request = new GuestsJson.Change(seconds, noTags ? List.of() : tags);
             String path = PATH + "/" + piece(name, "guest");
- if (dryRun.isGiven()) {
- dryRun.show(this, "Change the guest " + name + "?", output.isJson(), path, request);
- } else {
- change(name, "Changed", agent -> agent.post(path, request, GuestsJson.class), output, this);
- }
+            if (dryRun.isGiven()) {
+                dryRun.show(this, "Change the guest " + name + "?", output.isJson(), path, request);
+            } else {
+                change(name, "Changed", agent -> agent.post(path, request, GuestsJson.class), output, this);
+            }
         }
     }
 
@@ -195,16 +194,16 @@ public final class GuestCommand extends WeftCommand {
         private OutputOptions output;
 
         @Mixin
-    private DryRunOptions dryRun;
+        private DryRunOptions dryRun;
 
-@Override
- protected void run() {
- String path = PATH + "/" + piece(name, "guest");
- if (dryRun.isGiven()) {
- dryRun.show(this, "Remove the guest " + name + "?", output.isJson(), path, null);
- } else {
- change(name, "Removed", agent -> agent.delete(path, GuestsJson.class), output, this);
- }
+        @Override
+        protected void run() {
+            String path = PATH + "/" + piece(name, "guest");
+            if (dryRun.isGiven()) {
+                dryRun.show(this, "Remove the guest " + name + "?", output.isJson(), path, null);
+            } else {
+                change(name, "Removed", agent -> agent.delete(path, GuestsJson.class), output, this);
+            }
         }
     }
 }

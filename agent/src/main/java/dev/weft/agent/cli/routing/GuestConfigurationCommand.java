@@ -1,8 +1,6 @@
 package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.DryRunOptions;
-import java.nio.file.LinkOption;
-import picocli.CommandLine.Mixin;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.DeadlineConverter;
@@ -17,12 +15,13 @@ import dev.weft.program.command.CliException;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -88,7 +87,7 @@ abstract class GuestConfigurationCommand extends WeftCommand {
     @Mixin
     private DryRunOptions dryRun;
 
-/** Where the request goes. */
+    /** Where the request goes. */
     abstract String path(String name);
 
     /** The heading of a dry run. */
@@ -103,7 +102,7 @@ abstract class GuestConfigurationCommand extends WeftCommand {
     @Override
     protected void run() {
         Path target = file == null || file.toString().equals("-") ? null : file;
-        
+
         PrivateKey32 key = PrivateKey32.random(Entropy.secure());
         GuestsJson.Request request = new GuestsJson.Request(
                 name,
@@ -212,12 +211,12 @@ abstract class GuestConfigurationCommand extends WeftCommand {
     static final class Add extends GuestConfigurationCommand {
         @Override
         String path(String name) {
- return GuestCommand.PATH;
- }
+            return GuestCommand.PATH;
+        }
 
- @Override
- String question(String name) {
- return "Add the guest " + name + "?";
+        @Override
+        String question(String name) {
+            return "Add the guest " + name + "?";
         }
 
         @Override
@@ -242,12 +241,12 @@ abstract class GuestConfigurationCommand extends WeftCommand {
     static final class Renew extends GuestConfigurationCommand {
         @Override
         String path(String name) {
- return GuestCommand.PATH + "/" + piece(name, "guest") + "/renew";
- }
+            return GuestCommand.PATH + "/" + piece(name, "guest") + "/renew";
+        }
 
- @Override
- String question(String name) {
- return "Renew the guest " + name + "?";
+        @Override
+        String question(String name) {
+            return "Renew the guest " + name + "?";
         }
 
         @Override

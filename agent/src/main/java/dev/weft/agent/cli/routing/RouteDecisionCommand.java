@@ -28,8 +28,8 @@ abstract class RouteDecisionCommand extends RoutesCommand {
     private void decide(String verb, String path, RoutesJson.Request request, boolean closes) {
         boolean isExit = Offer.EXIT_KEY.equals(request.range());
         if (dryRun.isGiven()) {
-            String subject = (isExit ? "the exit" : "the route to " + request.range())
-                    + " through " + (request.node() == null ? "this machine" : request.node());
+            String subject = (isExit ? "the exit" : "the route to " + request.range()) + " through "
+                    + (request.node() == null ? "this machine" : request.node());
             dryRun.show(this, verb + " " + subject + "?", output.isJson(), path, request);
             return;
         }

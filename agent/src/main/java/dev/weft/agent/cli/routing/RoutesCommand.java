@@ -2,7 +2,6 @@ package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.http.json.NamedNodeJson;

@@ -7,7 +7,6 @@ import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,15 +44,15 @@ final class RulesApplyCommand extends WeftCommand {
     @Mixin
     private DryRunOptions dryRun;
 
-@Override
+    @Override
     protected void run() {
         String period = trial == null ? "" : " " + trial.text();
- RulesRequestJson request = input.request(this, trial == null ? null : trial.left());
+        RulesRequestJson request = input.request(this, trial == null ? null : trial.left());
         if (dryRun.isGiven()) {
- dryRun.show(this, "Sign these rules" + period + "?", json, "/v1/rules", request);
- return;
- }
- RulesCheckJson check = ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
+            dryRun.show(this, "Sign these rules" + period + "?", json, "/v1/rules", request);
+            return;
+        }
+        RulesCheckJson check = ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
         RulesJson rules = ask(agent -> agent.post("/v1/rules", request, RulesJson.class));
         EnforcementReport report = EnforcementReport.await(this);
         if (json) {

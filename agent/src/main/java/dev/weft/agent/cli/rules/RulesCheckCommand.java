@@ -2,7 +2,6 @@ package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.rules.RulesCheckJson;
@@ -10,7 +9,6 @@ import dev.weft.agent.rules.RulesRequestJson;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Shows what rules would change. */
 @Command(

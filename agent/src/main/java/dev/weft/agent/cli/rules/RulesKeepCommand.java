@@ -1,11 +1,11 @@
 package dev.weft.agent.cli.rules;
 
 import dev.weft.agent.cli.command.DryRunOptions;
-import java.util.Map;
-import picocli.CommandLine.Mixin;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.rules.RulesJson;
+import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Makes the trial rules permanent. */
@@ -21,12 +21,12 @@ final class RulesKeepCommand extends WeftCommand {
     @Mixin
     private DryRunOptions dryRun;
 
-@Override
- protected void run() {
- if (dryRun.isGiven()) {
- dryRun.show(this, "Keep the rules that are on trial?", json, "/v1/rules/keep", Map.of());
- return;
- }
+    @Override
+    protected void run() {
+        if (dryRun.isGiven()) {
+            dryRun.show(this, "Keep the rules that are on trial?", json, "/v1/rules/keep", Map.of());
+            return;
+        }
         RulesJson rules = ask(agent -> agent.post("/v1/rules/keep", Map.of(), RulesJson.class));
         EnforcementReport report = EnforcementReport.await(this);
         if (json) {

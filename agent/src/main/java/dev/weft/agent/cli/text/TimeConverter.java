@@ -1,8 +1,6 @@
 package dev.weft.agent.cli.text;
 
-import dev.weft.agent.os.Clock;
 import java.time.Instant;
-import java.time.ZoneId;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

@@ -1,12 +1,12 @@
 package dev.weft.agent.cli.text;
 
-import java.time.Duration;
-import java.time.OffsetDateTime;
 import dev.weft.agent.os.Clock;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;

@@ -1,6 +1,5 @@
 package dev.weft.agent.http.routing;
 
-import dev.weft.controlplane.TrustChange;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.routing.Flow;
@@ -17,6 +16,7 @@ import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeName;
 import dev.weft.controlplane.identity.PublicKey32;
@@ -219,7 +219,8 @@ public record GuestControl(ControlPlane controlPlane, RoutingMachine machine) {
 
     private List<TrustChange> toConfigure(Guest guest, @Nullable Guest before, GuestsJson.Request request) {
         // A gateway that the guest could not find is refused before anything is signed.
-        GuestEndpoint unused = GuestEndpoint.of(request.endpoint(), view().member(guest.gateway()).orElseThrow());
+        GuestEndpoint unused = GuestEndpoint.of(
+                request.endpoint(), view().member(guest.gateway()).orElseThrow());
         return changes(Objects.requireNonNullElse(before, guest), guest);
     }
 

@@ -1,17 +1,17 @@
 package dev.weft.agent.http.routing;
 
-import dev.weft.controlplane.TrustChange;
-import dev.weft.agent.routing.Topology;
 import dev.weft.agent.finding.Finding;
 import dev.weft.agent.http.json.RoutesJson;
 import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.routing.Statements;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.IpPrefix;
