@@ -1,12 +1,12 @@
 package dev.weft.agent.cli.rules;
 
+import dev.weft.agent.cli.command.DryRunOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.DeadlineConverter;
 import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** Signs access rules. */
 @Command(
         name = "apply",
-        description = "Sign these rules in the place of this machine's, or on an owner the network's.",
+        description = "Sign rules: they replace this machine's or, on an owner, the network's.",
         footer = {
             "",
             "Waits up to 5 s for the members to confirm, and names those that have not. On trial, the rules lapse by",
@@ -41,9 +41,17 @@ final class RulesApplyCommand extends WeftCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    @Mixin
+    private DryRunOptions dryRun;
+
     @Override
     protected void run() {
+        String period = trial == null ? "" : " " + trial.text();
         RulesRequestJson request = input.request(this, trial == null ? null : trial.left());
+        if (dryRun.isGiven()) {
+            dryRun.show(this, "Sign these rules" + period + "?", json, "/v1/rules", request);
+            return;
+        }
         RulesCheckJson check = ask(agent -> agent.post("/v1/rules/check", request, RulesCheckJson.class));
         RulesJson rules = ask(agent -> agent.post("/v1/rules", request, RulesJson.class));
         EnforcementReport report = EnforcementReport.await(this);
@@ -51,7 +59,7 @@ final class RulesApplyCommand extends WeftCommand {
             printJson(report.addTo(rules));
             return;
         }
-        out().println("Signed" + (trial == null ? "" : " " + trial.text()) + ". " + report.text());
+        out().println("Signed" + period + ". " + report.text());
         Notes.print(check, out());
         if (trial != null) {
             out().println("They lapse automatically unless you run: " + command() + " rules keep");
