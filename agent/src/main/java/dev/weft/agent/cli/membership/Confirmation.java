@@ -4,6 +4,7 @@ import dev.weft.agent.http.client.AgentClient;
 import java.util.function.Predicate;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.weft.agent.cli.command.PreviewText;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.ConfirmationPrompt;
 import dev.weft.agent.http.client.RefusedException;
@@ -11,20 +12,14 @@ import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** What every change of trust begins with: the same preview, and the same question. */
 final class Confirmation {
-    /** Of each kind; {@code --json} has all. */
-    private static final int MAX_LINES = 40;
-
     /** How an agent's answer begins if it does not know a route, rather than a name. */
     private static final String NO_SUCH_ROUTE = "there is nothing at ";
 
@@ -121,35 +116,9 @@ final class Confirmation {
     }
 
     private String text(String question) {
-        PreviewJson known = preview;
-        List<String> lines = new ArrayList<>(List.of(question));
-        if (known == null) {
-            return question + "\nThe running agent is of an earlier version, and cannot show what would change.";
-        }
-        lines.add(known.changes().isEmpty() ? "Nothing in the network changes." : "This changes, and nothing else:");
-        known.changes().stream()
-                .collect(Collectors.groupingBy(PreviewJson.ChangeJson::kind, LinkedHashMap::new, Collectors.toList()))
-                .forEach((kind, changes) -> {
-                    changes.stream().limit(MAX_LINES).forEach(change -> lines.add(line(change)));
-                    if (changes.size() > MAX_LINES) {
-                        lines.add("  %-6s  and %d more, which --dry-run --json lists"
-                                .formatted(kind, changes.size() - MAX_LINES));
-                    }
-                });
-        if (!known.keptOut().text().isEmpty()) {
-            lines.add("What it closed after the cut stays closed, unless you name it now with --restore: "
-                    + known.keptOut().text());
-        }
-        if (!known.restored().text().isEmpty()) {
-            lines.add("To be restored: " + known.restored().text());
-        }
-        known.notes().forEach(note -> lines.add("Note: " + note + "."));
-        return String.join("\n", lines);
-    }
-
-    private static String line(PreviewJson.ChangeJson change) {
-        return "  %-6s  %s: %s -> %s".formatted(change.kind(), change.subject(), change.before(), change.after())
-                + (change.remedy().isEmpty() ? "" : "\n          remedy: " + change.remedy());
+        return preview == null
+                ? question + "\nThe running agent is of an earlier version, and cannot show what would change."
+                : PreviewText.of(question, preview);
     }
 
     /** A command's JSON output with the field {@code changes} added. */
