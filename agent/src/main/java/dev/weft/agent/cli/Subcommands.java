@@ -1,7 +1,5 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.cli.membership.TagCommand;
-
 import dev.weft.agent.cli.manual.CompletionCommand;
 import dev.weft.agent.cli.manual.HelpCommand;
 import dev.weft.agent.cli.membership.InitCommand;
@@ -11,6 +9,7 @@ import dev.weft.agent.cli.membership.LeaveCommand;
 import dev.weft.agent.cli.membership.RecoverCommand;
 import dev.weft.agent.cli.membership.RevokeCommand;
 import dev.weft.agent.cli.membership.RoleCommand;
+import dev.weft.agent.cli.membership.TagCommand;
 import dev.weft.agent.cli.membership.WhoamiCommand;
 import dev.weft.agent.cli.plane.CoordinatorCommand;
 import dev.weft.agent.cli.plane.PlaneCommand;

@@ -167,7 +167,8 @@ final class InviteRoutes {
     }
 
     private void withdraw(Context context) throws IOException {
-        String name = find(context.pathParam("name"), Routes.await(agent.controlPlane().ledger()), clock);
+        String name = find(
+                context.pathParam("name"), Routes.await(agent.controlPlane().ledger()), clock);
         Routes.await(agent.controlPlane().withdrawInvite(name));
         LedgerCopy after = Routes.await(agent.controlPlane().ledger());
         Answers.json(context, new WithdrawalJson(name, joined(name, after)));

@@ -1,7 +1,5 @@
 package dev.weft.agent.http;
 
-import java.util.function.UnaryOperator;
-
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
@@ -27,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +67,8 @@ final class PreviewRoutes {
                         .filter(Objects::nonNull)
                         .count()
                 != 1) {
-            throw new Problem(400, "give exactly one of revocations, role, tags, replacement, recovery, withdrawal and leave");
+            throw new Problem(
+                    400, "give exactly one of revocations, role, tags, replacement, recovery, withdrawal and leave");
         }
         TrustRequests requests = new TrustRequests(agent.controlPlane());
         if (request.revocations() != null) {
@@ -85,13 +85,17 @@ final class PreviewRoutes {
                     request.replacement(), agent.controlPlane().snapshot().view());
             TrustRequests.Revoking revoking = requests.replacement(request.replacement());
             Governance.Preview preview = rehearse(List.of(new TrustChange.Replace(revoking.change())));
-            Succession succession = new Succession(revoking.target(), preview.after().view());
+            Succession succession =
+                    new Succession(revoking.target(), preview.after().view());
             return json(preview, List.of(revoking), succession.notes(), succession::reword);
         } else if (request.tags() != null) {
             TagRoutes.Plan plan = TagRoutes.plan(agent, request.tags());
             return json(rehearse(plan.changes()), List.of(), plan.notes());
         } else if (request.withdrawal() != null) {
-            String name = InviteRoutes.find(TrustRequests.required("withdrawal", request.withdrawal()), Routes.await(agent.controlPlane().ledger()), clock);
+            String name = InviteRoutes.find(
+                    TrustRequests.required("withdrawal", request.withdrawal()),
+                    Routes.await(agent.controlPlane().ledger()),
+                    clock);
             return json(rehearse(List.of(new TrustChange.Withdraw(name))), List.of(), List.of());
         } else if (request.recovery() != null) {
             Governance.Preview preview = rehearse(List.of(requests.recovery(request.recovery())));
@@ -119,7 +123,11 @@ final class PreviewRoutes {
         return json(preview, revocations, given, UnaryOperator.identity());
     }
 
-    private PreviewJson json(Governance.Preview preview, List<TrustRequests.Revoking> revocations, List<String> given, UnaryOperator<Difference.Change> wording) {
+    private PreviewJson json(
+            Governance.Preview preview,
+            List<TrustRequests.Revoking> revocations,
+            List<String> given,
+            UnaryOperator<Difference.Change> wording) {
         List<String> notes = new ArrayList<>();
         revocations.forEach(revoking -> notes.addAll(revoking.notes()));
         notes.addAll(given);

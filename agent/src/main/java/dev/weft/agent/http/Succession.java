@@ -1,19 +1,18 @@
 package dev.weft.agent.http;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.weft.controlplane.ledger.inquiry.Difference;
 import dev.weft.agent.rules.Disagreements;
 import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.ledger.inquiry.Difference;
+import dev.weft.controlplane.ledger.inquiry.Difference.Change;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
-import java.util.List;
 import dev.weft.controlplane.routing.Offer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.weft.controlplane.View;
-
-import dev.weft.controlplane.Member;
-import dev.weft.controlplane.ledger.inquiry.Difference.Change;
 
 /**
  * Adds the successor to the preview of a replacement. It has no key yet, so the replay cannot show it.
@@ -26,11 +25,17 @@ record Succession(Member old, View after) {
     Change reword(Change change) {
         if (change.kind() == Difference.Kind.ROUTE
                 && approvals().anyMatch(offer -> offer.approvalKey(old.id()).equals(change.id()))) {
-            return new Change(change.kind(), change.id(), change.subject(), change.before(), "passes to the successor", "");
+            return new Change(
+                    change.kind(), change.id(), change.subject(), change.before(), "passes to the successor", "");
         } else if (change.kind() == Difference.Kind.GUEST
                 && change.after().startsWith(GuestState.ORPHANED.word())
                 && guests().anyMatch(guest -> guest.name().equals(change.id()))) {
-            return new Change(change.kind(), change.id(), change.subject(), change.before(), change.after(),
+            return new Change(
+                    change.kind(),
+                    change.id(),
+                    change.subject(),
+                    change.before(),
+                    change.after(),
                     "once the successor has joined: weft guest renew " + change.id());
         }
         return change;
@@ -56,6 +61,8 @@ record Succession(Member old, View after) {
     }
 
     private Stream<Guest> guests() {
-        return Guest.in(after).stream().map(Fact::value).filter(guest -> guest.gateway().equals(old.id()));
+        return Guest.in(after).stream()
+                .map(Fact::value)
+                .filter(guest -> guest.gateway().equals(old.id()));
     }
 }

@@ -1,40 +1,39 @@
 package dev.weft.agent.http;
 
+import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.json.TagsJson;
+import dev.weft.agent.http.json.TagsJson.HolderJson;
+import dev.weft.agent.http.json.TagsRequestJson;
 import dev.weft.agent.http.view.AgentNode;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
+import dev.weft.agent.http.view.Views;
+import dev.weft.agent.routing.Statements;
 import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.rules.MemberFinder;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.Retagging;
+import dev.weft.controlplane.rules.Rulebook;
+import dev.weft.controlplane.rules.Tags;
+import dev.weft.program.http.Problem;
+import dev.weft.program.http.RequestBody;
+import io.javalin.config.RoutesConfig;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import dev.weft.controlplane.rules.MemberFinder;
-import dev.weft.controlplane.rules.MemberNames;
-import dev.weft.controlplane.identity.NodeId;
 import java.util.Objects;
 import java.util.Optional;
-import dev.weft.controlplane.rules.Retagging;
-import io.javalin.config.RoutesConfig;
-import dev.weft.controlplane.rules.Rulebook;
 import java.util.Set;
-import dev.weft.controlplane.Snapshot;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import dev.weft.agent.routing.Statements;
-import dev.weft.controlplane.rules.Tags;
-import dev.weft.agent.http.json.TagsJson;
-import dev.weft.agent.http.json.TagsRequestJson;
 import java.util.TreeMap;
-import dev.weft.controlplane.TrustChange;
-import dev.weft.controlplane.View;
-
-import dev.weft.agent.http.json.TagsJson.HolderJson;
-import dev.weft.controlplane.Member;
-import dev.weft.agent.http.view.Views;
-import dev.weft.agent.http.connection.Answers;
-import dev.weft.program.http.RequestBody;
-import dev.weft.program.http.Problem;
+import java.util.stream.Collectors;
 
 /** Lists tags, and sets those of a member or a guest. */
 final class TagRoutes {
@@ -76,7 +75,9 @@ final class TagRoutes {
             for (String tag : held.getOrDefault(member.id(), List.of())) {
                 String source = member.terms().tags().contains(tag)
                         ? HolderJson.INVITE
-                        : ofGuests.getOrDefault(member.id(), List.of()).contains(tag) ? HolderJson.GUEST : HolderJson.RULES;
+                        : ofGuests.getOrDefault(member.id(), List.of()).contains(tag)
+                                ? HolderJson.GUEST
+                                : HolderJson.RULES;
                 holders.computeIfAbsent(tag, same -> new ArrayList<>())
                         .add(new HolderJson(member.id().toString(), member.name(), source));
             }
@@ -112,9 +113,12 @@ final class TagRoutes {
             throw Problem.ofField("tags", "give a list of all its tags; an empty one takes them away");
         }
         if (!view.owners().contains(snapshot.self())) {
-            throw new Problem(409, "only an owner can set tags: " + new MemberNames(view)
-                    .list(member -> view.owners().contains(member.id()))
-                    .orElse("none is left; 'weft recover' makes one"));
+            throw new Problem(
+                    409,
+                    "only an owner can set tags: "
+                            + new MemberNames(view)
+                                    .list(member -> view.owners().contains(member.id()))
+                                    .orElse("none is left; 'weft recover' makes one"));
         }
         List<String> tags = Routes.checked("tags", () -> parse(typed, view, Boolean.TRUE.equals(request.declare())));
         Rulebook rulebook = agent.rules().rulebook(snapshot);
@@ -136,7 +140,8 @@ final class TagRoutes {
                 .filter(tag -> !used.contains(tag))
                 .forEach(tag -> notes.add("no rule uses tag:" + tag + " yet, so it grants and restricts nothing"));
         if (changes.stream().anyMatch(TrustChange.SignRules.class::isInstance)) {
-            notes.add("this edits the tag lines of the network's rules, so applying an older copy of them would undo it");
+            notes.add(
+                    "this edits the tag lines of the network's rules, so applying an older copy of them would undo it");
         }
         return new Plan(changes, notes);
     }
@@ -157,7 +162,8 @@ final class TagRoutes {
         String name = MemberFinder.withoutDomain(word.toLowerCase(Locale.ROOT));
         return Guest.in(view).stream()
                 .map(Fact::value)
-                .filter(guest -> guest.name().equals(name) || guest.id().toString().equals(name))
+                .filter(guest ->
+                        guest.name().equals(name) || guest.id().toString().equals(name))
                 .findFirst();
     }
 }

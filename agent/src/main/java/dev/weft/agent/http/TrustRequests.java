@@ -1,10 +1,8 @@
 package dev.weft.agent.http;
 
-import java.util.ArrayList;
-import dev.weft.agent.http.json.ReadmissionsJson;
-
 import dev.weft.agent.http.connection.Times;
 import dev.weft.agent.http.json.InviteRequestJson;
+import dev.weft.agent.http.json.ReadmissionsJson;
 import dev.weft.agent.http.json.RecoveryRequestJson;
 import dev.weft.agent.http.json.RevocationRequestJson;
 import dev.weft.agent.http.json.RoleRequestJson;
@@ -24,6 +22,7 @@ import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.ledger.Revocation;
 import dev.weft.program.http.Problem;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,8 +50,9 @@ record TrustRequests(ControlPlane controlPlane) {
         /** Explains the cut, which a user who gave a time has never heard of. */
         List<String> notes() {
             List<String> notes = new ArrayList<>();
-            change.cut().ifPresent(cut -> notes.add("the cut is entry " + cut + " of " + target.name()
-                    + ": what it signed up to there counts, and what it signed later is void"));
+            change.cut()
+                    .ifPresent(cut -> notes.add("the cut is entry " + cut + " of " + target.name()
+                            + ": what it signed up to there counts, and what it signed later is void"));
             if (keptOut.decisions().contains(ReadmissionsJson.RULES)) {
                 notes.add(ReadmissionsJson.RULES_KEPT);
             }

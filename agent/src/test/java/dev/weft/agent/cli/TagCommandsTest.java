@@ -1,28 +1,28 @@
 package dev.weft.agent.cli;
 
-import dev.weft.agent.http.AgentServer;
-import org.junit.jupiter.api.AutoClose;
-import dev.weft.program.command.ExitCode;
-import dev.weft.agent.testing.FakeAgentNode;
-import dev.weft.controlplane.FeatureLevel;
-import dev.weft.controlplane.routing.Guest;
-import java.io.IOException;
-import dev.weft.controlplane.rules.Incoming;
-import dev.weft.controlplane.identity.JoinTerms;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import dev.weft.agent.testing.MadeUpMesh;
-import dev.weft.controlplane.rules.MemberNames;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.Path;
-import dev.weft.controlplane.rules.PortSet;
-import dev.weft.controlplane.rules.RulesInForce;
+import dev.weft.agent.http.AgentServer;
+import dev.weft.agent.testing.FakeAgentNode;
+import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
+import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.SignedRules;
-import org.junit.jupiter.api.io.TempDir;
+import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.routing.Guest;
+import dev.weft.controlplane.rules.Incoming;
+import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.PortSet;
+import dev.weft.controlplane.rules.RulesInForce;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Setting and listing tags. The ledger is real, and node1 is its only owner. */
 class TagCommandsTest {

@@ -1,10 +1,5 @@
 package dev.weft.agent.cli;
 
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.Random;
-import dev.weft.controlplane.identity.RecoveryPhrase;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,6 +15,7 @@ import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Role;
 import dev.weft.controlplane.identity.JoinTerms;
+import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
@@ -28,8 +24,11 @@ import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -169,7 +168,9 @@ class TrustPreviewsTest {
 
         assertThat(print("invite", "--replace", "node2", "--dry-run"))
                 .contains("its offers with their approvals: 192.168.1.0/24", "'weft guest renew NAME'")
-                .contains("approved -> passes to the successor", "once the successor has joined: weft guest renew phone\n")
+                .contains(
+                        "approved -> passes to the successor",
+                        "once the successor has joined: weft guest renew phone\n")
                 .contains("Nothing was signed.")
                 .doesNotContain(FakeControlPlane.TOKEN, "--via");
         assertThat(agent.controlPlane.revoked).isEmpty();
@@ -229,7 +230,8 @@ class TrustPreviewsTest {
 
         assertThat(print("invite", "withdraw", invite.substring(0, 6), "--dry-run"))
                 .contains(invite + " of node1 (admin): open -> closed", "Nothing was signed.");
-        assertThat(runOn(second, "invite", "withdraw", invite, "--dry-run").err()).contains("can only be withdrawn by node1");
+        assertThat(runOn(second, "invite", "withdraw", invite, "--dry-run").err())
+                .contains("can only be withdrawn by node1");
         assertThat(runOn(1, "invite", "withdraw", "zz", "--dry-run").err()).contains("no invite is called 'zz'");
     }
 
@@ -237,7 +239,13 @@ class TrustPreviewsTest {
     void inviteAndDeadForTakeADate() {
         mesh.kill(1, third);
 
-        assertThat(runOn(1, "invite", "--expires", LocalDate.now(ZoneOffset.UTC).plusDays(10).toString()).err()).contains("valid until");
+        assertThat(runOn(
+                                1,
+                                "invite",
+                                "--expires",
+                                LocalDate.now(ZoneOffset.UTC).plusDays(10).toString())
+                        .err())
+                .contains("valid until");
         assertThat(agent.controlPlane.invites.get(0).validity()).isBetween(Duration.ofDays(8), Duration.ofDays(11));
         assertThat(print("revoke", "--dead-for", "2026-01-04", "--dry-run")).contains("node3");
         assertThat(print("revoke", "--dead-for", "2025-12-31", "--dry-run")).contains("No member has been dead");
@@ -250,7 +258,9 @@ class TrustPreviewsTest {
 
         CommandRun run = runOn(1, "revoke", "node2", "--since=2026-01-02T04:00:00Z");
 
-        assertThat(run.err()).containsPattern("the cut is entry [0-9]+ of node2").contains("stay in force beside");
+        assertThat(run.err())
+                .containsPattern("the cut is entry [0-9]+ of node2")
+                .contains("stay in force beside");
         assertThat(run.out()).contains("stay in force beside").doesNotContain("Still out");
     }
 

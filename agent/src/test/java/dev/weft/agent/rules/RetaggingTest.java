@@ -1,19 +1,19 @@
 package dev.weft.agent.rules;
 
-import dev.weft.controlplane.rules.AuthorRules;
-import java.time.Instant;
-import java.util.List;
-import dev.weft.agent.testing.MadeUpMesh;
-import dev.weft.controlplane.rules.Retagging;
-import dev.weft.controlplane.rules.RuleFile;
-import dev.weft.controlplane.rules.Rulebook;
-import dev.weft.controlplane.SignedRules;
-import org.junit.jupiter.api.Test;
-import dev.weft.controlplane.View;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weft.agent.testing.MadeUpMesh;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.SignedRules;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.Retagging;
+import dev.weft.controlplane.rules.RuleFile;
+import dev.weft.controlplane.rules.Rulebook;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Tags are not set while signing the rules again would decide something else as well. */
 class RetaggingTest {

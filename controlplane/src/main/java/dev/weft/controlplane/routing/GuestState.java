@@ -41,7 +41,9 @@ public enum GuestState {
         return switch (this) {
             case VALID -> "";
             case EXPIRED -> "the guest " + guest.name() + " has expired";
-            case ORPHANED -> "the machine that was the gateway of the guest " + guest.name() + " has been replaced or revoked, or has left";
+            case ORPHANED ->
+                "the machine that was the gateway of the guest " + guest.name()
+                        + " has been replaced or revoked, or has left";
             case STRANDED ->
                 "the gateway of the guest " + guest.name() + " has lost the key that its configuration names";
         };

@@ -1,29 +1,28 @@
 package dev.weft.controlplane.rules;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import dev.weft.controlplane.routing.Guest;
-import java.util.HashSet;
-import java.util.List;
-import dev.weft.controlplane.identity.NodeId;
-import java.util.Objects;
-import java.util.Set;
-import dev.weft.controlplane.SignedRules;
-import java.util.SortedSet;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import dev.weft.controlplane.TrustChange;
-import java.util.function.UnaryOperator;
-import dev.weft.controlplane.View;
-
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
+import dev.weft.controlplane.SignedRules;
+import dev.weft.controlplane.TrustChange;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.rules.RuleFile.Line;
 import dev.weft.controlplane.rules.RuleFile.Tag;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * Works out what an owner signs to set the tags of a member or a guest. A member's go into the tag lines of the network's
- * rules, which every agent that knows rules can follow, and a guest's into its fact.
+ * Works out what an owner signs to set the tags of a member or a guest. A member's go into the tag lines of the
+ * network's rules, which every agent that knows rules can follow, and a guest's into its fact.
  *
  * @param rulebook the rules in force
  */
@@ -35,8 +34,8 @@ public record Retagging(View view, Rulebook rulebook) {
      */
     public List<TrustChange> of(Member member, List<String> tags) {
         if (!MemberNames.isCurrent(member)) {
-            throw new ControlPlaneException(member.name() + " is no longer a member ("
-                    + member.status().word() + ")");
+            throw new ControlPlaneException(
+                    member.name() + " is no longer a member (" + member.status().word() + ")");
         }
         List<String> fixed = member.terms().tags();
         List<String> missing = without(fixed, tags);
@@ -61,7 +60,15 @@ public record Retagging(View view, Rulebook rulebook) {
         changes.add(new TrustChange.State<>(
                 Guest.TOPIC,
                 guest.name(),
-                new Guest(guest.name(), guest.key(), guest.number(), guest.gateway(), guest.expires(), tags, guest.exit(), guest.firstKey())));
+                new Guest(
+                        guest.name(),
+                        guest.key(),
+                        guest.number(),
+                        guest.gateway(),
+                        guest.expires(),
+                        tags,
+                        guest.exit(),
+                        guest.firstKey())));
         return changes;
     }
 
@@ -112,8 +119,8 @@ public record Retagging(View view, Rulebook rulebook) {
     }
 
     /**
-     * Takes the holder out of the lines of other tags, and puts it into the first line of each tag that it lacks. A line
-     * that loses its last member stays, so that its tag stands for nobody.
+     * Takes the holder out of the lines of other tags, and puts it into the first line of each tag that it lacks. A
+     * line that loses its last member stays, so that its tag stands for nobody.
      */
     private static RuleFile assigning(RuleFile file, NodeId holder, List<String> kept, List<String> added) {
         Set<String> lacking = new HashSet<>(added);

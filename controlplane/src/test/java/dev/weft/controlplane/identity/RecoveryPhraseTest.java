@@ -39,7 +39,8 @@ class RecoveryPhraseTest {
         for (int at = 0; at < words.length(); at++) {
             if (words.charAt(at) != ' ') {
                 String typed = words.substring(0, at) + "0" + words.substring(at + 1);
-                assertThatThrownBy(() -> RecoveryPhrase.parse(typed)).hasMessageStartingWith("word " + (at / 6 + 1) + " of");
+                assertThatThrownBy(() -> RecoveryPhrase.parse(typed))
+                        .hasMessageStartingWith("word " + (at / 6 + 1) + " of");
             }
         }
         assertThatThrownBy(() -> RecoveryPhrase.parse(words + " babab")).hasMessageContaining("9 words, not 10");

@@ -1,12 +1,10 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.http.client.AgentClient;
-import java.util.function.Predicate;
-
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.weft.agent.cli.command.PreviewText;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.ConfirmationPrompt;
+import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
@@ -15,6 +13,7 @@ import dev.weft.program.command.Terminal;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -78,7 +77,8 @@ final class Confirmation {
             @Nullable Function<PreviewJson, Object> json) {
         preview = fetch(command, request);
         if (needsYes != null && isUnattended() && (preview == null || needsYes.test(preview))) {
-            throw new CliException("nothing was done: without a terminal, this needs --yes, because " + whyYes + ".\n" + text("It would do this: " + question));
+            throw new CliException("nothing was done: without a terminal, this needs --yes, because " + whyYes + ".\n"
+                    + text("It would do this: " + question));
         } else if (dryRun) {
             if (preview == null) {
                 throw new CliException(

@@ -1,30 +1,29 @@
 package dev.weft.agent.cli.membership;
 
+import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
+import dev.weft.agent.http.json.MembersJson;
+import dev.weft.agent.http.json.PreviewJson;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.rules.MemberFinder;
 import java.util.List;
 import java.util.Locale;
-import dev.weft.controlplane.rules.MemberFinder;
-import dev.weft.controlplane.MemberStatus;
-import dev.weft.agent.http.json.MembersJson;
 import java.util.Optional;
-import dev.weft.agent.http.json.PreviewJson;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.weft.agent.cli.command.WeftCommand;
 
 /** Removes a guest that {@code weft revoke} names, with the confirmation of a revocation. */
 record GuestRevocation(WeftCommand command, Confirmation confirmation, boolean json) {
-    /**
-     * The guest that has this name, unless a current member has it too.
-     */
+    /** The guest that has this name, unless a current member has it too. */
     static Optional<GuestJson> find(WeftCommand command, String typed) {
         String name = MemberFinder.withoutDomain(typed.toLowerCase(Locale.ROOT));
         MembersJson all = command.ask(agent -> agent.get("/v1/members", MembersJson.class));
         Set<String> gone = Set.of(MemberStatus.LEFT.word(), MemberStatus.REVOKED.word());
         boolean isMember = all.members().stream()
-                .anyMatch(member -> member.id().equals(name) || (member.name().equals(name) && !gone.contains(member.status())));
+                .anyMatch(member ->
+                        member.id().equals(name) || (member.name().equals(name) && !gone.contains(member.status())));
         return Stream.ofNullable(all.guests())
                 .flatMap(List::stream)
                 .filter(guest -> !isMember && guest.name().equals(name))
@@ -48,8 +47,9 @@ record GuestRevocation(WeftCommand command, Confirmation confirmation, boolean j
         }
         command.out().println("Removed the guest " + guest.name() + ". " + report.text());
         if (report.waitsFor(guest.gateway().id())) {
-            command.out().println("Until its gateway " + guest.gateway().name() + " has applied that, " + guest.name()
-                    + " may reach what it reached before.");
+            command.out()
+                    .println("Until its gateway " + guest.gateway().name() + " has applied that, " + guest.name()
+                            + " may reach what it reached before.");
         }
     }
 }

@@ -1,9 +1,8 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.cli.text.DeadlineConverter;
-
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
+import dev.weft.agent.cli.text.DeadlineConverter;
 import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.config.PublicEndpoint;
 import dev.weft.agent.http.json.InviteJson;
@@ -53,7 +52,8 @@ public final class InviteCommand extends WeftCommand {
             paramLabel = "TIME",
             defaultValue = "1h",
             converter = DeadlineConverter.class,
-            description = "For how long or until when, such as 30m, 7d or 2027-01-31: 1m to 365d (default: ${DEFAULT-VALUE}).")
+            description =
+                    "For how long or until when, such as 30m, 7d or 2027-01-31: 1m to 365d (default: ${DEFAULT-VALUE}).")
     private DeadlineConverter.Deadline valid;
 
     @Option(names = "--admin", description = "Those who join with it may invite others, and revoke only those.")

@@ -1,12 +1,11 @@
 package dev.weft.agent.cli.membership;
 
-import picocli.CommandLine.Mixin;
-import dev.weft.agent.http.json.PreviewRequestJson;
-
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.NodeNamesText;
+import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.WithdrawalJson;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

@@ -1,12 +1,9 @@
 package dev.weft.agent.cli.membership;
 
-import dev.weft.agent.http.json.GuestJson;
-import dev.weft.controlplane.time.Moment;
-import java.util.Optional;
-import dev.weft.agent.cli.text.TimeConverter;
-
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
+import dev.weft.agent.cli.text.TimeConverter;
+import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.ReadmissionsJson;
@@ -18,6 +15,7 @@ import dev.weft.program.command.CliException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,7 +50,10 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class RevokeCommand extends WeftCommand {
-    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Its name, its id or the first 8 characters of it; or one guest, which is then removed.")
+    @Parameters(
+            paramLabel = "NODE",
+            arity = "0..*",
+            description = "Its name, its id or the first 8 characters of it; or one guest, which is then removed.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(
@@ -93,7 +94,9 @@ public final class RevokeCommand extends WeftCommand {
         if (guest.isPresent()) {
             if (cut.isGiven()) {
                 throw new ParameterException(
-                        commandLine(), guest.get().name() + " is a guest and signs nothing, so it needs no --cut, --since or --restore");
+                        commandLine(),
+                        guest.get().name()
+                                + " is a guest and signs nothing, so it needs no --cut, --since or --restore");
             }
             new GuestRevocation(this, confirmation, json).run(guest.get());
             return;

@@ -1,14 +1,13 @@
 package dev.weft.agent.cli.membership;
 
+import dev.weft.agent.cli.command.OutputOptions;
+import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.Table;
+import dev.weft.agent.http.json.TagsJson;
+import dev.weft.agent.http.json.TagsJson.HolderJson;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import dev.weft.agent.http.json.TagsJson;
-import dev.weft.agent.cli.command.WeftCommand;
-
-import dev.weft.agent.cli.command.OutputOptions;
-import dev.weft.agent.cli.text.Table;
-import dev.weft.agent.http.json.TagsJson.HolderJson;
 
 /** Lists the tags. */
 @Command(
@@ -37,12 +36,16 @@ public final class TagCommand extends WeftCommand {
             out().println("There are no tags. An owner gives one with: " + command() + " tag set MEMBER TAG");
         } else {
             Table table = new Table("TAG", "USED BY RULES", "HELD BY");
-            tags.tags().forEach(tag -> table.add(
-                    Table.Cell.of(tag.name()),
-                    Table.Cell.of(tag.used() ? "yes" : "no"),
-                    Table.Cell.of(tag.holders().isEmpty()
-                            ? "nobody"
-                            : tag.holders().stream().map(TagCommand::text).collect(Collectors.joining(", ")))));
+            tags.tags()
+                    .forEach(tag -> table.add(
+                            Table.Cell.of(tag.name()),
+                            Table.Cell.of(tag.used() ? "yes" : "no"),
+                            Table.Cell.of(
+                                    tag.holders().isEmpty()
+                                            ? "nobody"
+                                            : tag.holders().stream()
+                                                    .map(TagCommand::text)
+                                                    .collect(Collectors.joining(", ")))));
             table.print(output.screen(this));
         }
     }

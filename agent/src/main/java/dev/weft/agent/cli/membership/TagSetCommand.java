@@ -1,16 +1,16 @@
 package dev.weft.agent.cli.membership;
 
-import java.util.ArrayList;
-import picocli.CommandLine.Command;
+import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
-import java.util.List;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.agent.http.json.TagsJson;
 import dev.weft.agent.http.json.TagsRequestJson;
-import dev.weft.agent.cli.command.WeftCommand;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Sets the tags of a member or a guest. */
 @Command(
@@ -32,7 +32,11 @@ final class TagSetCommand extends WeftCommand {
     @Parameters(index = "0", paramLabel = "MEMBER", description = "A member or a guest: its name or its id.")
     private String member;
 
-    @Parameters(index = "1..*", paramLabel = "TAG", split = ",", description = "All its tags; without any, it has none.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "TAG",
+            split = ",",
+            description = "All its tags; without any, it has none.")
     private List<String> tags = new ArrayList<>();
 
     @Option(names = "--declare", description = "Accept tags that the rules do not know yet.")
@@ -48,11 +52,14 @@ final class TagSetCommand extends WeftCommand {
     protected void run() {
         String path = "/v1/members/" + piece(member, "member") + "/tags";
         TagsRequestJson request = new TagsRequestJson(member, tags, declare);
-        String wanted = tags.isEmpty() ? "no tags" : (tags.size() == 1 ? "the tag " : "the tags ") + String.join(", ", tags);
+        String wanted =
+                tags.isEmpty() ? "no tags" : (tags.size() == 1 ? "the tag " : "the tags ") + String.join(", ", tags);
         if (!confirmation.ask(
                 this,
                 PreviewRequestJson.of(request),
-                tags.isEmpty() ? "Take all tags away from " + member + "." : "Give " + member + " " + wanted + ", and no other.",
+                tags.isEmpty()
+                        ? "Take all tags away from " + member + "."
+                        : "Give " + member + " " + wanted + ", and no other.",
                 json ? preview -> preview : null)) {
             return;
         }

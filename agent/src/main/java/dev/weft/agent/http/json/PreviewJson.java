@@ -15,8 +15,8 @@ public record PreviewJson(
     /**
      * One difference; the texts are for people.
      *
-     * @param kind {@code member}, {@code role}, {@code tags}, {@code invite}, {@code rules}, {@code access}, {@code route},
-     *     {@code guest} or {@code name}
+     * @param kind {@code member}, {@code role}, {@code tags}, {@code invite}, {@code rules}, {@code access},
+     *     {@code route}, {@code guest} or {@code name}
      * @param id identifies the subject among those of its kind: a member's id, or a name
      * @param remedy how to repair what would stop working; empty if nothing is needed
      */

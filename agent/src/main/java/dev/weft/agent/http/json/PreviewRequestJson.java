@@ -23,8 +23,8 @@ public record PreviewRequestJson(
         @Nullable InviteRequestJson replacement,
         @Nullable RecoveryRequestJson recovery,
         @Nullable Boolean leave,
-@Nullable TagsRequestJson tags,
-@Nullable String withdrawal) {
+        @Nullable TagsRequestJson tags,
+        @Nullable String withdrawal) {
     public static final PreviewRequestJson LEAVE = new PreviewRequestJson(null, null, null, null, true, null, null);
 
     public static PreviewRequestJson of(List<RevocationRequestJson> revocations) {

@@ -43,7 +43,9 @@ public record ReadmissionsJson(List<NamedNodeJson> members, List<String> invites
     /** All but the rules, which are not out but stay in force. */
     public ReadmissionsJson withoutRules() {
         return new ReadmissionsJson(
-                members, invites, decisions.stream().filter(each -> !each.equals(RULES)).toList());
+                members,
+                invites,
+                decisions.stream().filter(each -> !each.equals(RULES)).toList());
     }
 
     /** All of them, for people; empty if there are none. */

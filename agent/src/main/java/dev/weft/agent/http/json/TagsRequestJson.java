@@ -12,4 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param declare whether to accept tags that the rules do not know yet
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record TagsRequestJson(@Nullable String member, @Nullable List<String> tags, @Nullable Boolean declare) {}
+public record TagsRequestJson(
+        @Nullable String member,
+        @Nullable List<String> tags,
+        @Nullable Boolean declare) {}

@@ -1,7 +1,5 @@
 package dev.weft.controlplane.ledger.inquiry;
 
-import dev.weft.controlplane.rules.RuleFile;
-
 import dev.weft.controlplane.Facts;
 import dev.weft.controlplane.Governance;
 import dev.weft.controlplane.LedgerCopy;
@@ -19,6 +17,7 @@ import dev.weft.controlplane.rules.AccessMatrix;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.ReservedNames;
+import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
 import java.net.InetAddress;
@@ -132,7 +131,9 @@ public final class Difference {
         return (before == null || after == null)
                 && (key.kind() == Kind.TAGS
                         || (key.kind() == Kind.ROLE
-                                && Objects.requireNonNullElse(before, after).state().equals(Role.MEMBER.word())));
+                                && Objects.requireNonNullElse(before, after)
+                                        .state()
+                                        .equals(Role.MEMBER.word())));
     }
 
     private static String ports(String text) {
