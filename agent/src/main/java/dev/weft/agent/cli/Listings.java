@@ -15,6 +15,7 @@ final class Listings {
     private Listings() {}
 
     /** If the command is a noun, adds a second instance of its class below it. */
+    @SuppressWarnings("JdkObsolete") // picocli hands over its arguments as a Stack
     static void addTo(CommandLine command, Class<?> type) {
         String noun = command.getCommandName();
         if (!NOUNS.contains(noun) || command.getSubcommands().containsKey(LIST)) {
