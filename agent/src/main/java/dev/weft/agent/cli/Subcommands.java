@@ -9,6 +9,7 @@ import dev.weft.agent.cli.membership.LeaveCommand;
 import dev.weft.agent.cli.membership.RecoverCommand;
 import dev.weft.agent.cli.membership.RevokeCommand;
 import dev.weft.agent.cli.membership.RoleCommand;
+import dev.weft.agent.cli.membership.TagCommand;
 import dev.weft.agent.cli.membership.WhoamiCommand;
 import dev.weft.agent.cli.plane.CoordinatorCommand;
 import dev.weft.agent.cli.plane.PlaneCommand;
@@ -33,8 +34,8 @@ record Subcommands(List<Subcommand> list) {
     private enum Task {
         EVERYDAY("Everyday"),
         MEMBERSHIP("Add and remove machines"),
-        ACCESS("Access and keys"),
-        BEYOND("Beyond the members"),
+        ACCESS("Trust and access"),
+        BEYOND("Routes, guests and names"),
         MACHINE("Run this machine"),
         HISTORY("Inspect and experiment"),
         PLANES("Control planes"),
@@ -63,19 +64,20 @@ record Subcommands(List<Subcommand> list) {
                     new Subcommand(Task.MEMBERSHIP, "revoke", RevokeCommand.class),
                     new Subcommand(Task.MEMBERSHIP, "leave", LeaveCommand.class),
                     new Subcommand(Task.ACCESS, "role", RoleCommand.class),
+                    new Subcommand(Task.ACCESS, "tag", TagCommand.class),
                     new Subcommand(Task.ACCESS, "recover", RecoverCommand.class),
                     new Subcommand(Task.ACCESS, "rules", RulesCommand.class),
-                    new Subcommand(Task.ACCESS, "rotate-key", RotateKeyCommand.class),
                     new Subcommand(Task.BEYOND, "route", RouteCommand.class),
                     new Subcommand(Task.BEYOND, "exit", ExitCommand.class),
                     new Subcommand(Task.BEYOND, "guest", GuestCommand.class),
+                    new Subcommand(Task.BEYOND, "name", NameCommand.class),
                     new Subcommand(Task.MACHINE, "up", UpCommand.class),
                     new Subcommand(Task.MACHINE, "down", DownCommand.class),
                     new Subcommand(Task.MACHINE, "agent", AgentCommand.class),
                     new Subcommand(Task.MACHINE, "config", ConfigCommand.class),
                     new Subcommand(Task.MACHINE, "whoami", WhoamiCommand.class),
+                    new Subcommand(Task.MACHINE, "rotate-key", RotateKeyCommand.class),
                     new Subcommand(Task.MACHINE, "hosts", HostsCommand.class),
-                    new Subcommand(Task.MACHINE, "name", NameCommand.class),
                     new Subcommand(Task.MACHINE, "plan", PlanCommand.class),
                     new Subcommand(Task.MACHINE, "take-over", TakeOverCommand.class),
                     new Subcommand(Task.HISTORY, "ledger", LedgerCommand.class),
@@ -119,7 +121,11 @@ record Subcommands(List<Subcommand> list) {
     }
 
     void addTo(CommandLine weft) {
-        list.forEach(each -> weft.addSubcommand(each.name, each.type));
+        for (Subcommand each : list) {
+            CommandLine command = new CommandLine(each.type);
+            weft.addSubcommand(each.name, command);
+            Listings.addTo(command, each.type);
+        }
         UsageMessageSpec usage = weft.getCommandSpec().usageMessage();
         usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, this::byTask);
         usage.optionListHeading("%nOptions:%n");

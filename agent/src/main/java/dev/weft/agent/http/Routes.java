@@ -62,6 +62,7 @@ final class Routes {
         Answers.read(routes, "/v1/plan", context -> Answers.json(context, agent.plan()));
         new PlaneRoutes(agent).register(routes);
         new RulesRoutes(agent).register(routes);
+        new RulesPreviewRoutes(agent).register(routes);
         new RoutingRoutes(agent).register(routes);
         events.register(routes);
         new ServiceRoutes(agent).register(routes);
@@ -69,6 +70,7 @@ final class Routes {
         new InviteRoutes(agent, Clock.system()).register(routes);
         new RevocationRoutes(agent, Clock.system()).register(routes);
         new OwnerRoutes(agent).register(routes);
+        new TagRoutes(agent).register(routes);
         new PreviewRoutes(agent, Clock.system()).register(routes);
         routes.post("/v1/rotate-key", this::rotateKey);
         routes.post("/v1/leave", this::leave);

@@ -1,26 +1,26 @@
 package dev.weft.agent.cli.membership;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.weft.agent.cli.command.PreviewText;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.ConfirmationPrompt;
+import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
 import dev.weft.program.command.CliException;
 import dev.weft.program.command.Terminal;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** What every change of trust begins with: the same preview, and the same question. */
 final class Confirmation {
-    /** Of each kind; {@code --json} has all. */
-    private static final int MAX_LINES = 40;
+    /** How an agent's answer begins if it does not know a route, rather than a name. */
+    private static final String NO_SUCH_ROUTE = "there is nothing at ";
 
     @Option(names = "--dry-run", description = "Show what would change, and sign nothing.")
     private boolean dryRun;
@@ -31,8 +31,17 @@ final class Confirmation {
     /** Null until it is asked for, and if the running agent is too old to give one. */
     private @Nullable PreviewJson preview;
 
+    private @Nullable Predicate<PreviewJson> needsYes;
+    private String whyYes = "";
+
     boolean isDryRun() {
         return dryRun;
+    }
+
+    /** Has {@link #ask} refuse an unattended run for this reason, if the preview is unknown or passes the test. */
+    void requireYes(Predicate<PreviewJson> when, String reason) {
+        needsYes = when;
+        whyYes = reason;
     }
 
     /** Whether nobody is there to ask, and the script has not said {@code --yes} either. */
@@ -57,8 +66,20 @@ final class Confirmation {
             PreviewRequestJson request,
             String question,
             @Nullable Function<PreviewJson, Object> json) {
+        return ask(command, agent -> agent.post("/v1/previews", request, PreviewJson.class), question, json);
+    }
+
+    /** The same for a change that has a route of its own for its preview. */
+    boolean ask(
+            WeftCommand command,
+            Function<AgentClient, PreviewJson> request,
+            String question,
+            @Nullable Function<PreviewJson, Object> json) {
         preview = fetch(command, request);
-        if (dryRun) {
+        if (needsYes != null && isUnattended() && (preview == null || needsYes.test(preview))) {
+            throw new CliException("nothing was done: without a terminal, this needs --yes, because " + whyYes + ".\n"
+                    + text("It would do this: " + question));
+        } else if (dryRun) {
             if (preview == null) {
                 throw new CliException(
                         "the running agent is of an earlier version, and cannot show what would change: restart it");
@@ -83,11 +104,11 @@ final class Confirmation {
         return !dryRun;
     }
 
-    private static @Nullable PreviewJson fetch(WeftCommand command, PreviewRequestJson request) {
+    private static @Nullable PreviewJson fetch(WeftCommand command, Function<AgentClient, PreviewJson> request) {
         try {
-            return command.ask(agent -> agent.post("/v1/previews", request, PreviewJson.class));
+            return command.ask(request);
         } catch (RefusedException e) {
-            if (e.status() == 404 && !String.valueOf(e.getMessage()).startsWith("no member")) {
+            if (e.status() == 404 && String.valueOf(e.getMessage()).startsWith(NO_SUCH_ROUTE)) {
                 return null;
             }
             throw e;
@@ -95,35 +116,9 @@ final class Confirmation {
     }
 
     private String text(String question) {
-        PreviewJson known = preview;
-        List<String> lines = new ArrayList<>(List.of(question));
-        if (known == null) {
-            return question + "\nThe running agent is of an earlier version, and cannot show what would change.";
-        }
-        lines.add(known.changes().isEmpty() ? "Nothing in the network changes." : "This changes, and nothing else:");
-        known.changes().stream()
-                .collect(Collectors.groupingBy(PreviewJson.ChangeJson::kind, LinkedHashMap::new, Collectors.toList()))
-                .forEach((kind, changes) -> {
-                    changes.stream().limit(MAX_LINES).forEach(change -> lines.add(line(change)));
-                    if (changes.size() > MAX_LINES) {
-                        lines.add("  %-6s  and %d more, which --dry-run --json lists"
-                                .formatted(kind, changes.size() - MAX_LINES));
-                    }
-                });
-        if (!known.keptOut().text().isEmpty()) {
-            lines.add("What it closed after the cut stays closed, unless you name it now with --restore: "
-                    + known.keptOut().text());
-        }
-        if (!known.restored().text().isEmpty()) {
-            lines.add("To be restored: " + known.restored().text());
-        }
-        known.notes().forEach(note -> lines.add("Note: " + note + "."));
-        return String.join("\n", lines);
-    }
-
-    private static String line(PreviewJson.ChangeJson change) {
-        return "  %-6s  %s: %s -> %s".formatted(change.kind(), change.subject(), change.before(), change.after())
-                + (change.remedy().isEmpty() ? "" : "\n          remedy: " + change.remedy());
+        return preview == null
+                ? question + "\nThe running agent is of an earlier version, and cannot show what would change."
+                : PreviewText.of(question, preview);
     }
 
     /** A command's JSON output with the field {@code changes} added. */

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, offers and uses exits. */
 @Command(
         name = "exit",
-        description = "List the exits, or send this machine's internet traffic through one.",
+        description = "List, use, offer, approve or remove exits: members that carry internet traffic.",
         subcommands = {
             ExitCommand.Use.class,
             ExitCommand.Off.class,
@@ -21,7 +21,15 @@ import picocli.CommandLine.Parameters;
             ExitCommand.Approve.class,
             ExitCommand.Remove.class
         },
-        footer = {"", "Examples:", "  weft exit", "  weft exit use node2", "  weft exit off"})
+        footer = {
+            "",
+            "An approved exit is available until this machine uses it.",
+            "",
+            "Examples:",
+            "  weft exit",
+            "  weft exit use node2",
+            "  weft exit off"
+        })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 public final class ExitCommand extends RoutesCommand {
     private static final String CHOICE = "/v1/exit";
@@ -96,10 +104,10 @@ public final class ExitCommand extends RoutesCommand {
                 "Example:",
                 "  weft exit offer",
             })
-    static final class Offering extends RoutesCommand {
+    static final class Offering extends RouteDecisionCommand {
         @Override
         protected void run() {
-            show(post(PATH, of(null)), true);
+            offer(of(null));
         }
     }
 
@@ -107,13 +115,13 @@ public final class ExitCommand extends RoutesCommand {
             name = "approve",
             description = "Let a member be the exit that it offers to be.",
             footer = {"", "Only an owner can do that.", "", "Example:", "  weft exit approve node2"})
-    static final class Approve extends RoutesCommand {
+    static final class Approve extends RouteDecisionCommand {
         @Parameters(paramLabel = "NODE", description = NODE)
         private String node;
 
         @Override
         protected void run() {
-            show(post(PATH + "/approve", of(node)), true);
+            approve(of(node));
         }
     }
 
@@ -128,13 +136,13 @@ public final class ExitCommand extends RoutesCommand {
                 "  weft exit remove",
                 "  weft exit remove node2"
             })
-    static final class Remove extends RoutesCommand {
+    static final class Remove extends RouteDecisionCommand {
         @Parameters(arity = "0..1", paramLabel = "NODE", description = "The exit, unless it is this machine.")
         private @Nullable String node;
 
         @Override
         protected void run() {
-            remove(of(node), true);
+            remove(of(node));
         }
     }
 }

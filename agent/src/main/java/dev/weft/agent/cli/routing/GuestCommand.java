@@ -1,9 +1,11 @@
 package dev.weft.agent.cli.routing;
 
+import dev.weft.agent.cli.command.DryRunOptions;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.EnforcementReport;
-import dev.weft.agent.cli.text.DurationConverter;
+import dev.weft.agent.cli.text.DeadlineConverter;
+import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
@@ -12,7 +14,6 @@ import dev.weft.agent.http.client.AgentClient;
 import dev.weft.agent.http.json.GuestJson;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.controlplane.rules.MemberFinder;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, changes and removes guests. */
 @Command(
         name = "guest",
-        description = "List, add, change or remove phones and other devices with the stock WireGuard app.",
+        description = "List, add, renew, change or remove phones and other devices with the stock WireGuard app.",
         subcommands = {
             GuestConfigurationCommand.Add.class,
             GuestConfigurationCommand.Renew.class,
@@ -134,10 +135,10 @@ public final class GuestCommand extends WeftCommand {
 
         @Option(
                 names = "--expires",
-                paramLabel = "DURATION",
-                converter = DurationConverter.class,
-                description = "After how long, from now, it stops working.")
-        private @Nullable Duration expires;
+                paramLabel = "TIME",
+                converter = DeadlineConverter.class,
+                description = "When it stops working, such as 30d or 2027-01-31.")
+        private @Nullable Deadline expires;
 
         @Option(names = "--no-expiry", description = "Let it work for good.")
         private boolean noExpiry;
@@ -153,6 +154,9 @@ public final class GuestCommand extends WeftCommand {
         private boolean noTags;
 
         @Mixin
+        private DryRunOptions dryRun;
+
+        @Mixin
         private OutputOptions output;
 
         @Override
@@ -166,15 +170,15 @@ public final class GuestCommand extends WeftCommand {
             }
             // To the agent, 0 means never.
             Long seconds = expires != null
-                    ? Long.valueOf(Math.max(1, expires.toSeconds()))
+                    ? Long.valueOf(Math.max(1, expires.left().toSeconds()))
                     : noExpiry ? Long.valueOf(0) : null;
             GuestsJson.Change request = new GuestsJson.Change(seconds, noTags ? List.of() : tags);
-            change(
-                    name,
-                    "Changed",
-                    agent -> agent.post(PATH + "/" + piece(name, "guest"), request, GuestsJson.class),
-                    output,
-                    this);
+            String path = PATH + "/" + piece(name, "guest");
+            if (dryRun.isGiven()) {
+                dryRun.show(this, "Change the guest " + name + "?", output.isJson(), path, request);
+            } else {
+                change(name, "Changed", agent -> agent.post(path, request, GuestsJson.class), output, this);
+            }
         }
     }
 
@@ -189,14 +193,17 @@ public final class GuestCommand extends WeftCommand {
         @Mixin
         private OutputOptions output;
 
+        @Mixin
+        private DryRunOptions dryRun;
+
         @Override
         protected void run() {
-            change(
-                    name,
-                    "Removed",
-                    agent -> agent.delete(PATH + "/" + piece(name, "guest"), GuestsJson.class),
-                    output,
-                    this);
+            String path = PATH + "/" + piece(name, "guest");
+            if (dryRun.isGiven()) {
+                dryRun.show(this, "Remove the guest " + name + "?", output.isJson(), path, null);
+            } else {
+                change(name, "Removed", agent -> agent.delete(path, GuestsJson.class), output, this);
+            }
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.weft.agent.cli.routing;
 
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
-import dev.weft.agent.cli.rules.EnforcementReport;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.http.json.NamedNodeJson;
@@ -18,7 +17,7 @@ abstract class RoutesCommand extends WeftCommand {
     static final String NODE = "Its name, its id or the first 8 characters of it.";
 
     @Mixin
-    private OutputOptions output;
+    OutputOptions output;
 
     final RoutesJson post(String path, RoutesJson.Request request) {
         return ask(agent -> agent.post(path, request, RoutesJson.class));
@@ -26,19 +25,6 @@ abstract class RoutesCommand extends WeftCommand {
 
     final RoutesJson list() {
         return ask(agent -> agent.get(PATH, RoutesJson.class));
-    }
-
-    /** Withdraws an offer or an approval. A withdrawn approval closes the route only where it is confirmed. */
-    final void remove(RoutesJson.Request request, boolean onlyExits) {
-        RoutesJson answer = post(PATH + "/remove", request);
-        EnforcementReport report = request.node() == null ? null : EnforcementReport.awaitAll(this);
-        if (report != null && output.isJson()) {
-            printJson(report.addTo(answer));
-            return;
-        } else if (report != null) {
-            out().println("Withdrawn. " + report.text());
-        }
-        show(answer, onlyExits);
     }
 
     /** @param onlyExits whether to leave out the routes to networks */

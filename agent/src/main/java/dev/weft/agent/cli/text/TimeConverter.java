@@ -1,8 +1,6 @@
 package dev.weft.agent.cli.text;
 
-import dev.weft.agent.os.Clock;
 import java.time.Instant;
-import java.time.ZoneId;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -17,7 +15,7 @@ public final class TimeConverter implements ITypeConverter<TimeConverter.Moment>
 
     @Override
     public Moment convert(String text) {
-        TimeText reader = new TimeText(Instant.ofEpochSecond(Clock.system().epochSeconds()), ZoneId.systemDefault());
+        TimeText reader = TimeText.here();
         Instant time = reader.parse(text)
                 .orElseThrow(
                         () -> new TypeConversionException("'" + text + "' is not a time; write " + TimeText.EXAMPLES));

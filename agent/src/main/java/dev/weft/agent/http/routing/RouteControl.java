@@ -6,10 +6,12 @@ import dev.weft.agent.routing.Flow;
 import dev.weft.agent.routing.ForwardingFaults;
 import dev.weft.agent.routing.RoutingStatus;
 import dev.weft.agent.routing.Statements;
+import dev.weft.agent.routing.Topology;
 import dev.weft.controlplane.ControlPlane;
 import dev.weft.controlplane.ControlPlaneException;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.TrustChange;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.IpPrefix;
@@ -44,6 +46,12 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
             Decisions.tooOld(view).ifPresent(notes::add);
         }
         return new RoutesJson(routes, exit == null ? null : Decisions.named(view, exit), notes);
+    }
+
+    /** Signs what {@link #offer}, {@link #approve} or {@link #remove} has returned. */
+    public RoutesJson sign(List<TrustChange> changes) {
+        Statements.sign(controlPlane, changes);
+        return listAfterChange();
     }
 
     private RoutesJson listAfterChange() {
@@ -95,15 +103,19 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
             return RoutesJson.OWN;
         } else if (route.offer().isExit()) {
             String chosen = routing != null && routing.usesExit() ? RoutesJson.CARRYING : RoutesJson.BLOCKED;
-            return route.router().equals(machine.exit()) ? chosen : RoutesJson.STANDBY;
+            return route.router().equals(machine.exit()) ? chosen : RoutesJson.AVAILABLE;
         }
-        return routing != null && route.router().equals(routing.carriers().get(range))
-                ? RoutesJson.CARRYING
-                : RoutesJson.STANDBY;
+        NodeId carrier = routing == null ? null : routing.carriers().get(range);
+        if (carrier != null) {
+            return carrier.equals(route.router()) ? RoutesJson.CARRYING : RoutesJson.STANDBY;
+        }
+        boolean isRoutedHere =
+                !Topology.of(snapshot.view(), self, 0).remoteRoutes().containsKey(range);
+        return isRoutedHere ? RoutesJson.STANDBY : RoutesJson.PENDING;
     }
 
     /** An owner's offer is approved in the same step. */
-    public RoutesJson offer(RoutesJson.Request request) {
+    public List<TrustChange> offer(RoutesJson.Request request) {
         Snapshot snapshot = controlPlane.snapshot();
         Offer offer = Offer.EXIT;
         if (!Offer.EXIT_KEY.equals(request.range())) {
@@ -121,23 +133,21 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         offer.objection(snapshot.view()).ifPresent(objection -> {
             throw new IllegalArgumentException(objection);
         });
-        Statements.state(controlPlane, Offer.OFFERED, offer.key(), offer);
-        if (snapshot.view().owners().contains(snapshot.self())) {
-            Statements.state(controlPlane, Offer.APPROVED, offer.approvalKey(snapshot.self()), offer);
-        }
-        return listAfterChange();
+        TrustChange offering = new TrustChange.State<>(Offer.OFFERED, offer.key(), offer);
+        return snapshot.view().owners().contains(snapshot.self())
+                ? List.of(offering, new TrustChange.State<>(Offer.APPROVED, offer.approvalKey(snapshot.self()), offer))
+                : List.of(offering);
     }
 
-    public RoutesJson approve(RoutesJson.Request request) {
+    public List<TrustChange> approve(RoutesJson.Request request) {
         View view = controlPlane.snapshot().view();
         Member router = Decisions.member(view, Decisions.required("node", request.node()));
         Offer offer = offerOf(router, request, view).orElseThrow(() -> notOffered(router, request));
-        Statements.state(controlPlane, Offer.APPROVED, offer.approvalKey(router.id()), offer);
-        return listAfterChange();
+        return List.of(new TrustChange.State<>(Offer.APPROVED, offer.approvalKey(router.id()), offer));
     }
 
     /** A router withdraws its offer, and an owner the approval. */
-    public RoutesJson remove(RoutesJson.Request request) {
+    public List<TrustChange> remove(RoutesJson.Request request) {
         Snapshot snapshot = controlPlane.snapshot();
         View view = snapshot.view();
         Member router = Decisions.member(
@@ -151,13 +161,14 @@ public record RouteControl(ControlPlane controlPlane, RoutingMachine machine) {
         if (offer.isEmpty() && !isApproved) {
             throw notOffered(router, request);
         }
+        List<TrustChange> changes = new ArrayList<>();
         if (!isOwn || view.owners().contains(snapshot.self())) {
-            Statements.state(controlPlane, Offer.APPROVED, approval, null);
+            changes.add(new TrustChange.State<>(Offer.APPROVED, approval, null));
         }
         if (isOwn && offer.isPresent()) {
-            Statements.state(controlPlane, Offer.OFFERED, offer.get().key(), null);
+            changes.add(new TrustChange.State<>(Offer.OFFERED, offer.get().key(), null));
         }
-        return listAfterChange();
+        return changes;
     }
 
     private static String key(RoutesJson.Request request) {
