@@ -37,8 +37,10 @@ public record CommandRun(int exitCode, String out, String err) {
                 "WEFT_CONFIG", folder.resolve("weft.toml").toString());
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        CommandLine commandLine =
-                Weft.commandLine(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), environment);
+        CommandLine commandLine = Weft.commandLine(
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                environment,
+                Subcommands.of(arguments));
         commandLine.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
         int exitCode = commandLine.execute(arguments);
         return new CommandRun(exitCode, out.toString(), err.toString());
