@@ -3,12 +3,14 @@ package dev.weft.agent.cli;
 import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.rules.AccessQuestion;
+import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Screen;
 import dev.weft.agent.cli.text.ShortRef;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeText;
 import dev.weft.agent.http.json.ExplanationJson;
+import dev.weft.agent.http.json.LookupJson;
 import dev.weft.agent.rules.AccessJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,31 +19,36 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Explains a member's state. */
+/** Explains the state of a member, a guest or a named host. */
 @Command(
         name = "explain",
-        description = "Explain why a member has its status, or whether it may reach another member.",
+        description = "Explain the state of a member, a guest or a given name, or whether it may reach another.",
         footer = {
             "",
             "Lists the signed entries about the member, from its invite to now: the first ping that it missed, who",
             "could not reach it, who declared it dead and on what evidence, how it answered, who revoked it, and what",
             "this machine did to its WireGuard peer. Each time comes from the clock of the entry's author; --json has",
-            "the exact times and the incarnation numbers.",
+            "the exact times and the incarnation numbers. For a guest or a given name, shows what it stands for and",
+            "through whom this machine reaches it.",
             "",
             "Examples:",
             "  weft explain node3",
             "  weft explain node3 --json",
+            "  weft explain phone",
             "  weft explain node3 --to node1:22    which access rules let it in, or keep it out",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class ExplainCommand extends WeftCommand {
-    @Parameters(paramLabel = "NODE", description = "Its name, its id or the first 8 characters of it.")
+    @Parameters(
+            paramLabel = "NODE",
+            description = "A member, a guest or a given name; or a member's id, or its first 8 characters.")
     private String node;
 
     @Option(
             names = "--to",
             paramLabel = "NODE[:PORT[/tcp]]",
-            description = "Explain whether it may reach that member, by the access rules.")
+            description =
+                    "Explain whether it may reach that member, guest, given name or address, by the access rules.")
     private @Nullable String to;
 
     @Mixin
@@ -59,6 +66,22 @@ final class ExplainCommand extends WeftCommand {
             }
             return;
         }
+        NamedThing.find(this, node).ifPresentOrElse(this::explain, this::explainMember);
+    }
+
+    private void explain(LookupJson found) {
+        if (output.isJson()) {
+            printJson(found);
+            return;
+        }
+        NamedThing.print(found, new FieldPrinter(output.screen(this)));
+        if (found.paths().stream().anyMatch(LookupJson.PathJson::usable)) {
+            out().println();
+            out().println("To test whether it answers: " + command() + " ping " + found.name());
+        }
+    }
+
+    private void explainMember() {
         String path = "/v1/members/" + piece(node, "member") + "/explain";
         ExplanationJson explanation = ask(agent -> agent.get(path, ExplanationJson.class));
         if (output.isJson()) {

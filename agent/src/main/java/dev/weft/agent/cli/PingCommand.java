@@ -5,6 +5,7 @@ import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.FieldPrinter;
 import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
+import dev.weft.agent.http.json.LookupJson;
 import dev.weft.agent.http.json.MemberJson;
 import dev.weft.agent.http.json.NamedNodeJson;
 import dev.weft.agent.http.json.TunnelJson;
@@ -22,19 +23,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Tests the path to a member, and describes it. */
+/** Tests the path to a member, a guest or a named host, and describes it. */
 @Command(
         name = "ping",
-        description = "Test whether a member answers, and show how it is reached.",
+        description = "Test whether a member, a guest or a named host answers, and show how it is reached.",
         footer = {
             "",
             "Sends three requests through the tunnel: ICMP echoes as root, and otherwise attempts to connect to TCP",
             "port 7, where a refusal is an answer too. The member's agent need not be running. Then shows the path,",
             "the largest packet that the agent has seen to get through, and the endpoints that were tried in vain.",
+            "For a guest or a host, it shows the gateway or the router that this machine has chosen.",
             "The exit code is 1 if nothing was answered.",
             "",
             "Examples:",
             "  weft ping node3",
+            "  weft ping nas",
             "  weft ping node3 --json",
         })
 @SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
@@ -42,7 +45,9 @@ final class PingCommand extends WeftCommand {
     private static final int REQUESTS = 3;
     private static final int TIMEOUT_MILLIS = 2_000;
 
-    @Parameters(paramLabel = "NODE", description = "Its name, its id or the first 8 characters of it.")
+    @Parameters(
+            paramLabel = "NODE",
+            description = "A member, a guest or a given name; or a member's id, or its first 8 characters.")
     private String node;
 
     @Mixin
@@ -62,8 +67,51 @@ final class PingCommand extends WeftCommand {
             TunnelJson tunnel,
             List<String> triedInVain) {}
 
+    /** The same for a guest or a named host, whose path beyond its gateway or router cannot be seen from here. */
+    record NamedResult(
+            String kind,
+            String name,
+            LookupJson.PathJson path,
+            String address,
+            int requests,
+            List<Double> roundTripsMillis) {}
+
     @Override
     protected void run() {
+        NamedThing.find(this, node).ifPresentOrElse(this::ping, this::pingMember);
+    }
+
+    private void ping(LookupJson target) {
+        LookupJson.PathJson before = target.paths().stream()
+                .filter(LookupJson.PathJson::usable)
+                .findFirst()
+                .orElseThrow(() -> new CliException("Weft has no path to " + target.name() + ": "
+                        + target.paths().get(0).text()));
+        String address = before.address();
+        List<Double> roundTrips = roundTripsMillis(address);
+        // The requests may have woken the tunnel.
+        LookupJson.PathJson path = NamedThing.find(this, node).stream()
+                .flatMap(after -> after.paths().stream())
+                .filter(after -> after.address().equals(address))
+                .findFirst()
+                .orElse(before);
+        if (output.isJson()) {
+            printJson(new NamedResult(target.kind(), target.name(), path, address, REQUESTS, roundTrips));
+        } else {
+            FieldPrinter fields = new FieldPrinter(output.screen(this));
+            fields.print(target.kind(), target.name(), address);
+            fields.print("path", Style.PLAIN, path.text());
+            printAnswers(
+                    fields,
+                    roundTrips,
+                    "it may be switched off or ignore such requests, or access rules may refuse them");
+        }
+        if (roundTrips.isEmpty()) {
+            endWith(ExitCode.FAILED);
+        }
+    }
+
+    private void pingMember() {
         MemberJson member = member(piece(node, "member"));
         if (member.self()) {
             throw new CliException(member.name() + " is this machine; name another member");
@@ -73,10 +121,7 @@ final class PingCommand extends WeftCommand {
                     + command() + " status' and '" + command() + " explain " + member.name() + "' say why");
         }
         String address = Objects.requireNonNullElse(member.meshIp4(), member.meshIp6());
-        List<Double> roundTrips = new ArrayList<>();
-        for (int request = 0; request < REQUESTS; request++) {
-            roundTripMillis(Endpoint.parseAddress(address)).ifPresent(roundTrips::add);
-        }
+        List<Double> roundTrips = roundTripsMillis(address);
         // The requests may have woken the tunnel.
         MemberJson after = member(member.id());
         TunnelJson tunnel = tunnelOf(after);
@@ -108,6 +153,14 @@ final class PingCommand extends WeftCommand {
         return Objects.requireNonNullElse(member.tunnel(), TunnelJson.NONE);
     }
 
+    private static List<Double> roundTripsMillis(String address) {
+        List<Double> roundTrips = new ArrayList<>();
+        for (int request = 0; request < REQUESTS; request++) {
+            roundTripMillis(Endpoint.parseAddress(address)).ifPresent(roundTrips::add);
+        }
+        return roundTrips;
+    }
+
     private static OptionalDouble roundTripMillis(InetAddress address) {
         long start = System.nanoTime();
         try {
@@ -124,26 +177,29 @@ final class PingCommand extends WeftCommand {
         FieldPrinter fields = new FieldPrinter(output.screen(this));
         fields.print("member", result.member().name(), result.address());
         fields.print("path", Style.PLAIN, path(result));
-        List<Double> times = result.roundTripsMillis();
-        String count = times.size() + " of " + result.requests();
-        if (times.isEmpty()) {
+        printAnswers(
+                fields,
+                result.roundTripsMillis(),
+                "'" + command()
+                        + " status' names likely causes, and access rules or a firewall may refuse the requests");
+        Integer bytes = result.tunnel().packetBytes();
+        fields.print("packets", Style.PLAIN, bytes == null ? "size not measured" : bytes + " bytes get through");
+        if (!result.triedInVain().isEmpty()) {
             fields.print(
-                    "answers",
-                    Style.RED,
-                    count + "; '" + command()
-                            + " status' names likely causes, and access rules or a firewall may refuse the requests");
+                    "in vain", result.triedInVain().stream().map(Table.Cell::of).toList());
+        }
+    }
+
+    private static void printAnswers(FieldPrinter fields, List<Double> times, String ifNone) {
+        String count = times.size() + " of " + REQUESTS;
+        if (times.isEmpty()) {
+            fields.print("answers", Style.RED, count + "; " + ifNone);
         } else {
             fields.print(
                     "answers",
                     Style.PLAIN,
                     count + ", after "
                             + times.stream().map(millis -> millis + " ms").collect(Collectors.joining(", ")));
-        }
-        Integer bytes = result.tunnel().packetBytes();
-        fields.print("packets", Style.PLAIN, bytes == null ? "size not measured" : bytes + " bytes get through");
-        if (!result.triedInVain().isEmpty()) {
-            fields.print(
-                    "in vain", result.triedInVain().stream().map(Table.Cell::of).toList());
         }
     }
 

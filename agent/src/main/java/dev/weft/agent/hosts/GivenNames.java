@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 public final class GivenNames {
     public static final int MAX_ADDRESSES = 4;
 
-    private static final String ADDRESSES = "addresses";
+    private static final String ADDRESSES = ReservedNames.ADDRESSES;
 
     /** The key of a fact is the name. */
     public static final Topic<NamedHost> TOPIC = new Topic<>(

@@ -3,9 +3,12 @@ package dev.weft.agent.http;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.EmptyBodyJson;
 import dev.weft.agent.http.view.AgentNode;
+import dev.weft.agent.http.view.Lookup;
 import dev.weft.agent.rules.EnforcementJson;
+import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.rules.Protocol;
+import dev.weft.controlplane.rules.RuleException;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
 import io.javalin.config.RoutesConfig;
@@ -14,7 +17,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Shows, checks and signs access rules. */
+/** Shows, checks and signs access rules, and explains who and what can be reached. */
 final class RulesRoutes {
     private static final int MAX_PORT = 65_535;
 
@@ -32,6 +35,10 @@ final class RulesRoutes {
         Answers.read(routes, "/v1/access", this::access);
         Answers.read(
                 routes,
+                "/v1/lookup/{name}",
+                context -> Answers.json(context, new Lookup(agent).of(context.pathParam("name"))));
+        Answers.read(
+                routes,
                 "/v1/enforcement",
                 context -> Answers.json(
                         context,
@@ -44,7 +51,8 @@ final class RulesRoutes {
                         EnforcementJson.ofAll(agent.controlPlane().snapshot().view())));
         routes.post("/v1/rules/check", context -> {
             RulesRequestJson request = request(context);
-            Answers.json(context, Routes.checked("text", () -> agent.rules().check(request)));
+            boolean listsFaults = Routes.flag(context, "faults");
+            Answers.json(context, Routes.checked("text", () -> check(request, listsFaults)));
         });
         routes.post("/v1/rules", context -> {
             RulesRequestJson request = request(context);
@@ -54,6 +62,18 @@ final class RulesRoutes {
             RequestBody.read(context, EmptyBodyJson.class, AgentServer.MAX_BODY_BYTES);
             Answers.json(context, agent.rules().keep());
         });
+    }
+
+    /** For an editor, faults are an ordinary answer. */
+    private RulesCheckJson check(RulesRequestJson request, boolean listsFaults) {
+        try {
+            return agent.rules().check(request);
+        } catch (IllegalArgumentException e) {
+            if (listsFaults && e.getCause() instanceof RuleException invalid) {
+                return RulesCheckJson.of(invalid);
+            }
+            throw e;
+        }
     }
 
     private static RulesRequestJson request(Context context) throws IOException {

@@ -10,6 +10,7 @@ import dev.weft.controlplane.rules.AccessMatrix;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.Incoming;
+import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.PortSet;
@@ -47,7 +48,12 @@ final class AccessExplanation {
         this.snapshot = snapshot;
         this.rulebook = rulebook;
         this.names = new MemberNames(snapshot.view());
-        this.sender = finder.find(from.toLowerCase(Locale.ROOT));
+        if (KnownNames.in(snapshot.view()).host(from).isPresent()) {
+            throw new IllegalArgumentException(
+                    "'" + from + "' is a given name, and a host behind a router sends with that"
+                            + " router's rights: ask about the router, which 'weft explain " + from + "' names");
+        }
+        this.sender = finder.find(from);
         this.destination = Destination.of(
                 to.toLowerCase(Locale.ROOT),
                 sender,

@@ -1,7 +1,11 @@
 package dev.weft.agent.rules;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether one member may reach another, and why.
@@ -18,6 +22,7 @@ import java.util.Objects;
  * @param caveats why packets may fare differently, as far as this machine knows
  * @param obstacle why no packet gets there, whatever the rules say; empty if the rules decide
  */
+@JsonIgnoreProperties(value = "decidedBy", allowGetters = true)
 public record AccessJson(
         String from,
         String to,
@@ -36,6 +41,17 @@ public record AccessJson(
         protocol = Objects.requireNonNullElse(protocol, "");
         path = Objects.requireNonNullElse(path, List.of());
         caveats = Objects.requireNonNullElse(caveats, List.of());
+    }
+
+    /**
+     * The reason that decides the answer, a line rather than a default; null if no rules apply, or an obstacle decides.
+     */
+    @JsonProperty
+    public @Nullable ReasonJson decidedBy() {
+        return reasons.stream()
+                .filter(reason -> reason.allows() == allowed)
+                .min(Comparator.comparing(reason -> reason.line() == 0))
+                .orElse(null);
     }
 
     /**

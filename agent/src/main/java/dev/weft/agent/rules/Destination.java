@@ -1,7 +1,5 @@
 package dev.weft.agent.rules;
 
-import dev.weft.agent.hosts.GivenNames;
-import dev.weft.agent.hosts.NamedHost;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.controlplane.Fact;
 import dev.weft.controlplane.View;
@@ -14,6 +12,7 @@ import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.Incoming;
+import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberFinder;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Rulebook;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,19 +68,12 @@ record Destination(
             Map<IpPrefix, NodeId> carriers,
             long epochSeconds) {
         if (!word.matches("[0-9.]+\\.[0-9]+|.*:.*")) {
-            String label = MemberFinder.withoutDomain(word);
-            for (Fact<NamedHost> given : view.facts().of(GivenNames.TOPIC)) {
-                if (given.key().equals(label)) {
-                    return of(
-                            given.value().addresses().get(0).getHostAddress(),
-                            sender,
-                            view,
-                            rulebook,
-                            carriers,
-                            epochSeconds);
-                }
+            KnownNames.Host given = KnownNames.in(view).host(word).orElse(null);
+            if (given == null) {
+                return named(MemberFinder.in(view).find(word), view, rulebook, epochSeconds);
             }
-            return named(MemberFinder.in(view).find(word), view, rulebook, epochSeconds);
+            return of(Ranges.text(given.addresses().get(0)), sender, view, rulebook, carriers, epochSeconds)
+                    .firstOf(given);
         }
         IpPrefix host = Ranges.parse(word);
         return Guest.withMembers(view).stream()
@@ -90,6 +83,21 @@ record Destination(
                 .findFirst()
                 .map(member -> named(member.id(), view, rulebook, epochSeconds))
                 .orElseGet(() -> routed(host, sender, view, rulebook, carriers));
+    }
+
+    /** Says which address the answer is about, if the name has several. */
+    private Destination firstOf(KnownNames.Host host) {
+        List<String> addresses = host.addresses().stream().map(Ranges::text).toList();
+        String note = "Name: " + host.name() + " stands for " + String.join(", ", addresses)
+                + "; this answer is about the first.";
+        return addresses.size() == 1
+                ? this
+                : new Destination(
+                        name,
+                        enforcer,
+                        incoming,
+                        Stream.concat(path.stream(), Stream.of(note)).toList(),
+                        obstacle);
     }
 
     private static Destination named(NodeId id, View view, Rulebook rulebook, long epochSeconds) {

@@ -4,12 +4,15 @@ import dev.weft.agent.reconcile.AccessControl;
 import dev.weft.controlplane.Member;
 import dev.weft.controlplane.Service;
 import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.RulesText;
 import dev.weft.controlplane.routing.OfferedRoute;
 import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.Applied;
 import dev.weft.controlplane.rules.AuthorRules;
+import dev.weft.controlplane.rules.HostLines;
+import dev.weft.controlplane.rules.KnownNames;
 import dev.weft.controlplane.rules.MemberNames;
 import dev.weft.controlplane.rules.Party;
 import dev.weft.controlplane.rules.Rule;
@@ -29,12 +32,14 @@ final class RuleNotes {
     private final View view;
     private final Rulebook rulebook;
     private final MemberNames names;
+    private final KnownNames known;
     private final AccessControl access;
 
     RuleNotes(View view, Rulebook rulebook, AccessControl access) {
         this.view = view;
         this.rulebook = rulebook;
         this.names = new MemberNames(view);
+        this.known = KnownNames.in(view);
         this.access = access;
     }
 
@@ -89,7 +94,20 @@ final class RuleNotes {
                                 ? ", but it did not join through the signer, so they do NOT protect it"
                                 : ". It has that machine's restrictions and none of its rights until the rules are"
                                         + " signed for it: " + signAgain)));
+        HostLines.moved(ruleSet.file(), known)
+                .forEach(host -> warnings.add(rules + " mean " + addresses(host.signed()) + " by '" + host.name()
+                        + "', but that name "
+                        + (host.now().isEmpty() ? "has been removed" : "stands for " + addresses(host.now()))
+                        + ". They do not follow it: in the output of 'weft rules', "
+                        + (host.now().isEmpty()
+                                ? "remove the lines about it"
+                                : "replace the address and its comment with the name")
+                        + ", and " + signAgain));
         return warnings;
+    }
+
+    private static String addresses(List<IpPrefix> addresses) {
+        return addresses.stream().limit(MAX_NAMES).map(Ranges::text).collect(Collectors.joining(", "));
     }
 
     /** Whether these are the network's rules, and not the founder alone can edit them. */

@@ -1,5 +1,7 @@
 package dev.weft.agent.rules;
 
+import dev.weft.controlplane.rules.AccessChange;
+import dev.weft.controlplane.rules.RuleException;
 import java.util.List;
 import java.util.Objects;
 
@@ -11,12 +13,53 @@ import java.util.Objects;
  * @param open members that would not enforce the rules that bind them
  * @param cut this machine's open TCP connections that the rules would end
  * @param notes where the rules would do less, or more, than their lines suggest
+ * @param changes who loses access, and then who gains some
+ * @param faults why the rules are invalid, for a client that asks for them; all other lists are empty then
  */
-public record RulesCheckJson(List<RowJson> rows, List<String> open, List<String> cut, List<String> notes) {
-    /** An older agent omits the notes. */
+public record RulesCheckJson(
+        List<RowJson> rows,
+        List<String> open,
+        List<String> cut,
+        List<String> notes,
+        List<ChangeJson> changes,
+        List<FaultJson> faults) {
+    /** An older agent omits the notes, the changes and the faults. */
     public RulesCheckJson {
         notes = Objects.requireNonNullElse(notes, List.of());
+        changes = Objects.requireNonNullElse(changes, List.of());
+        faults = Objects.requireNonNullElse(faults, List.of());
     }
+
+    /** The answer for invalid rules. */
+    public static RulesCheckJson of(RuleException invalid) {
+        return new RulesCheckJson(
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                invalid.faults().stream()
+                        .map(fault -> new FaultJson(fault.line(), fault.message()))
+                        .toList());
+    }
+
+    /**
+     * One sentence about a change of access.
+     *
+     * @param kind {@code gains} or {@code loses}
+     */
+    public record ChangeJson(String kind, String text) {
+        static ChangeJson of(AccessChange change) {
+            return new ChangeJson(change.isGain() ? "gains" : "loses", change.text());
+        }
+    }
+
+    /**
+     * One fault.
+     *
+     * @param line from 1; 0 for a fault of the file as a whole
+     */
+    public record FaultJson(int line, String message) {}
 
     /**
      * The access from a group of senders to a group of receivers.

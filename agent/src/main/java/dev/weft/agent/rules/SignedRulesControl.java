@@ -203,12 +203,12 @@ public final class SignedRulesControl implements RulesControl {
         Rulebook then = now.with(draft);
         Incoming own = then.into(snapshot.self());
         MemberNames names = new MemberNames(view);
+        AccessMatrix matrix = new AccessMatrix(view, now, then, names);
         return new RulesCheckJson(
-                new AccessMatrix(view, now, then, names)
-                        .rows().stream()
-                                .map(row -> new RulesCheckJson.RowJson(
-                                        row.to(), row.from(), row.others(), row.ports(), row.before()))
-                                .toList(),
+                matrix.rows().stream()
+                        .map(row -> new RulesCheckJson.RowJson(
+                                row.to(), row.from(), row.others(), row.ports(), row.before()))
+                        .toList(),
                 bound(then, snapshot, member -> ignoresRules(member, snapshot)),
                 access.connections(view).stream()
                         .filter(Connection::isIncoming)
@@ -221,7 +221,9 @@ public final class SignedRulesControl implements RulesControl {
                         .distinct()
                         .sorted()
                         .toList(),
-                new RuleNotes(view, then, access).ofDraft(draft));
+                new RuleNotes(view, then, access).ofDraft(draft),
+                matrix.changes().stream().map(RulesCheckJson.ChangeJson::of).toList(),
+                List.of());
     }
 
     private String textToSign(RulesRequestJson request, Snapshot snapshot) {

@@ -1,5 +1,7 @@
 package dev.weft.agent.testing;
 
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
 import dev.weft.agent.rules.AccessJson;
 import dev.weft.agent.rules.RulesCheckJson;
 import dev.weft.agent.rules.RulesControl;
@@ -7,6 +9,8 @@ import dev.weft.agent.rules.RulesJson;
 import dev.weft.agent.rules.RulesRequestJson;
 import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.rules.Protocol;
+import dev.weft.controlplane.rules.RuleException;
+import dev.weft.controlplane.rules.RuleFile;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
 import java.util.List;
@@ -44,7 +48,8 @@ public final class FakeRules implements RulesControl {
     @Override
     public RulesCheckJson check(RulesRequestJson request) {
         if (!String.valueOf(request.text()).startsWith("allow")) {
-            throw new IllegalArgumentException(request.file() + ", line 1: a line begins with allow");
+            RuleException invalid = catchThrowableOfType(RuleException.class, () -> RuleFile.parseSigned("no"));
+            throw new IllegalArgumentException(invalid.in(String.valueOf(request.file())), invalid);
         }
         return new RulesCheckJson(
                 List.of(
@@ -52,7 +57,9 @@ public final class FakeRules implements RulesControl {
                         new RulesCheckJson.RowJson(List.of("node2"), List.of(), true, "none", "all")),
                 List.of("node2"),
                 List.of("node3 to node1 port 80"),
-                List.of("these rules do not bind node3"));
+                List.of("these rules do not bind node3"),
+                List.of(new RulesCheckJson.ChangeJson("loses", "Everybody but node1 loses all access to node2.")),
+                List.of());
     }
 
     @Override

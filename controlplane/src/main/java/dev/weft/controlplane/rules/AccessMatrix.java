@@ -1,5 +1,6 @@
 package dev.weft.controlplane.rules;
 
+import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
@@ -41,51 +42,92 @@ public final class AccessMatrix {
      */
     public record Row(List<String> to, List<String> from, boolean others, String ports, String before) {}
 
-    private record Access(String ports, String before) {}
+    private record Access(PortSet ports, PortSet before) {
+        Row row(List<String> to, List<String> from) {
+            return new Row(to, from, from.isEmpty(), text(ports), text(before));
+        }
+    }
 
     private record Column(Access others, Map<Access, List<String>> named) {}
 
+    /** @param words how a sentence names it */
+    private record Receiver(String name, String words) {}
+
+    /** The table of all receivers that are restricted before or after the change. */
     public List<Row> rows() {
-        Map<Column, List<String>> receivers = new LinkedHashMap<>();
-        BiConsumer<String, Function<Rulebook, Incoming>> add = (name, rules) -> {
+        List<Row> rows = new ArrayList<>();
+        columns().forEach((column, receivers) -> {
+            List<String> to = receivers.stream().map(Receiver::name).sorted().toList();
+            column.named().forEach((access, from) -> rows.add(access.row(to, from)));
+            rows.add(column.others().row(to, List.of()));
+        });
+        return rows;
+    }
+
+    /** Who loses access, and then who gains some. */
+    public List<AccessChange> changes() {
+        List<AccessChange> changes = new ArrayList<>();
+        columns().forEach((column, receivers) -> {
+            List<String> to = receivers.stream().map(Receiver::words).sorted().toList();
+            column.named()
+                    .forEach((access, from) ->
+                            changes.addAll(AccessChange.of(from, to, access.before(), access.ports())));
+            List<String> named = column.named().values().stream()
+                    .flatMap(List::stream)
+                    .sorted()
+                    .toList();
+            changes.addAll(AccessChange.ofAllBut(
+                    named, to, column.others().before(), column.others().ports()));
+        });
+        changes.sort(Comparator.comparing(AccessChange::isGain));
+        return changes;
+    }
+
+    private Map<Column, List<Receiver>> columns() {
+        Map<Column, List<Receiver>> receivers = new LinkedHashMap<>();
+        BiConsumer<Receiver, Function<Rulebook, Incoming>> add = (receiver, rules) -> {
             Incoming before = rules.apply(now);
             Incoming after = rules.apply(then);
             if (!(before.isFree() && after.isFree())) {
                 receivers
                         .computeIfAbsent(column(before, after), column -> new ArrayList<>())
-                        .add(name);
+                        .add(receiver);
             }
         };
         Guest.withMembers(view).stream()
-                .filter(member -> staysMember(member.id()))
-                .forEach(member -> add.accept(names.of(member.id()), rules -> rules.into(member.id())));
+                .map(Member::id)
+                .filter(this::staysMember)
+                .forEach(id -> add.accept(new Receiver(names.of(id), names.label(id)), rules -> rules.into(id)));
+        KnownNames known = KnownNames.in(view);
         for (OfferedRoute route : OfferedRoute.in(view)) {
             Offer offer = route.offer();
             Stream<IpPrefix> named = Stream.concat(now.namedRanges(), then.namedRanges())
                     .filter(hosts -> offer.isExit()
                             ? !Ranges.isPrivate(hosts)
                             : offer.range().contains(hosts));
-            Stream.concat(Stream.of(offer.range()), named)
+            List<IpPrefix> parts = Stream.concat(Stream.of(offer.range()), named)
                     .distinct()
                     .filter(hosts -> route.isApproved() && staysMember(route.router()))
-                    .forEach(hosts -> add.accept(
-                            (hosts.prefixLength() == 0 ? Party.Exit.WORD : Ranges.text(hosts)) + " via "
-                                    + names.of(route.router()),
-                            rules -> rules.behind(route.router(), offer, hosts)));
+                    .toList();
+            parts.forEach(hosts -> add.accept(
+                    behind(route.router(), hosts, parts, known), rules -> rules.behind(route.router(), offer, hosts)));
         }
-        List<Row> rows = new ArrayList<>();
-        receivers.forEach((column, to) -> {
-            List<String> sorted = to.stream().sorted().toList();
-            column.named()
-                    .forEach((access, from) -> rows.add(new Row(sorted, from, false, access.ports(), access.before())));
-            rows.add(new Row(
-                    sorted,
-                    List.of(),
-                    true,
-                    column.others().ports(),
-                    column.others().before()));
-        });
-        return rows;
+        return receivers;
+    }
+
+    /** @param parts all ranges of the route that have a row of their own */
+    private Receiver behind(NodeId router, IpPrefix hosts, List<IpPrefix> parts, KnownNames known) {
+        boolean isExit = hosts.prefixLength() == 0;
+        String range = isExit ? Party.Exit.WORD : Ranges.text(hosts);
+        boolean isRest = parts.stream().anyMatch(part -> !part.equals(hosts) && (isExit || hosts.contains(part)));
+        String words = isExit
+                ? "the internet"
+                : known.hostAt(hosts)
+                        .map(host -> host.name() + " (" + range + ")")
+                        .orElse(range);
+        return new Receiver(
+                range + " via " + names.of(router),
+                (isRest ? "the rest of " : "") + words + " via " + names.label(router));
     }
 
     private boolean staysMember(NodeId node) {
@@ -93,7 +135,7 @@ public final class AccessMatrix {
     }
 
     private Column column(Incoming before, Incoming after) {
-        Access others = new Access(text(after.fromOthers()), text(before.fromOthers()));
+        Access others = new Access(after.fromOthers(), before.fromOthers());
         Set<NodeId> named = new TreeSet<>(before.named());
         named.addAll(after.named());
         Map<Access, List<String>> byAccess = new LinkedHashMap<>();
@@ -102,7 +144,7 @@ public final class AccessMatrix {
                 .filter(this::staysMember)
                 .sorted(Comparator.comparing(names::of))
                 .forEach(sender -> {
-                    Access access = new Access(text(after.from(sender)), text(before.from(sender)));
+                    Access access = new Access(after.from(sender), before.from(sender));
                     if (!access.equals(others)) {
                         byAccess.computeIfAbsent(access, same -> new ArrayList<>())
                                 .add(names.of(sender));

@@ -1,5 +1,7 @@
 package dev.weft.controlplane.rules;
 
+import dev.weft.controlplane.rules.RuleException.Fault;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -9,13 +11,14 @@ import java.util.stream.Stream;
 final class FileCheck {
     private FileCheck() {}
 
-    static void check(RuleFile file, Collection<String> tagsAbove) {
+    static List<Fault> faults(RuleFile file, Collection<String> tagsAbove) {
+        List<Fault> faults = new ArrayList<>();
         List<Rule> rules = file.rules();
         if (rules.size() > RuleFile.MAX_RULES) {
-            throw new RuleException(
+            faults.add(new Fault(
                     0,
                     "it has " + rules.size() + " rules, and at most " + RuleFile.MAX_RULES
-                            + " are allowed; use tags to shorten it");
+                            + " are allowed; use tags to shorten it"));
         }
         Set<String> tags = file.tags().keySet();
         for (Rule rule : rules) {
@@ -23,20 +26,21 @@ final class FileCheck {
                     .filter(party -> party instanceof Party.Tagged tagged
                             && !tags.contains(tagged.tag())
                             && !tagsAbove.contains(tagged.tag()))
-                    .findFirst()
-                    .ifPresent(party -> {
+                    .forEach(party -> {
                         String tag = ((Party.Tagged) party).tag();
-                        throw new RuleException(
+                        faults.add(new Fault(
                                 rule.line(),
-                                "nobody has the tag '" + tag + "'; add a line such as: tag " + tag + " = laptop, anna");
+                                "nobody has the tag '" + tag + "'; add a line such as: tag " + tag
+                                        + " = laptop, anna"));
                     });
         }
         List<Rule> allowing = rules.stream().filter(Rule::allows).toList();
         if (!allowing.isEmpty() && allowing.stream().allMatch(rule -> rule.to() instanceof Party.Offering)) {
-            throw new RuleException(
+            faults.add(new Fault(
                     allowing.get(0).line(),
                     "this opens the port of a service, and no line closes the others; add one that says who may reach"
-                            + " everything, such as: allow laptop to all");
+                            + " everything, such as: allow laptop to all"));
         }
+        return faults;
     }
 }

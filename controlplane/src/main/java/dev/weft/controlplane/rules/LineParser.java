@@ -9,7 +9,9 @@ import dev.weft.controlplane.rules.RuleFile.Tag;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Reads one line of a file of access rules. Case, tabs and spaces do not matter. */
@@ -21,14 +23,27 @@ final class LineParser {
     private static final Pattern ADDRESS =
             Pattern.compile("([0-9]+(\\.[0-9]+)+|[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*)(/.*)?");
     private static final String RULE = "'allow MEMBER to MEMBER port 22,443'";
+    private static final String BEHIND_ROUTER = "Hosts behind a router send with its rights, so name the router";
 
     private final MemberFinder finder;
+    private final Function<String, Optional<KnownNames.Host>> hosts;
 
+    /** A parser that knows no given names. */
     LineParser(MemberFinder finder) {
+        this(finder, word -> Optional.empty());
+    }
+
+    LineParser(MemberFinder finder, Function<String, Optional<KnownNames.Host>> hosts) {
         this.finder = finder;
+        this.hosts = hosts;
     }
 
     Line parse(String raw, int number) {
+        return parseAll(raw, number).get(0);
+    }
+
+    /** A rule about a given name becomes one line for each of its addresses; see {@link HostLines}. */
+    List<Line> parseAll(String raw, int number) {
         // Other members print this text on their terminals.
         String text = INVISIBLE.matcher(raw).replaceAll(" ");
         int hash = text.indexOf('#');
@@ -38,13 +53,13 @@ final class LineParser {
                 .filter(word -> !word.isEmpty())
                 .toList();
         if (words.isEmpty()) {
-            return comment.isEmpty() ? BLANK : new Line(null, null, null, comment);
+            return List.of(comment.isEmpty() ? BLANK : new Line(null, null, null, comment));
         }
         try {
             return switch (words.get(0)) {
-                case Rule.ALLOW, Rule.DENY -> Line.of(rule(words, number), comment);
-                case "tag" -> new Line(null, tag(words), null, comment);
-                case "renamed" -> Line.of(name(words), comment);
+                case Rule.ALLOW, Rule.DENY -> rules(words, number, comment);
+                case "tag" -> List.of(new Line(null, tag(words), null, comment));
+                case "renamed" -> List.of(Line.of(name(words), comment));
                 default ->
                     throw new IllegalArgumentException("a line begins with allow, deny or tag, not with '"
                             + words.get(0) + "'; for example: " + RULE);
@@ -54,25 +69,40 @@ final class LineParser {
         }
     }
 
-    private Rule rule(List<String> words, int number) {
+    private List<Line> rules(List<String> words, int number, String comment) {
         if (words.size() < 4 || !words.get(2).equals("to")) {
             throw new IllegalArgumentException(
                     "a rule names one sender and one receiver, like " + RULE + "; for several, give them a tag");
         }
+        if (host(words.get(1)).isPresent()) {
+            throw new IllegalArgumentException("'" + words.get(1)
+                    + "' is a given name, which only receives: write it after 'to'. " + BEHIND_ROUTER);
+        }
         Party from = party(words.get(1));
-        Party to = party(words.get(3));
+        KnownNames.Host host = host(words.get(3)).orElse(null);
+        Party to = host == null
+                ? party(words.get(3))
+                : new Party.Range(host.addresses().get(0));
         if (from instanceof Party.Offering) {
             throw new IllegalArgumentException("a service only receives: write it after 'to'");
         } else if (from instanceof Party.Routed) {
-            throw new IllegalArgumentException(
-                    "a range only receives: write it after 'to'. Hosts behind a router send with its rights, so name the router");
+            throw new IllegalArgumentException("a range only receives: write it after 'to'. " + BEHIND_ROUTER);
         }
         PortSet ports = words.size() == 4 ? PortSet.ALL : ports(words.subList(4, words.size()));
         boolean allows = words.get(0).equals(Rule.ALLOW);
         if (!allows && !ports.isAll() && to instanceof Party.Offering) {
             throw new IllegalArgumentException("a service is denied on whichever port it has: leave out 'port'");
         }
-        return new Rule(number, allows, from, to, ports);
+        return host == null
+                ? List.of(Line.of(new Rule(number, allows, from, to, ports), comment))
+                : host.addresses().stream()
+                        .map(address -> new Rule(number, allows, from, new Party.Range(address), ports))
+                        .map(rule -> Line.of(rule, HostLines.mark(host.name(), comment)))
+                        .toList();
+    }
+
+    private Optional<KnownNames.Host> host(String word) {
+        return word.equals(Party.Everybody.WORD) ? Optional.empty() : hosts.apply(word);
     }
 
     private RuleFile.Name name(List<String> words) {

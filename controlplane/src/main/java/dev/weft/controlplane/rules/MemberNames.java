@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** How a person would write members in a rule: by name, or by id where the name could mean something else. */
@@ -18,11 +19,15 @@ public final class MemberNames {
 
     private final Map<NodeId, String> names = new HashMap<>();
     private final Map<NodeId, Member> members = new HashMap<>();
+    private final View view;
 
     public MemberNames(View view) {
+        this.view = view;
         List<Member> all = Guest.withMembers(view);
         Map<String, Integer> uses = new HashMap<>(Map.of(Party.Everybody.WORD, 1));
-        List<Member> claimants = ReservedNames.in(view).claimants(view);
+        ReservedNames reserved = ReservedNames.in(view);
+        reserved.hosts().forEach(host -> uses.merge(host, 1, Integer::sum));
+        List<Member> claimants = reserved.claimants(view);
         for (Member member : all) {
             members.put(member.id(), member);
             uses.merge(member.id().toString(), 1, Integer::sum);
@@ -73,10 +78,11 @@ public final class MemberNames {
 
     /** Renders rules for people. Signing the result gives rules with the same meaning. */
     public String write(RuleFile file) {
-        return new RuleFile(file.lines().stream()
-                        .filter(line -> !isImplied(line.name()))
-                        .toList())
-                .write(this::of);
+        KnownNames known = KnownNames.in(view);
+        return file.lines().stream()
+                .filter(line -> !isImplied(line.name()))
+                .map(line -> HostLines.text(line, known, this::of) + "\n")
+                .collect(Collectors.joining());
     }
 
     /** Signing records each member's present name anyway. */

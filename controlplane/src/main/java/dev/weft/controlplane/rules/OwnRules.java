@@ -4,6 +4,7 @@ import dev.weft.controlplane.Member;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.NodeName;
+import dev.weft.controlplane.routing.Guest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,7 @@ public record OwnRules(List<String> allow, List<String> deny) {
             if (meant.isEmpty()) {
                 lines.add(parsed.from(new Party.Everybody(), self));
                 doubts.add("deny \"" + line + "\" could mean anybody, so it denies ALL members: "
-                        + MemberFinder.unknown(parsed.name(), view));
+                        + KnownNames.in(view).whyNoMember(parsed.name()));
             } else {
                 denied.put(parsed.name(), meant);
                 coversOthers(parsed.name(), meant, view)
@@ -108,19 +109,23 @@ public record OwnRules(List<String> allow, List<String> deny) {
 
     private static Set<NodeId> meant(String name, View view, Set<NodeId> before) {
         Set<NodeId> meant = new TreeSet<>();
-        view.members().stream()
-                .filter(member -> before.contains(member.id()) || MemberFinder.couldMean(name, member))
+        Guest.withMembers(view).stream()
+                .filter(member -> before.contains(member.id()) || couldMean(name, member))
                 .forEach(member -> meant.add(member.id()));
         // A member that is no longer listed at all cannot send, and shows that the name was no typo.
         return meant.isEmpty() ? before : meant;
     }
 
+    private static boolean couldMean(String word, Member member) {
+        return KnownNames.couldMean(word, member.name(), member.id());
+    }
+
     /** The members that a deny line covers, unless that is just the one that has the name. */
     private static Optional<String> coversOthers(String name, Set<NodeId> meant, View view) {
-        List<Member> covered = view.members().stream()
+        List<Member> covered = Guest.withMembers(view).stream()
                 .filter(member -> MemberNames.isCurrent(member) && meant.contains(member.id()))
                 .toList();
-        return covered.size() > 1 || covered.stream().anyMatch(member -> !MemberFinder.couldMean(name, member))
+        return covered.size() > 1 || covered.stream().anyMatch(member -> !couldMean(name, member))
                 ? Optional.of(covered.stream().map(MemberNames::withId).collect(Collectors.joining(", ")))
                 : Optional.empty();
     }

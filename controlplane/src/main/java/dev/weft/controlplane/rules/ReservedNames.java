@@ -14,6 +14,9 @@ public record ReservedNames(Set<String> hosts, Set<String> guests) {
     /** The topic of the facts whose keys are the names of hosts. */
     public static final String TOPIC = "name";
 
+    /** The field of such a fact that holds the addresses, with commas between them. */
+    public static final String ADDRESSES = "addresses";
+
     public static ReservedNames in(View view) {
         return new ReservedNames(
                 view.facts().shelves().getOrDefault(new Facts.Shelf(TOPIC, true), List.of()).stream()

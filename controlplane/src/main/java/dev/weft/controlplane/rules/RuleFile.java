@@ -98,9 +98,14 @@ public record RuleFile(List<Line> lines) {
      * @throws RuleException when a line is invalid
      */
     public static RuleFile parse(String text, MemberFinder finder, Collection<String> tagsAbove) {
-        RuleFile file = read(text, new LineParser(finder)::parse);
-        FileCheck.check(file, tagsAbove);
+        RuleFile file = parse(text, new LineParser(finder));
+        RuleException.throwIfAny(FileCheck.faults(file, tagsAbove));
         return file;
+    }
+
+    /** Checks each line by itself. */
+    static RuleFile parse(String text, LineParser parser) {
+        return read(text, parser::parseAll);
     }
 
     /**
@@ -109,20 +114,32 @@ public record RuleFile(List<Line> lines) {
      */
     public static RuleFile parseSigned(String text) {
         LineParser parser = new LineParser(MemberFinder.BY_ID);
-        return read(text, (line, number) -> SignedText.read(parser, line, number));
+        return read(text, (line, number) -> List.of(SignedText.read(parser, line, number)));
     }
 
-    private static RuleFile read(String text, BiFunction<String, Integer, Line> parser) {
+    private static RuleFile read(String text, BiFunction<String, Integer, List<Line>> parser) {
         if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
             throw new RuleException(0, "it has more than " + MAX_BYTES + " bytes; use tags to shorten it");
         }
         List<Line> lines = new ArrayList<>();
-        for (String line : text.split("\r\n|\r|\n", -1)) {
-            lines.add(parser.apply(line, lines.size() + 1));
+        List<Line> further = new ArrayList<>();
+        List<RuleException.Fault> faults = new ArrayList<>();
+        String[] typed = text.split("\r\n|\r|\n", -1);
+        for (int index = 0; index < typed.length && faults.size() < RuleException.MAX_FAULTS; index++) {
+            try {
+                List<Line> parsed = parser.apply(typed[index], index + 1);
+                lines.add(parsed.get(0));
+                further.addAll(parsed.subList(1, parsed.size()));
+            } catch (RuleException e) {
+                faults.addAll(e.faults());
+            }
         }
+        RuleException.throwIfAny(faults);
         while (!lines.isEmpty() && lines.get(lines.size() - 1).equals(LineParser.BLANK)) {
             lines.remove(lines.size() - 1);
         }
+        // At the end, so that each line keeps the number that it has in the user's file.
+        lines.addAll(further);
         return new RuleFile(lines);
     }
 

@@ -10,6 +10,7 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.rules.RuleException.Fault;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -152,41 +153,54 @@ public final class Rulebook {
                 .flatMap(ruleSet -> ruleSet.file().tags().keySet().stream())
                 .collect(Collectors.toSet());
         tags.addAll(inherited);
-        RuleFile file = RuleFile.parse(text, MemberFinder.in(view).orIdOf(known), tags);
-        requireRoutable(file, view);
-        requireBound(file, author, new MemberNames(view)::of);
+        RuleFile file =
+                RuleFile.parse(text, new LineParser(MemberFinder.in(view).orIdOf(known), KnownNames.in(view)::host));
+        List<Fault> faults = new ArrayList<>(FileCheck.faults(file, tags));
+        faults.addAll(unroutable(file, view));
+        faults.addAll(beyondReach(file, author, new MemberNames(view)::of));
+        RuleException.throwIfAny(faults);
         return file.declaring(file.usedTags().stream()
                 .filter(tag -> givenTags.containsKey(tag) && !inherited.contains(tag))
                 .toList());
     }
 
     /** Only routers enforce a line about a range, so one about a member's address would protect nothing. */
-    private static void requireRoutable(RuleFile file, View view) {
-        for (Rule rule : file.rules()) {
-            if (rule.to() instanceof Party.Range to
+    private static List<Fault> unroutable(RuleFile file, View view) {
+        List<Fault> faults = new ArrayList<>();
+        for (RuleFile.Line line : file.lines()) {
+            Rule rule = line.rule();
+            if (rule != null
+                    && rule.to() instanceof Party.Range to
                     && Stream.concat(Ranges.mesh(view).stream(), Ranges.guests(view).stream())
                             .anyMatch(own -> own.contains(to.range()))) {
-                throw new RuleException(
-                        rule.line(),
-                        Ranges.text(to.range())
-                                + " belongs to members or guests, which rules name by name or tag; 'weft members' lists them");
+                faults.add(
+                        new Fault(
+                                rule.line(),
+                                Ranges.text(to.range())
+                                        + HostLines.marked(line)
+                                                .map(host -> ", the address of " + host.name() + ",")
+                                                .orElse("")
+                                        + " belongs to members or guests, which rules name by name or tag; 'weft members' lists them"));
             }
         }
+        return faults;
     }
 
-    private void requireBound(RuleFile file, NodeId author, Function<NodeId, String> names) {
+    private List<Fault> beyondReach(RuleFile file, NodeId author, Function<NodeId, String> names) {
+        List<Fault> faults = new ArrayList<>();
         for (Rule rule : file.rules()) {
             if (rule.to() instanceof Party.One one
                     && isMember(one.member())
                     && !above(one.member()).contains(author)) {
-                throw new RuleException(
+                faults.add(new Fault(
                         rule.line(),
                         "rules bind only their signer and members who joined through it, and "
                                 + names.apply(one.member()) + " did not join through " + names.apply(author)
                                 + "; sign this on "
-                                + above(one.member()).stream().map(names).collect(Collectors.joining(" or ")));
+                                + above(one.member()).stream().map(names).collect(Collectors.joining(" or "))));
             }
         }
+        return faults;
     }
 
     /** The traffic that a member accepts. */

@@ -20,7 +20,8 @@ import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.View;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.identity.PublicKey32;
-import dev.weft.controlplane.rules.MemberNames;
+import dev.weft.controlplane.rules.KnownNames;
+import dev.weft.controlplane.rules.NameException;
 import dev.weft.controlplane.rules.Rulebook;
 import dev.weft.controlplane.rules.RulesInForce;
 import dev.weft.program.http.Problem;
@@ -69,32 +70,17 @@ public final class Views {
         return tunnels.getOrDefault(member.wireguardKey(), TunnelJson.NONE);
     }
 
-    /** Finds a member by id, name or short id. A name never shadows another member's full id. */
+    /** Finds a member, also a former one or one that has taken a name which an owner has given. */
     public static Member find(Snapshot snapshot, String idOrName) {
-        List<Member> members = snapshot.view().members();
-        List<Member> found = matching(members, member -> member.id().toString().equals(idOrName));
-        if (found.isEmpty()) {
-            found = matching(members, member -> member.name().equals(idOrName));
-            // A machine that has been replaced or reinstalled does not shadow its successor.
-            List<Member> current = matching(found, MemberNames::isCurrent);
-            found = current.isEmpty() ? found : current;
-        }
-        if (found.isEmpty()) {
-            found = matching(members, member -> member.id().shortText().equals(idOrName));
-        }
-        if (found.isEmpty()) {
-            throw new Problem(404, "no member is called '" + idOrName + "'; 'weft members' lists them");
-        }
-        if (found.size() > 1) {
-            String ids = String.join(
-                    ", ", found.stream().map(member -> member.id().toString()).toList());
-            throw new Problem(409, found.size() + " members are called '" + idOrName + "'; name one by its id: " + ids);
-        }
-        return found.get(0);
+        return ((KnownNames.Node) find(snapshot, idOrName, KnownNames.Node.class::isInstance)).member();
     }
 
-    private static List<Member> matching(List<Member> members, Predicate<Member> condition) {
-        return members.stream().filter(condition).toList();
+    static KnownNames.Named find(Snapshot snapshot, String typed, Predicate<KnownNames.Named> wanted) {
+        try {
+            return KnownNames.in(snapshot.view()).find(typed, wanted);
+        } catch (NameException e) {
+            throw new Problem(e.isAmbiguous() ? 409 : 404, String.valueOf(e.getMessage()));
+        }
     }
 
     public static StatusJson status(AgentNode agent, Snapshot snapshot) {

@@ -1,0 +1,63 @@
+package dev.weft.agent.http.view;
+
+import dev.weft.agent.http.json.LookupJson;
+import dev.weft.agent.http.routing.GuestControl;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.rules.KnownNames;
+import dev.weft.program.http.Problem;
+import java.util.List;
+
+/** Describes whatever a name stands for: a member, a guest or a named host. */
+public final class Lookup {
+    private final AgentNode agent;
+    private final Snapshot snapshot;
+    private final Ways ways;
+
+    public Lookup(AgentNode agent) {
+        this.agent = agent;
+        this.snapshot = agent.controlPlane().snapshot();
+        this.ways = new Ways(snapshot, agent.routing(), agent.tunnels());
+    }
+
+    /** @throws Problem if the name is unknown or ambiguous */
+    public LookupJson of(String typed) {
+        KnownNames.Named named = Views.find(snapshot, typed, any -> true);
+        if (named instanceof KnownNames.Host host) {
+            return new LookupJson(
+                    LookupJson.HOST,
+                    host.name(),
+                    null,
+                    List.of(),
+                    null,
+                    ways.named(host.givenBy()),
+                    host.addresses().stream().map(ways::to).toList());
+        } else if (named instanceof KnownNames.GuestName guest) {
+            return of(guest);
+        }
+        NodeId id = ((KnownNames.Node) named).id();
+        return new LookupJson(LookupJson.MEMBER, named.name(), id.toString(), tags(id), null, null, List.of());
+    }
+
+    private LookupJson of(KnownNames.GuestName guest) {
+        return new LookupJson(
+                LookupJson.GUEST,
+                guest.name(),
+                guest.id().toString(),
+                tags(guest.id()),
+                new GuestControl(agent.controlPlane(), agent.routing())
+                        .guests().stream()
+                                .filter(listed -> listed.name().equals(guest.name()))
+                                .findFirst()
+                                .orElseThrow(
+                                        () -> new Problem(404, "the guest " + guest.name() + " has just been removed")),
+                ways.named(guest.fact().author()),
+                guest.fact().value().addresses(snapshot.view()).stream()
+                        .map(ways::to)
+                        .toList());
+    }
+
+    private List<String> tags(NodeId holder) {
+        return agent.rules().rulebook(snapshot).tags().getOrDefault(holder, List.of());
+    }
+}

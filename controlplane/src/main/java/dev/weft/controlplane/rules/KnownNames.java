@@ -1,0 +1,205 @@
+package dev.weft.controlplane.rules;
+
+import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Fact;
+import dev.weft.controlplane.Facts;
+import dev.weft.controlplane.Member;
+import dev.weft.controlplane.MemberStatus;
+import dev.weft.controlplane.View;
+import dev.weft.controlplane.identity.IpPrefix;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Guest;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Looks up what a user typed among the members, the guests and the given names: in any case, with or without the
+ * domain. A full id goes first, and a name that an owner has given goes before what a member calls itself.
+ */
+public final class KnownNames {
+    /** What a name stands for. */
+    public sealed interface Named {
+        /** Its name, without the domain. */
+        String name();
+    }
+
+    /** What rules know by an id: a member or a guest. */
+    public sealed interface Identified extends Named {
+        /** The id by which rules know it. */
+        NodeId id();
+    }
+
+    /** A member, which may have left or been revoked. */
+    public record Node(Member member) implements Identified {
+        @Override
+        public String name() {
+            return member.name();
+        }
+
+        @Override
+        public NodeId id() {
+            return member.id();
+        }
+    }
+
+    /** A guest. */
+    public record GuestName(Fact<Guest> fact) implements Identified {
+        @Override
+        public String name() {
+            return fact.key();
+        }
+
+        @Override
+        public NodeId id() {
+            return fact.value().id();
+        }
+    }
+
+    /** A host that an owner has named. */
+    public record Host(String name, List<IpPrefix> addresses, NodeId givenBy) implements Named {}
+
+    private final Pattern domain;
+    private final Map<String, Host> hosts = new TreeMap<>();
+    private final List<Identified> nodes;
+
+    private KnownNames(View view) {
+        this.domain = Pattern.compile("(\\." + Pattern.quote(view.networkName()) + ")?\\.weft\\.?$");
+        this.nodes = Stream.<Identified>concat(
+                        Guest.in(view).stream().map(GuestName::new),
+                        view.members().stream().map(Node::new))
+                .toList();
+        view.facts().shelves().getOrDefault(new Facts.Shelf(ReservedNames.TOPIC, true), List.of()).stream()
+                .flatMap(KnownNames::read)
+                .forEach(host -> hosts.putIfAbsent(host.name(), host));
+    }
+
+    /** The names of a view. */
+    public static KnownNames in(View view) {
+        return new KnownNames(view);
+    }
+
+    private static Stream<Host> read(Fact<Map<String, String>> fact) {
+        try {
+            String[] addresses =
+                    fact.value().getOrDefault(ReservedNames.ADDRESSES, "").split(",", -1);
+            return Stream.of(new Host(
+                    fact.key(),
+                    Stream.of(addresses)
+                            .map(Endpoint::parseAddress)
+                            .map(IpPrefix::host)
+                            .toList(),
+                    fact.author()));
+        } catch (IllegalArgumentException e) {
+            return Stream.empty(); // The name stays reserved, and stands for nothing.
+        }
+    }
+
+    /** What a user typed, in lower case and without {@code .weft} or {@code .NETWORK.weft}. */
+    String label(String typed) {
+        return domain.matcher(typed.strip().toLowerCase(Locale.ROOT)).replaceFirst("");
+    }
+
+    /**
+     * What the name stands for.
+     *
+     * @throws NameException if that is nothing, or several members
+     */
+    public Named find(String typed) {
+        return find(typed, named -> true);
+    }
+
+    /**
+     * The same among some of the candidates.
+     *
+     * @throws NameException if none or several are left; the message says what else the name is, or suggests one
+     */
+    public Named find(String typed, Predicate<Named> wanted) {
+        String word = label(typed);
+        List<? extends Named> found = best(word, wanted);
+        if (found.size() > 1) {
+            throw new NameException(
+                    found.size() + " members are called '" + word + "': name one by its id, "
+                            + found.stream()
+                                    .map(named -> ((Identified) named).id().toString())
+                                    .collect(Collectors.joining(" or ")),
+                    true);
+        }
+        return found.stream().findFirst().orElseThrow(() -> new NameException(whyNoMember(word), false));
+    }
+
+    /** The host that the name stands for, if it stands for one. */
+    public Optional<Host> host(String typed) {
+        String word = label(typed);
+        return Optional.ofNullable(hosts.get(word))
+                .filter(host -> best(word, named -> true).contains(host));
+    }
+
+    /** The first host that has this address. */
+    Optional<Host> hostAt(IpPrefix address) {
+        return hosts.values().stream()
+                .filter(host -> host.addresses().contains(address))
+                .findFirst();
+    }
+
+    private List<? extends Named> best(String word, Predicate<Named> wanted) {
+        List<Stream<? extends Named>> ranks = List.of(
+                nodes.stream().filter(node -> node.id().toString().equals(word)),
+                Stream.ofNullable(hosts.get(word)),
+                called(word).filter(GuestName.class::isInstance),
+                // A machine that has been replaced or reinstalled does not shadow its successor.
+                called(word).filter(KnownNames::isCurrent),
+                called(word),
+                nodes.stream().filter(node -> couldMean(word, node.name(), node.id())));
+        return ranks.stream()
+                .map(rank -> rank.filter(wanted).toList())
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private Stream<Identified> called(String word) {
+        return nodes.stream().filter(node -> node.name().equals(word));
+    }
+
+    /** False for a member that has left or was revoked. */
+    static boolean isCurrent(Named named) {
+        return !(named instanceof Node node) || MemberNames.isCurrent(node.member());
+    }
+
+    /** Whether the word is the name, the id or the short id, or the host name of a member whose name is shared. */
+    static boolean couldMean(String word, String name, NodeId id) {
+        return word.equals(name)
+                || word.equals(id.shortText())
+                || word.equals(id.toString())
+                || word.equals(name + "-" + id.shortText());
+    }
+
+    /** Says what the word stands for instead of a current member, or suggests a name. */
+    String whyNoMember(String word) {
+        Named other = best(word, named -> true).stream().findFirst().orElse(null);
+        String none = "no member is called '" + word + "'";
+        if (other instanceof Host) {
+            return "'" + word + "' is the name that an owner has given to a host, which is no member; 'weft explain "
+                    + word + "' describes it, and 'weft name remove " + word + "' removes the name";
+        } else if (other instanceof GuestName guest) {
+            return "'" + word + "' is a guest, not a member; 'weft explain " + guest.name()
+                    + "' describes it, and 'weft guest set', 'renew' and 'remove' change it";
+        } else if (other instanceof Node node && !isCurrent(node)) {
+            return none + " any more: it " + (node.member().status() == MemberStatus.LEFT ? "has left" : "was revoked");
+        }
+        Stream<String> names = Stream.concat(
+                hosts.keySet().stream(),
+                nodes.stream().filter(KnownNames::isCurrent).map(Named::name));
+        return none
+                + NearestName.to(word, names)
+                        .map(name -> "; did you mean '" + name + "'?")
+                        .orElse("; 'weft members' lists them");
+    }
+}
