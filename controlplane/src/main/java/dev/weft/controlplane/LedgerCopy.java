@@ -13,11 +13,18 @@ import java.util.Map;
  * @param entries all verified entries that count, grouped by author and in order
  * @param outcasts nodes that appear in no view because their invite no longer counts, each with the entry that voided
  *     it
+ * @param uncounted what the ledger holds without following it
  */
-public record LedgerCopy(NodeId self, View view, List<Entry> entries, Map<NodeId, Entry> outcasts) {
+public record LedgerCopy(
+        NodeId self, View view, List<Entry> entries, Map<NodeId, Entry> outcasts, Uncounted uncounted) {
     public LedgerCopy {
         entries = List.copyOf(entries);
         outcasts = Map.copyOf(outcasts);
+    }
+
+    /** A copy that does not say which entries do not count. */
+    public LedgerCopy(NodeId self, View view, List<Entry> entries, Map<NodeId, Entry> outcasts) {
+        this(self, view, entries, outcasts, Uncounted.NONE);
     }
 
     /** Returns the node's name, or its short id if it is not a member. */

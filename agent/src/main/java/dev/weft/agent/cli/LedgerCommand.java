@@ -10,6 +10,8 @@ import dev.weft.agent.cli.text.Style;
 import dev.weft.agent.cli.text.Table;
 import dev.weft.agent.cli.text.TimeConverter;
 import dev.weft.agent.cli.text.TimeText;
+import dev.weft.agent.http.client.AgentClient;
+import dev.weft.agent.http.client.RefusedException;
 import dev.weft.agent.http.json.LedgerJson;
 import dev.weft.agent.http.json.LedgerJson.DisputeJson;
 import dev.weft.agent.http.json.MemberJson;
@@ -17,7 +19,9 @@ import dev.weft.agent.http.json.NamedNodeJson;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,15 +30,17 @@ import picocli.CommandLine.ParameterException;
 /** Lists the ledger's entries, or the members at a past time. */
 @Command(
         name = "ledger",
-        description = "Show the network's history, or the members at a past time.",
+        description = "Show who did what and when, or the members at a past time.",
         footer = {
             "",
-            "Kinds: genesis, admission, invite-issued, invite-withdrawn, announced, left, suspected, dead, revoked,",
-            "checkpoint, clock-was-ahead, access-rules; kind-N for one that this version does not know. Each time comes",
-            "from the clock of the entry's author. --at shows what this machine knew at that time, and what the other",
-            "side of a partition saw instead.",
+            "Topics: machines, phones, routes, names, rules, roles, services, availability, bookkeeping. The column KIND",
+            "shows the words for --kind. Each time comes from the clock of the entry's author. --at shows what this",
+            "machine knew at that time, and what the other side of a partition saw instead.",
             "",
             "Examples:",
+            "  weft ledger --no-routine --since yesterday",
+            "  weft ledger --about phone",
+            "  weft ledger --topic routes,names",
             "  weft ledger --author node3 --kind suspected",
             "  weft ledger --limit 1000 --json",
             "  weft ledger --at \"yesterday 18:00\"",
@@ -47,6 +53,34 @@ final class LedgerCommand extends WeftCommand {
     @Option(names = "--author", paramLabel = "NODE", description = "Only entries of this node: its name or id.")
     private @Nullable String author;
 
+    @Option(
+            names = "--about",
+            paramLabel = "NAME",
+            description = "Only what this member, guest or named host did, or what concerns it.")
+    private @Nullable String about;
+
+    @Option(names = "--topic", paramLabel = "TOPIC", split = ",", description = "Only entries about these topics.")
+    private @Nullable List<String> topics;
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            converter = TimeConverter.class,
+            description = "Only entries from this time on.")
+    private TimeConverter.@Nullable Moment since;
+
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            converter = TimeConverter.class,
+            description = "Only entries up to this time.")
+    private TimeConverter.@Nullable Moment until;
+
+    @Option(
+            names = "--no-routine",
+            description = "Leave out suspicions, changes of address and the agents' bookkeeping.")
+    private boolean noRoutine;
+
     @Option(names = "--kind", paramLabel = "KIND", description = "Only entries of this kind.")
     private @Nullable String kind;
 
@@ -55,6 +89,9 @@ final class LedgerCommand extends WeftCommand {
 
     @Option(names = "--after", paramLabel = "ENTRY", description = "The first ones after this entry (AUTHOR/SEQUENCE).")
     private @Nullable String after;
+
+    @Option(names = "--before", paramLabel = "ENTRY", description = "The last ones before this entry.")
+    private @Nullable String before;
 
     @Option(
             names = "--at",
@@ -83,26 +120,37 @@ final class LedgerCommand extends WeftCommand {
         TimeConverter.Moment moment = at;
         if (moment == null) {
             list();
-        } else if (author != null || kind != null || limit != null || after != null) {
+        } else if (noRoutine
+                || Stream.of(author, about, topics, since, until, kind, limit, after, before)
+                        .anyMatch(Objects::nonNull)) {
             throw new ParameterException(
                     commandLine(),
-                    "--at shows members, not entries: it cannot be combined with --author, --kind, --limit or --after");
+                    "--at shows members, not entries: it cannot be combined with a filter, --limit, --after or --before");
         } else {
-            showPast(moment.time(), moment.shown());
+            showPast(moment);
         }
     }
 
     private void list() {
-        String path = new Query("/v1/ledger")
+        Query query = new Query("/v1/ledger")
                 .with("author", author)
                 .with("kind", kind)
+                .with("about", about)
+                .with("topic", topics == null ? null : String.join(",", topics))
+                .with("since", since == null ? null : since.time())
+                .with("until", until == null ? null : end(until))
+                .with("routine", noRoutine ? false : null)
                 .with("after", after)
+                .with("before", before)
                 .with("newest", after == null)
-                .with("limit", limit == null ? DEFAULT_LIMIT : limit)
-                .toString();
-        LedgerJson ledger = ask(agent -> agent.get(path, LedgerJson.class));
+                .with("limit", limit == null ? DEFAULT_LIMIT : limit);
+        LedgerJson ledger = ask(agent -> entries(agent, query));
         if (json) {
             printJson(ledger);
+            return;
+        }
+        if (ledger.entries().isEmpty()) {
+            out().println("no entry matches");
             return;
         }
         Table table = new Table("TIME", "AUTHOR", "ENTRY", "KIND", "WHAT")
@@ -114,24 +162,48 @@ final class LedgerCommand extends WeftCommand {
                         Table.Cell.of(entry.authorName()),
                         new Table.Cell(ShortRef.of(entry.entry()), Style.DIM),
                         Table.Cell.of(entry.kind()),
-                        Table.Cell.of(TimeText.local(entry.text()))));
+                        new Table.Cell(
+                                TimeText.local(entry.text()),
+                                Boolean.FALSE.equals(entry.counts()) ? Style.DIM : Style.PLAIN)));
         table.print(screen());
         int hidden = ledger.total() - ledger.entries().size();
-        if (after == null && hidden > 0) {
-            out().println("(" + hidden + " older entries are not shown; --limit, --author and --kind find them)");
-        } else if (ledger.next() != null) {
+        String earlier = ledger.earlier() == null ? "" : ": --before " + ledger.earlier();
+        if (after == null && before == null && hidden > 0) {
+            out().println("(" + hidden + " older entries are not shown" + earlier + ")");
+        } else if (after == null && ledger.earlier() != null) {
+            out().println("(older entries are not shown" + earlier + ")");
+        } else if (after != null && ledger.next() != null) {
             out().println("(more follow: --after " + ledger.next() + ")");
         }
+    }
+
+    /** An agent that has not been restarted since an upgrade refuses the parameter for entries that are cut off. */
+    private static LedgerJson entries(AgentClient agent, Query query) {
+        String path = query.toString();
+        try {
+            return agent.get(path + "&cutOff=true", LedgerJson.class);
+        } catch (RefusedException e) {
+            if (!"unknown parameters: cutOff".equals(e.getMessage())) {
+                throw e;
+            }
+            return agent.get(path, LedgerJson.class);
+        }
+    }
+
+    /** The list shows whole seconds, and a time copied from it should include that entry. */
+    private static Instant end(TimeConverter.Moment moment) {
+        return moment.shown().isEmpty() ? moment.time() : moment.time().plusMillis(999);
     }
 
     private Screen screen() {
         return Screen.of(out(), noColour, weft().environment());
     }
 
-    private void showPast(Instant time, String shown) {
-        // The list shows whole seconds, and a time copied from it should include that entry.
-        Instant end = shown.isEmpty() ? time : time.plusMillis(999);
-        String path = new Query("/v1/ledger").with("at", end).with("limit", 1).toString();
+    private void showPast(TimeConverter.Moment moment) {
+        Instant time = moment.time();
+        String shown = moment.shown();
+        String path =
+                new Query("/v1/ledger").with("at", end(moment)).with("limit", 1).toString();
         LedgerJson ledger = ask(agent -> agent.get(path, LedgerJson.class));
         List<MemberJson> members = ledger.members() == null ? List.of() : ledger.members();
         List<NamedNodeJson> unknown = ledger.unknown() == null ? List.of() : ledger.unknown();

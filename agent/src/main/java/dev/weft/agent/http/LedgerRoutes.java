@@ -16,6 +16,7 @@ import dev.weft.controlplane.View;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.EntryKinds;
+import dev.weft.controlplane.ledger.event.EntryTopic;
 import dev.weft.controlplane.ledger.inquiry.Explanation;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage;
 import dev.weft.controlplane.ledger.inquiry.OwnPastView;
@@ -29,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +39,9 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 final class LedgerRoutes {
-    private static final Set<String> PARAMETERS = Set.of("author", "kind", "at", "after", "newest", "limit");
+    private static final Set<String> PARAMETERS = Set.of(
+            "author", "kind", "at", "after", "newest", "limit", "about", "topic", "since", "until", "before", "routine",
+            "cutOff");
 
     private final AgentNode agent;
 
@@ -80,29 +85,61 @@ final class LedgerRoutes {
         if (!unknown.isEmpty()) {
             throw Problem.ofField(unknown.iterator().next(), "unknown parameters: " + String.join(", ", unknown));
         }
-        String author = context.queryParam("author");
-        String atText = context.queryParam("at");
-        Instant at = atText == null ? null : Times.parse("at", atText);
-        Snapshot snapshot = agent.controlPlane().snapshot();
-        NodeId authorId = author == null ? null : Views.find(snapshot, author).id();
-        Integer kind = kind(context.queryParam("kind"));
-        EntryRef after = entry(context.queryParam("after"));
+        Instant at = time(context, "at");
+        LedgerPage.Filter filter = filter(context, at);
+        EntryRef after = entry(context, "after");
+        EntryRef before = entry(context, "before");
         boolean newest = Routes.flag(context, "newest");
         int limit = limit(context.queryParam("limit"));
         LedgerPage.Query query =
-                Routes.checked("limit", () -> new LedgerPage.Query(authorId, kind, at, after, newest, limit));
+                Routes.checked("limit", () -> new LedgerPage.Query(filter, after, before, newest, limit));
         LedgerCopy copy = Routes.await(agent.controlPlane().ledger());
-        LedgerPage page = Routes.checked("after", () -> LedgerPage.of(copy, query));
-        Answers.json(context, page(copy, page, at));
+        try {
+            Answers.json(context, page(copy, LedgerPage.of(copy, query), at));
+        } catch (LedgerPage.NotHeldException e) {
+            throw Problem.ofField(e.part(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private LedgerPage.Filter filter(Context context, @Nullable Instant at) {
+        String author = context.queryParam("author");
+        Instant until = time(context, "until");
+        if (at != null && until != null) {
+            throw Problem.ofField("until", "at already ends the entries; give either at or until");
+        }
+        Set<EntryTopic> topics = Routes.checked(
+                "topic",
+                () -> context.queryParams("topic").stream()
+                        .flatMap(words -> Stream.of(words.split(",", -1)))
+                        .map(EntryTopic::parse)
+                        .collect(Collectors.toSet()));
+        return new LedgerPage.Filter(
+                author == null
+                        ? null
+                        : Views.find(agent.controlPlane().snapshot(), author).id(),
+                kind(context.queryParam("kind")),
+                context.queryParam("about"),
+                topics,
+                time(context, "since"),
+                at == null ? until : at,
+                context.queryParam("routine") == null || Routes.flag(context, "routine"),
+                Routes.flag(context, "cutOff"));
+    }
+
+    private static @Nullable Instant time(Context context, String name) {
+        String text = context.queryParam(name);
+        return text == null ? null : Times.parse(name, text);
     }
 
     private static LedgerJson page(LedgerCopy copy, LedgerPage page, @Nullable Instant at) {
         EntryRef last = page.next();
         String next = last == null ? null : last.toString();
+        EntryRef first = page.earlier();
+        String earlier = first == null ? null : first.toString();
         List<LedgerJson.EntryJson> entries =
                 page.items().stream().map(LedgerJson.EntryJson::of).toList();
         if (at == null) {
-            return new LedgerJson(page.total(), entries, next, null, null, null, null, null);
+            return new LedgerJson(page.total(), entries, next, earlier, null, null, null, null, null);
         }
         PastView past = PastView.at(copy, at);
         OwnPastView own = OwnPastView.of(copy, past.view(), at);
@@ -111,6 +148,7 @@ final class LedgerRoutes {
                 page.total(),
                 entries,
                 next,
+                earlier,
                 at.toString(),
                 members(copy, own.view()),
                 past.unknown().stream()
@@ -139,7 +177,8 @@ final class LedgerRoutes {
                                 + ", and kind-N for others"));
     }
 
-    private static @Nullable EntryRef entry(@Nullable String text) {
+    private static @Nullable EntryRef entry(Context context, String name) {
+        String text = context.queryParam(name);
         if (text == null) {
             return null;
         }
@@ -148,7 +187,7 @@ final class LedgerRoutes {
             return new EntryRef(NodeId.parse(text.substring(0, slash)), Long.parseLong(text.substring(slash + 1)));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw Problem.ofField(
-                    "after", "'" + text + "' is not an entry; the form is AUTHOR/SEQUENCE with the author's full id");
+                    name, "'" + text + "' is not an entry; the form is AUTHOR/SEQUENCE with the author's full id");
         }
     }
 

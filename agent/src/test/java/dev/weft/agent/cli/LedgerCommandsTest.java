@@ -79,7 +79,7 @@ class LedgerCommandsTest {
         List<String> lines = print("ledger").lines().toList();
         assertThat(lines).hasSize(8);
         assertThat(lines.get(0)).matches("TIME +AUTHOR +ENTRY +KIND +WHAT");
-        assertThat(lines.get(7)).contains("  node1   ", "  dead  ").contains("declared node2 dead");
+        assertThat(lines.get(7)).contains("  node1   ", "  dead  ").contains("marked node2 as offline");
 
         assertThat(print("ledger", "--author", "node1", "--kind", "suspected").lines())
                 .hasSize(2);
@@ -141,6 +141,31 @@ class LedgerCommandsTest {
     }
 
     @Test
+    void ledgerIsFilteredByNameTopicAndTime() {
+        assertThat(print("ledger", "--about", "node2", "--topic", "availability,routes", "--no-routine")
+                        .lines())
+                .hasSize(2)
+                .last()
+                .asString()
+                .endsWith("marked node2 as offline");
+        String third = local("2026-01-02T03:04:07Z");
+        assertThat(print("ledger", "--since", third, "--until", third).lines())
+                .hasSize(2)
+                .last()
+                .asString()
+                .endsWith("for one machine, valid until " + local("2026-01-02T04:04:05Z"));
+        assertThat(print("ledger", "--topic", "phones")).isEqualTo("no entry matches\n");
+    }
+
+    @Test
+    void hintBelowTheLedgerLeadsToOlderEntries() {
+        String before = print("ledger", "--limit", "5").replaceFirst("(?s).*--before (\\S+)\\)\n", "$1");
+        assertThat(print("ledger", "--before", before).lines()).hasSize(3);
+        assertThat(print("ledger", "--before", before, "--limit", "1"))
+                .contains("announced itself as node1", "(older entries are not shown: --before ");
+    }
+
+    @Test
     void wrongUsageIsReported() {
         CommandRun both = CommandRun.in(folder, "ledger", "--at", "2026-01-02T03:04:11Z", "--kind", "dead");
         assertThat(both.exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
@@ -148,7 +173,14 @@ class LedgerCommandsTest {
         CommandRun time = CommandRun.in(folder, "ledger", "--at", "someday");
         assertThat(time.exitCode()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(time.err()).contains("is not a time; write 10:30, yesterday 18:00");
-        for (String option : List.of("--limit=0", "--limit=1001", "--kind=none", "--after=1")) {
+        for (String option : List.of(
+                "--limit=0",
+                "--limit=1001",
+                "--kind=none",
+                "--after=1",
+                "--before=1",
+                "--topic=none",
+                "--about=nobody")) {
             CommandRun run = CommandRun.in(folder, "ledger", option);
             assertThat(run.exitCode()).as(option).isEqualTo(ExitCode.WRONG_USAGE);
             assertThat(run.err()).as(option).startsWith("weft: ");

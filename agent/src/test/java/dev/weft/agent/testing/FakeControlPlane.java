@@ -44,6 +44,7 @@ public final class FakeControlPlane implements ControlPlane {
     public final List<InviteRequest> invites = new CopyOnWriteArrayList<>();
     public volatile Snapshot snapshot = Samples.snapshot();
     public volatile LedgerCopy ledger = SampleLedger.copy();
+    public volatile String digest = "00ff";
     public volatile @Nullable RuntimeException announceFailure;
     public volatile Consumer<FakeControlPlane> afterRevoke = plane -> {};
     public volatile String note = "";
@@ -250,7 +251,7 @@ public final class FakeControlPlane implements ControlPlane {
 
     @Override
     public ControlPlaneStatus status() {
-        return new ControlPlaneStatus("nodeplane", 12, "00ff", note, "", forks, new TreeMap<>(counters));
+        return new ControlPlaneStatus("nodeplane", 12, digest, note, "", forks, new TreeMap<>(counters));
     }
 
     @Override

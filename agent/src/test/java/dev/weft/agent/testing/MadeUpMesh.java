@@ -307,7 +307,6 @@ public final class MadeUpMesh {
     }
 
     public LedgerCopy copy() {
-        return new LedgerCopy(
-                NodeId.of(feed(1).publicKey), ledger.view(), ledger.feeds().entries(), ledger.outcasts());
+        return ledger.copy();
     }
 }

@@ -119,14 +119,4 @@ public record JoinTerms(List<String> tags, long ephemeralSeconds) {
             throw new MalformedException(String.valueOf(e.getMessage()));
         }
     }
-
-    /** The terms as words to append to a sentence about an invite; empty if there are none. */
-    public String text() {
-        List<String> given = withoutPredecessor().tags();
-        return predecessor()
-                        .map(member -> ", in place of " + member.shortText())
-                        .orElse("")
-                + (given.isEmpty() ? "" : ", tagged " + String.join(" and ", given))
-                + (isEphemeral() ? ", ephemeral (" + ephemeralSeconds + " s)" : "");
-    }
 }

@@ -25,6 +25,7 @@ import dev.weft.controlplane.ledger.trust.RecoveryKeys;
 import dev.weft.controlplane.ledger.trust.Rights;
 import dev.weft.controlplane.ledger.trust.Tombstones;
 import dev.weft.controlplane.ledger.trust.Trust;
+import dev.weft.controlplane.ledger.trust.UncountedEntries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -330,7 +331,8 @@ public final class Ledger {
 
     /** A copy for another thread. */
     public LedgerCopy copy() {
-        return new LedgerCopy(self, view(), feeds.entries(), outcasts());
+        List<Entry> entries = feeds.entries();
+        return new LedgerCopy(self, view(), entries, outcasts(), UncountedEntries.of(trust, feeds, entries));
     }
 
     /** The network this ledger belongs to. */

@@ -2,6 +2,7 @@ package dev.weft.agent.http.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.ledger.event.EntryTopic;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage;
 import dev.weft.controlplane.ledger.inquiry.OwnPastView;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param total how many entries match the query, across all pages
  * @param entries in time order
  * @param next pass this as {@code after} to get the next page; left out on the last page
+ * @param earlier pass this as {@code before} to get the previous page; left out on the first page
  * @param at the requested time; left out when none was requested
  * @param members this node's view at that time, as far as it is known; left out when no time was requested
  * @param unknown other members at that time, whose state this node can no longer determine; left out when no time was
@@ -26,6 +28,7 @@ public record LedgerJson(
         int total,
         List<EntryJson> entries,
         @Nullable String next,
+        @Nullable String earlier,
         @Nullable String at,
         @Nullable List<MemberJson> members,
         @Nullable List<NamedNodeJson> unknown,
@@ -60,8 +63,23 @@ public record LedgerJson(
      * @param authorName the author's current name
      * @param kind {@code genesis}, {@code admission}, {@code suspected}, …; {@code kind-N} when it is not known here
      * @param text a description for the user, with the author as its implied subject
+     * @param fact for the kind {@code stated}: {@code guest}, {@code route}, …; left out when it is not known here
+     * @param topics what it is about: {@code machines}, {@code phones}, …
+     * @param routine whether agents write such entries by themselves while all is well
+     * @param counts false if the ledger disregards it; the text then says why
      */
-    public record EntryJson(String entry, String time, String author, String authorName, String kind, String text) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record EntryJson(
+            String entry,
+            String time,
+            String author,
+            String authorName,
+            String kind,
+            String text,
+            @Nullable String fact,
+            @Nullable List<String> topics,
+            @Nullable Boolean routine,
+            @Nullable Boolean counts) {
         public static EntryJson of(LedgerPage.Item item) {
             return new EntryJson(
                     item.entry().toString(),
@@ -69,7 +87,11 @@ public record LedgerJson(
                     item.entry().author().toString(),
                     item.authorName(),
                     item.kind(),
-                    item.text());
+                    item.text(),
+                    item.fact(),
+                    item.topics().stream().map(EntryTopic::word).toList(),
+                    item.isRoutine(),
+                    item.counts());
         }
     }
 }

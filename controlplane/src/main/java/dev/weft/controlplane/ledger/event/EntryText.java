@@ -1,9 +1,11 @@
 package dev.weft.controlplane.ledger.event;
 
 import dev.weft.controlplane.Endpoint;
+import dev.weft.controlplane.Role;
 import dev.weft.controlplane.feed.EntryRef;
 import dev.weft.controlplane.feed.HybridTime;
 import dev.weft.controlplane.identity.Invite;
+import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.event.Event.AccessRules;
 import dev.weft.controlplane.ledger.event.Event.Admission;
@@ -57,32 +59,33 @@ public final class EntryText {
                 "wrote a checkpoint that keeps " + (((Checkpoint) event).kept().size() + 1) + " of its older entries";
             case CLOCK_WAS_AHEAD ->
                 "said that its clock was ahead by "
-                        + duration(Duration.ofMillis(((ClockWasAhead) event).aheadMillis()))
+                        + Phrases.duration(Duration.ofMillis(((ClockWasAhead) event).aheadMillis()))
                         + ", which is taken off the times of its entries";
             case ACCESS_RULES -> rules((AccessRules) event);
             case ROLE_SET -> {
                 RoleSet set = (RoleSet) event;
-                yield "gave " + names.apply(set.target()) + " the role "
+                yield "made " + names.apply(set.target())
+                        + (set.role() == Role.MEMBER ? " a plain " : " an ")
                         + set.role().word();
             }
-            case RECOVERY_KEY -> "named the network's recovery key";
+            case RECOVERY_KEY -> "set up the network's recovery phrase";
             case RECOVERY_BEGUN -> "was used for the first time";
             case INVITE_TERMS -> {
                 InviteTerms terms = (InviteTerms) event;
-                yield "set terms for the invite " + Invite.nameOf(terms.inviteKey())
-                        + (terms.owner() ? ", as owner" : "") + inPlaceOf(terms.replaces());
+                yield "decided that the machine with the invite " + Invite.nameOf(terms.inviteKey()) + " joins"
+                        + (terms.owner() ? " as an owner" : "") + inPlaceOf(terms.replaces());
             }
             case TERMS_MET -> {
                 TermsMet met = (TermsMet) event;
                 yield "accepted " + names.apply(met.invitee()) + " for the invite " + Invite.nameOf(met.inviteKey())
                         + inPlaceOf(met.replaces());
             }
-            case FORGOTTEN -> ForgettingCodec.describe((Event.Forgotten) event);
+            case FORGOTTEN -> forgotten(((Event.Forgotten) event).members());
             case ADDRESSES_KEPT ->
                 "kept the IPv4 address of "
                         + ((Event.AddressesKept) event)
                                 .attempts().keySet().stream().map(names).collect(Collectors.joining(", "));
-            case STATED -> FactCodec.describe((Event.Stated) event);
+            case STATED -> new FactText(names).of((Event.Stated) event, null);
             case UNKNOWN -> "wrote an entry that this version cannot read";
         };
     }
@@ -93,7 +96,24 @@ public final class EntryText {
 
     private String joined(Invite invite) {
         return "joined, invited by " + names.apply(invite.inviterId()) + (invite.admin() ? ", as admin" : "")
-                + invite.terms().text();
+                + terms(invite.terms());
+    }
+
+    private String terms(JoinTerms terms) {
+        List<String> tags = terms.withoutPredecessor().tags();
+        return inPlaceOf(terms.predecessor().orElse(null))
+                + (tags.isEmpty() ? "" : ", tagged " + Phrases.list(tags))
+                + (terms.isEphemeral()
+                        ? ", to be removed after " + Phrases.duration(Duration.ofSeconds(terms.ephemeralSeconds()))
+                                + " offline"
+                        : "");
+    }
+
+    private String forgotten(List<Event.Gone> members) {
+        List<String> gone = members.stream().map(Event.Gone::node).map(names).toList();
+        return gone.size() == 1
+                ? "removed " + gone.get(0) + " for good"
+                : "listed " + gone.size() + " members as removed for good";
     }
 
     private String suspected(Suspected suspected) {
@@ -110,22 +130,20 @@ public final class EntryText {
     private static String rules(AccessRules rules) {
         return "signed access rules"
                 + (rules.parts() > 1 ? ", part " + rules.part() + " of " + rules.parts() : "")
-                + (rules.trialMillis() > 0 ? ", on trial for " + rules.trialMillis() / 1_000 + " s" : "");
+                + (rules.trialMillis() > 0
+                        ? ", on trial for " + Phrases.duration(Duration.ofMillis(rules.trialMillis()))
+                        : "");
     }
 
     static String evidence(Evidence evidence) {
         return evidence == Evidence.REFUSED ? "host refused" : "no answer";
     }
 
-    private static String invite(Invite invite) {
+    private String invite(Invite invite) {
         String uses = invite.uses() == 1 ? "one machine" : invite.uses() + " machines";
         return "the invite " + invite.name() + " for " + uses + (invite.admin() ? ", as admin" : "")
-                + invite.terms().text() + ", valid until "
+                + terms(invite.terms()) + ", valid until "
                 + HybridTime.toInstant(HybridTime.of(invite.expiresAtMillis()));
-    }
-
-    private static String duration(Duration length) {
-        return length.toDays() > 2 ? length.toDays() + " days" : length.toMinutes() + " minutes";
     }
 
     private static String at(List<Endpoint> endpoints) {

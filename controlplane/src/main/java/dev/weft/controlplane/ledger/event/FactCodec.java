@@ -6,9 +6,8 @@ import dev.weft.controlplane.encoding.MalformedException;
 import dev.weft.controlplane.ledger.event.Event.Stated;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/** The body and the description of an entry that states a fact. */
+/** The body of an entry that states a fact. */
 final class FactCodec {
     private FactCodec() {}
 
@@ -36,14 +35,5 @@ final class FactCodec {
         reader.end();
         reader.end();
         return new Stated(topic, byOwners, key, version, fields);
-    }
-
-    static String describe(Stated stated) {
-        String subject = stated.topic() + " " + stated.key();
-        return stated.isRemoval()
-                ? "withdrew " + subject
-                : stated.fields().entrySet().stream()
-                        .map(field -> field.getKey() + " " + field.getValue())
-                        .collect(Collectors.joining(", ", "stated " + subject + " (", ")"));
     }
 }

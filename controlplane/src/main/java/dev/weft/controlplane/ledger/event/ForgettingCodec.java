@@ -112,11 +112,4 @@ public final class ForgettingCodec {
         reader.end();
         return new AddressesKept(attempts);
     }
-
-    static String describe(Forgotten list) {
-        List<Gone> members = list.members();
-        return members.size() == 1
-                ? "removed " + members.get(0).node().shortText() + " for good"
-                : "listed " + members.size() + " members as removed for good";
-    }
 }

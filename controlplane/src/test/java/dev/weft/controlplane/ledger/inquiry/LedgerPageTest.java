@@ -14,21 +14,25 @@ import dev.weft.controlplane.identity.NodeId;
 import dev.weft.controlplane.ledger.Author;
 import dev.weft.controlplane.ledger.LedgerStory;
 import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.inquiry.LedgerPage.Filter;
 import dev.weft.controlplane.ledger.inquiry.LedgerPage.Query;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Pages of entries, and the view as it was. */
 class LedgerPageTest extends LedgerStory {
+    private static final Filter ALL = new Filter(null, null, null, Set.of(), null, null, true, false);
+
     private LedgerCopy copy() {
         return new LedgerCopy(founder.id, ledger.view(), ledger.feeds().entries(), ledger.outcasts());
     }
 
     private static Query query(@Nullable NodeId author, @Nullable Integer kind, int limit) {
-        return new Query(author, kind, null, null, false, limit);
+        return new Query(new Filter(author, kind, null, Set.of(), null, null, true, false), null, null, false, limit);
     }
 
     private static List<EntryRef> refs(LedgerPage page) {
@@ -42,7 +46,7 @@ class LedgerPageTest extends LedgerStory {
         List<EntryRef> all = new ArrayList<>();
         EntryRef after = null;
         do {
-            LedgerPage page = LedgerPage.of(copy, new Query(null, null, null, after, false, 4));
+            LedgerPage page = LedgerPage.of(copy, new Query(ALL, after, null, false, 4));
             assertThat(page.total()).isEqualTo(6);
             all.addAll(refs(page));
             after = page.next();
@@ -53,6 +57,17 @@ class LedgerPageTest extends LedgerStory {
                 .containsExactlyInAnyOrderElementsOf(
                         copy.entries().stream().map(Entry::ref).toList());
         assertThat(all.get(0).sequence()).isEqualTo(1);
+    }
+
+    @Test
+    void pagesBackwardsHoldEveryEntryOnce() {
+        foundWithTwoMembers();
+        LedgerPage newest = LedgerPage.of(copy(), new Query(ALL, null, null, true, 4));
+        LedgerPage oldest = LedgerPage.of(copy(), new Query(ALL, null, newest.earlier(), false, 4));
+        List<EntryRef> all = refs(LedgerPage.of(copy(), query(null, null, 6)));
+        assertThat(refs(oldest)).isEqualTo(all.subList(0, 2));
+        assertThat(refs(newest)).isEqualTo(all.subList(2, 6));
+        assertThat(oldest.earlier()).isNull();
     }
 
     @Test
@@ -72,7 +87,7 @@ class LedgerPageTest extends LedgerStory {
     void pageCanHoldOnlyTheNewestEntries() {
         foundWithTwoMembers();
         Entry last = take(boris.at(Author.START_MILLIS + 5_000).suspect(life(anna)));
-        LedgerPage page = LedgerPage.of(copy(), new Query(null, null, null, null, true, 1));
+        LedgerPage page = LedgerPage.of(copy(), new Query(ALL, null, null, true, 1));
         assertThat(refs(page)).containsExactly(last.ref());
         assertThat(page.total()).isEqualTo(7);
         assertThat(page.next()).isNull();
@@ -93,7 +108,7 @@ class LedgerPageTest extends LedgerStory {
         foundWithTwoMembers();
         EntryRef strange = new EntryRef(new NodeId(1, 1), 1);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> LedgerPage.of(copy(), new Query(null, null, null, strange, false, 1)))
+                .isThrownBy(() -> LedgerPage.of(copy(), new Query(ALL, strange, null, false, 1)))
                 .withMessageContaining("no entry");
         assertThatIllegalArgumentException().isThrownBy(() -> query(null, null, 0));
         assertThatIllegalArgumentException().isThrownBy(() -> query(null, null, LedgerPage.MAX_LIMIT + 1));

@@ -1,0 +1,216 @@
+package dev.weft.controlplane.ledger.inquiry;
+
+import dev.weft.controlplane.LedgerCopy;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.ledger.event.EntryText;
+import dev.weft.controlplane.ledger.event.EntryTimes;
+import dev.weft.controlplane.ledger.event.EntryTopic;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.Event.Stated;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import dev.weft.controlplane.ledger.event.FactKind;
+import dev.weft.controlplane.ledger.event.FactText;
+import dev.weft.controlplane.routing.Guest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ledger as the story of who did what. An entry holds a state and not a change, so one pass in time order compares
+ * each with those before it.
+ */
+final class Activity {
+    private static final String NO_OWNER = "only an owner may decide it";
+
+    private final LedgerCopy ledger;
+    private final EntryTimes times;
+    private final Set<Entry> cutOff;
+    private final List<Line> lines = new ArrayList<>();
+    private final Announcements announcements = new Announcements();
+    private final RulesHistory rules;
+    private final Map<Slot, Stated> facts = new HashMap<>();
+
+    /** Also of void nodes and of removed guests, which the view lacks. */
+    private final Map<NodeId, String> names = new HashMap<>();
+
+    /** Every name that a member or a guest has had. */
+    private final Map<String, Set<NodeId>> called = new HashMap<>();
+
+    /** @param member null for the facts that the owners share */
+    private record Slot(String topic, String key, @Nullable NodeId member) {}
+
+    /**
+     * One entry and its meaning.
+     *
+     * @param fact what it states, if it is a fact
+     * @param objection why it does not count; null if it does
+     */
+    record Line(
+            Entry entry,
+            Happening happening,
+            @Nullable Stated fact,
+            @Nullable String objection) {
+        /** The name of the guest or of the host that it is about. */
+        @Nullable
+        String givenName() {
+            FactKind kind = fact == null ? FactKind.UNKNOWN : FactKind.of(fact);
+            return fact != null && (kind == FactKind.GUEST || kind == FactKind.NAME) ? fact.key() : null;
+        }
+    }
+
+    Activity(LedgerCopy ledger) {
+        this.ledger = ledger;
+        this.times = EntryTimes.of(ledger.entries());
+        this.cutOff = new HashSet<>(ledger.uncounted().cutOff());
+        this.rules = new RulesHistory(ledger.view().owners().founder());
+        Stream.concat(ledger.entries().stream(), ledger.uncounted().cutOff().stream())
+                .sorted(times.order())
+                .forEachOrdered(entry -> lines.add(read(entry, EventCodec.decode(entry))));
+        ledger.view().members().forEach(member -> name(member.id(), member.name()));
+    }
+
+    /** The oldest first. */
+    List<Line> lines() {
+        return lines;
+    }
+
+    EntryTimes times() {
+        return times;
+    }
+
+    boolean isCutOff(Line line) {
+        return cutOff.contains(line.entry());
+    }
+
+    String nameOf(NodeId node) {
+        String name = names.get(node);
+        return name == null ? ledger.nameOf(node) : name;
+    }
+
+    String text(Line line) {
+        return line.happening().sentence().with(this::nameOf)
+                + (line.objection() == null ? "" : "; this does not count, because " + line.objection());
+    }
+
+    /**
+     * Selects what a member, a guest or a named host did, and what concerns it. Former names work too.
+     *
+     * @throws LedgerPage.NotHeldException if the ledger does not know the name
+     */
+    Predicate<Line> about(String typed) {
+        String word = typed.strip().toLowerCase(Locale.ROOT).replaceFirst("\\.(.*\\.)?weft\\.?$", "");
+        Set<NodeId> nodes = new HashSet<>(called.getOrDefault(word, Set.of()));
+        names.forEach((node, name) -> {
+            if (List.of(node.toString(), node.shortText(), name + "-" + node.shortText())
+                    .contains(word)) {
+                nodes.add(node);
+            }
+        });
+        if (nodes.isEmpty() && lines.stream().noneMatch(line -> word.equals(line.givenName()))) {
+            throw new LedgerPage.NotHeldException(
+                    "about", "the ledger knows no member, guest or host called '" + typed + "'");
+        }
+        return line -> nodes.contains(line.entry().author()) || word.equals(line.givenName()) || mentions(line, nodes);
+    }
+
+    private static boolean mentions(Line line, Set<NodeId> nodes) {
+        List<NodeId> mentioned = new ArrayList<>();
+        String unused = line.happening().sentence().with(node -> {
+            mentioned.add(node);
+            return "";
+        });
+        return mentioned.stream().anyMatch(nodes::contains);
+    }
+
+    private void name(NodeId node, String name) {
+        names.put(node, name);
+        called.computeIfAbsent(name, same -> new HashSet<>()).add(node);
+    }
+
+    private Line read(Entry entry, Event event) {
+        String cut = cutOff.contains(entry) ? whyCutOff(entry) : null;
+        boolean lacksRight = ledger.uncounted().withoutRight().contains(entry);
+        if (event instanceof Stated fact) {
+            String objection = cut == null && lacksRight && fact.byOwners() ? NO_OWNER : cut;
+            return new Line(entry, stated(entry, fact, objection == null), fact, objection);
+        }
+        if (event instanceof Event.AccessRules part) {
+            RulesHistory.Signed signed = rules.signed(entry, part, cut != null, !lacksRight);
+            return new Line(entry, signed.happening(), null, lacksRight && signed.needsOwner() ? NO_OWNER : cut);
+        }
+        String objection = cut == null ? objection(entry, event, lacksRight) : cut;
+        return new Line(entry, happening(entry, event, objection == null), null, objection);
+    }
+
+    private @Nullable String objection(Entry entry, Event event, boolean lacksRight) {
+        if (event instanceof Event.Dead dead
+                && dead.suspicions().stream().noneMatch(ref -> ref.author().equals(entry.author()))) {
+            return "its author had no suspicion of its own";
+        }
+        if (event instanceof Event.RecoveryKey
+                && !entry.author().equals(ledger.view().owners().founder())) {
+            return "only the founder may do it";
+        }
+        boolean isForAdmins = event instanceof Event.InviteIssued
+                || event instanceof Event.Revoked
+                || event instanceof Event.InviteWithdrawn;
+        return !lacksRight ? null : isForAdmins ? "its author lacks the right" : NO_OWNER;
+    }
+
+    private String whyCutOff(Entry entry) {
+        Entry cause = ledger.outcasts().get(entry.author());
+        if (cause == null) {
+            return "the revocation of its author leaves it out";
+        }
+        return cause.kind() == EventCodec.FORGOTTEN
+                ? "its author was removed for good"
+                : "its author joined with an invite that is void or used up";
+    }
+
+    private Happening happening(Entry entry, Event event, boolean counts) {
+        Happening.Sentence plain = lookup -> new EntryText(lookup).of(event);
+        return switch (event.type()) {
+            case ANNOUNCED -> {
+                Event.Announced announced = (Event.Announced) event;
+                name(entry.author(), announced.name());
+                yield announcements.announced(entry, announced);
+            }
+            case SUSPECTED -> announcements.suspected((Event.Suspected) event, counts);
+            case DEAD -> announcements.dead((Event.Dead) event, counts);
+            case GENESIS, ADMISSION, INVITE_ISSUED, INVITE_TERMS, TERMS_MET, LEFT, FORGOTTEN ->
+                Happening.notable(EntryTopic.MACHINES, plain);
+            // A long decision takes several entries, of which the first tells it all.
+            case REVOKED -> new Happening(Set.of(EntryTopic.MACHINES), ((Event.Revoked) event).part() > 1, plain);
+            case INVITE_WITHDRAWN ->
+                new Happening(Set.of(EntryTopic.MACHINES), ((Event.InviteWithdrawn) event).part() > 1, plain);
+            case ROLE_SET, RECOVERY_KEY, RECOVERY_BEGUN -> Happening.notable(EntryTopic.ROLES, plain);
+            case CHECKPOINT, CLOCK_WAS_AHEAD, ADDRESSES_KEPT -> Happening.routine(EntryTopic.BOOKKEEPING, plain);
+            case ACCESS_RULES, STATED, UNKNOWN -> Happening.notable(EntryTopic.BOOKKEEPING, plain);
+        };
+    }
+
+    private Happening stated(Entry entry, Stated fact, boolean counts) {
+        Slot slot = new Slot(fact.topic(), fact.key(), fact.byOwners() ? null : entry.author());
+        Stated last = counts ? facts.put(slot, fact) : facts.get(slot);
+        // The statements in between may have been pruned, or were made without knowledge of each other.
+        Stated before = last != null && last.version() == fact.version() - 1 ? last : null;
+        FactKind kind = FactKind.of(fact);
+        if (kind == FactKind.GUEST && counts && !fact.isRemoval()) {
+            try {
+                Guest guest = Guest.TOPIC.reader().apply(fact.key(), fact.fields());
+                name(guest.id(), guest.name());
+            } catch (IllegalArgumentException e) {
+                // It names nobody, and its sentence says that it cannot be read.
+            }
+        }
+        return new Happening(Set.of(kind.topic()), kind.isRoutine(), lookup -> new FactText(lookup).of(fact, before));
+    }
+}

@@ -1,0 +1,86 @@
+package dev.weft.controlplane.ledger.trust;
+
+import dev.weft.controlplane.Uncounted;
+import dev.weft.controlplane.feed.Entry;
+import dev.weft.controlplane.feed.FeedSet;
+import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.identity.PublicKey32;
+import dev.weft.controlplane.ledger.event.Event;
+import dev.weft.controlplane.ledger.event.EventCodec;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the entries that do not count. This runs on the ledger's thread, so it decodes only what admins decide. */
+public final class UncountedEntries {
+    private final Trust trust;
+    private final Rights rights;
+    private final List<Entry> visible;
+    private @Nullable Map<PublicKey32, NodeId> issuers;
+
+    private UncountedEntries(Trust trust, List<Entry> visible) {
+        this.trust = trust;
+        this.rights = trust.rights();
+        this.visible = visible;
+    }
+
+    /** @param visible all of {@link FeedSet#entries} */
+    public static Uncounted of(Trust trust, FeedSet feeds, List<Entry> visible) {
+        Set<Entry> shown = new HashSet<>();
+        Set<NodeId> cut = new HashSet<>();
+        for (NodeId node : trust.overruled()) {
+            if (feeds.heldCount(node) > feeds.size(node)) {
+                cut.add(node);
+                shown.addAll(feeds.range(node, 1, Long.MAX_VALUE));
+            }
+        }
+        List<Entry> held = cut.isEmpty() ? List.of() : feeds.held();
+        UncountedEntries finder = new UncountedEntries(trust, visible);
+        return new Uncounted(
+                held.stream()
+                        .filter(entry -> cut.contains(entry.author()) && !shown.contains(entry))
+                        .toList(),
+                Set.copyOf(visible.stream().filter(finder::lacksRight).toList()));
+    }
+
+    private boolean lacksRight(Entry entry) {
+        return switch (entry.kind()) {
+            case EventCodec.ROLE_SET,
+                    EventCodec.TERMS_MET,
+                    EventCodec.FORGOTTEN,
+                    EventCodec.ADDRESSES_KEPT,
+                    EventCodec.STATED,
+                    EventCodec.ACCESS_RULES -> !rights.isByOwner(entry);
+            case EventCodec.REVOKED ->
+                EventCodec.decode(entry) instanceof Event.Revoked revoked
+                        && !rights.mayOverrule(entry, revoked.target());
+            case EventCodec.INVITE_WITHDRAWN ->
+                !rights.isByOwner(entry)
+                        && EventCodec.decode(entry) instanceof Event.InviteWithdrawn withdrawn
+                        && !rights.mayWithdraw(entry, issuers().getOrDefault(withdrawn.inviteKey(), entry.author()));
+            case EventCodec.INVITE_ISSUED ->
+                !rights.isByOwner(entry)
+                        && EventCodec.decode(entry) instanceof Event.InviteIssued issued
+                        && !rights.mayInvite(
+                                issued.invite(),
+                                trust.joinedAsAdmin(issued.invite().inviterId()));
+            default -> false;
+        };
+    }
+
+    private Map<PublicKey32, NodeId> issuers() {
+        if (issuers == null) {
+            issuers = new HashMap<>();
+            for (Entry entry : visible) {
+                if (entry.kind() == EventCodec.INVITE_ISSUED
+                        && EventCodec.decode(entry) instanceof Event.InviteIssued issued) {
+                    issuers.put(issued.invite().inviteKey(), issued.invite().inviterId());
+                }
+            }
+        }
+        return issuers;
+    }
+}
