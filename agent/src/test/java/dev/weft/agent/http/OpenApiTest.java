@@ -126,6 +126,8 @@ class OpenApiTest {
         mesh.invite(Role.MEMBER, new JoinTerms(List.of(), 600));
         agent.controlPlane.afterRevoke = plane -> {};
         agent.controlPlane.follow(mesh);
+        check("GET", "/v1/ledger", "a fact", http.get("/v1/ledger?kind=stated"));
+        check("GET", "/v1/ledger", "the newest", http.get("/v1/ledger?newest=true&limit=1"));
         call(decisions(), called);
         called.add("GET /v1/events");
         checkEvents();
@@ -212,6 +214,10 @@ class OpenApiTest {
                         "POST|/v1/rules/keep|/v1/rules/keep|",
                         "GET|/v1/access|/v1/access?from=node1&to=node2&port=22|",
                         "GET|/v1/access|/v1/access?from=node1|",
+                        "POST|/v1/rules/check|/v1/rules/check?faults=true|{\"text\":\"no\"}",
+                        "GET|/v1/lookup/{name}|/v1/lookup/phone|",
+                        "GET|/v1/lookup/{name}|/v1/lookup/nas|",
+                        "GET|/v1/lookup/{name}|/v1/lookup/node2|",
                         "PUT|/v1/services/{name}|/v1/services/chat|{\"port\":1,\"attributes\":{\"a\":\"b\"}}",
                         "PUT|/v1/services/{name}|/v1/services/chat|{\"port\":0}",
                         "PUT|/v1/services/{name}|/v1/services/chat|{",
@@ -225,6 +231,17 @@ class OpenApiTest {
                         "POST|/v1/revocations/preview|/v1/revocations/preview|{}",
                         "POST|/v1/revocations/preview|/v1/revocations/preview|{\"node\":\"node2\"}",
                         "GET|/v1/routes|/v1/routes|",
+                        "POST|/v1/previews/routes|/v1/previews/routes|{\"range\":\"192.168.1.0/24\"}",
+                        "POST|/v1/previews/routes/approve|/v1/previews/routes/approve|{\"node\":\"node2\",\"range\":\"exit\"}",
+                        "POST|/v1/previews/routes/remove|/v1/previews/routes/remove|{\"node\":\"node2\",\"range\":\"exit\"}",
+                        "POST|/v1/previews/guests|/v1/previews/guests|{}",
+                        "POST|/v1/previews/guests/{name}|/v1/previews/guests/phone|{\"expiresSeconds\":60}",
+                        "DELETE|/v1/previews/guests/{name}|/v1/previews/guests/phone|",
+                        "POST|/v1/previews/guests/{name}/renew|/v1/previews/guests/phone/renew|{}",
+                        "POST|/v1/previews/names|/v1/previews/names|{}",
+                        "DELETE|/v1/previews/names/{name}|/v1/previews/names/nas|",
+                        "POST|/v1/previews/rules|/v1/previews/rules|{}",
+                        "POST|/v1/previews/rules/keep|/v1/previews/rules/keep|",
                         "POST|/v1/routes|/v1/routes|{\"range\":\"192.168.1.0/24\",\"as\":\"10.201.1.0/24\"}",
                         "POST|/v1/routes|/v1/routes|{\"range\":\"192.168.1.1/24\"}",
                         "POST|/v1/routes/approve|/v1/routes/approve|{\"node\":\"node2\",\"range\":\"exit\"}",

@@ -12,8 +12,9 @@ final class Notes {
         notes.forEach(note -> out.println(prefix + "Note: " + note + "."));
     }
 
-    /** Prints what a signer must know about rules beyond who reaches what. */
+    /** Prints who loses and who gains access, and what else a signer must know. */
     static void print(RulesCheckJson check, PrintWriter out) {
+        check.changes().forEach(change -> out.println(change.text()));
         if (!check.open().isEmpty()) {
             out.println("Open all the same, as the agent is older there: " + String.join(", ", check.open()));
         }

@@ -13,6 +13,7 @@ import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.GuestState;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.OfferedRoute;
+import dev.weft.controlplane.routing.Ranges;
 import dev.weft.controlplane.rules.AccessMatrix;
 import dev.weft.controlplane.rules.AuthorRules;
 import dev.weft.controlplane.rules.MemberNames;
@@ -221,7 +222,10 @@ public final class Difference {
     }
 
     private void add(Offer offer, NodeId router, String state) {
-        put(Kind.ROUTE, offer.approvalKey(router), offer.key() + " via " + names.label(router), state);
+        String terms = !offer.lan().equals(offer.range())
+                ? ", stands for " + Ranges.text(offer.lan())
+                : offer.masquerade() ? "" : ", site to site";
+        put(Kind.ROUTE, offer.approvalKey(router), offer.key() + " via " + names.label(router), state + terms);
     }
 
     /** The beginning of the key tells two devices of one name apart. */
