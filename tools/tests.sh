@@ -7,7 +7,7 @@ reports=target/test-reports
 all_tests='*Test'
 
 # The lab tests that take longest, in the order in which they start. A class that is not named here starts after them.
-longest=(ProductWalkLabTest HostMatrixLabTest DecisionsLabTest LostMachineLabTest AccessWalkLabTest HomeRouterLabTest OrdinaryHostsLabTest RoutesLabTest RoutePathsLabTest
+longest=(ProductWalkLabTest HostMatrixLabTest DecisionsLabTest LostMachineLabTest ConsoleLabTest AccessWalkLabTest HomeRouterLabTest OrdinaryHostsLabTest RoutesLabTest RoutePathsLabTest
     SecondVpnLabTest MixedVersionsUpgradeLabTest FailClosedLabTest NestedRelayLabTest PortMappingLabTest PublicEndpointLabTest ChatLabTest
     RulesLabTest ChatFailuresLabTest ExitLabTest GuestsLabTest BrokenFeatureLabTest RenamedInterfaceLabTest TcpLabTest NatLabTest
     ChatDayLabTest AlertsLabTest PlaneSwapLabTest ChatPageLabTest AgentDownLabTest PacketSizeLabTest FullDiskLabTest RelayedPairLabTest

@@ -76,6 +76,7 @@ public final class PackageOrder {
             "agent.http.json",
             "agent.http.routing",
             "agent.http.connection",
+            "agent.http.console",
             "agent.http.client",
             "agent.http.event",
             "agent.http.view",

@@ -48,7 +48,7 @@ final class BrowserCommand extends WeftCommand {
             names = "--valid",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "How long that session lasts: up to 12h (default: 1h).")
+ description = "How long that session lasts once the link is opened: up to 12h (default: 1h).")
     private @Nullable Duration valid;
 
     @Option(names = "--end", description = "End all such sessions on this machine, and withdraw the unused links.")

@@ -1,4 +1,6 @@
 package dev.weft.agent.cli;
+import picocli.CommandLine.Mixin;
+import dev.weft.agent.cli.command.OutputOptions;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weft.agent.cli.command.WeftCommand;
@@ -45,6 +47,7 @@ import picocli.CommandLine.ParameterException;
             "  weft ledger --limit 1000 --json",
             "  weft ledger --at \"yesterday 18:00\"",
         })
+@SuppressWarnings("NullAway.Init") // picocli fills the annotated fields before it runs a command
 final class LedgerCommand extends WeftCommand {
     private static final int DEFAULT_LIMIT = 100;
     /** The most members of unknown state to list by name; above this, only their count is shown. */
@@ -100,11 +103,8 @@ final class LedgerCommand extends WeftCommand {
             description = "Show the members as this machine saw them then: " + TimeText.EXAMPLES + ".")
     private TimeConverter.@Nullable Moment at;
 
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
-    @Option(names = "--no-color", description = "No colours, even on a terminal.")
-    private boolean noColour;
+    @Mixin
+    private OutputOptions output;
 
     /** The output of {@code --at --json}. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -145,7 +145,7 @@ final class LedgerCommand extends WeftCommand {
                 .with("newest", after == null)
                 .with("limit", limit == null ? DEFAULT_LIMIT : limit);
         LedgerJson ledger = ask(agent -> entries(agent, query));
-        if (json) {
+        if (output.isJson()) {
             printJson(ledger);
             return;
         }
@@ -196,7 +196,7 @@ final class LedgerCommand extends WeftCommand {
     }
 
     private Screen screen() {
-        return Screen.of(out(), noColour, weft().environment());
+        return output.screen(this);
     }
 
     private void showPast(TimeConverter.Moment moment) {
@@ -208,7 +208,7 @@ final class LedgerCommand extends WeftCommand {
         List<MemberJson> members = ledger.members() == null ? List.of() : ledger.members();
         List<NamedNodeJson> unknown = ledger.unknown() == null ? List.of() : ledger.unknown();
         List<DisputeJson> disputes = ledger.disputes() == null ? List.of() : ledger.disputes();
-        if (json) {
+        if (output.isJson()) {
             printJson(new PastMembers(time.toString(), members, unknown, ledger.wholeSince(), disputes));
             return;
         }

@@ -1,4 +1,5 @@
 package dev.weft.agent.http;
+import dev.weft.agent.http.connection.AccessCheck;
 
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.PreviewJson;
@@ -42,11 +43,13 @@ final class PreviewRoutes {
     }
 
     void register(RoutesConfig routes) {
-        routes.post(
-                "/v1/previews",
-                context -> Answers.json(
-                        context,
-                        preview(RequestBody.read(context, PreviewRequestJson.class, AgentServer.MAX_BODY_BYTES))));
+        routes.post("/v1/previews", context -> {
+            PreviewRequestJson request = RequestBody.read(context, PreviewRequestJson.class, AgentServer.MAX_BODY_BYTES);
+            if (request.recovery() != null && !AccessCheck.isOnSocket(context)) {
+                throw new Problem(403, "the recovery phrase is not accepted from a browser: use 'weft recover'");
+            }
+            Answers.json(context, preview(request));
+        });
         routes.post(
                 "/v1/revocations/preview",
                 context -> Answers.json(

@@ -1,4 +1,7 @@
 package dev.weft.agent.cli;
+import java.util.Map;
+import dev.weft.controlplane.rules.ReservedNames;
+import dev.weft.controlplane.Topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -312,4 +315,15 @@ class TrustPreviewsTest {
         assertThat(invites.at("/4/tags").toString()).isEqualTo("[\"web\"]");
         assertThat(invites.at("/4/replaces/name").asText()).isEqualTo("node3");
     }
+
+    @Test
+    void givenNameIsRefusedWithTheCommandThatRemovesIt() {
+        mesh.state(1, new Topic<Map<String, String>>(ReservedNames.TOPIC, true, fields -> fields, (key, fields) -> fields), "nas", Map.of("addresses", "192.168.1.20"));
+
+        for (String command : List.of("revoke nas", "role set nas admin --dry-run", "invite --replace nas --dry-run", "tag set nas")) {
+            assertThat(runOn(1, command.split(" ", -1)).err()).as(command).contains("given to a host", "weft name remove nas");
+        }
+    }
+
+
 }

@@ -129,11 +129,20 @@ class OpenApiTest {
         check("GET", "/v1/ledger", "a fact", http.get("/v1/ledger?kind=stated"));
         check("GET", "/v1/ledger", "the newest", http.get("/v1/ledger?newest=true&limit=1"));
         call(decisions(), called);
-        called.add("GET /v1/events");
+        checkSession();
+        called.addAll(List.of("POST /v1/console/links", "POST /v1/console/session", "GET /v1/events"));
         checkEvents();
 
         assertThat(called).as("every route is called").isEqualTo(new TreeSet<>(server.routes()));
         assertThat(schema.seen).as("everything described occurs").containsAll(describedInAnswers());
+    }
+
+    private void checkSession() throws IOException {
+        HttpReply link = http.send("POST", "/v1/console/links", "{}");
+        check("POST", "/v1/console/links", "a link", link);
+        String token = Json.tree(link.body()).get("url").asText().replaceFirst(".*#", "");
+        check("POST", "/v1/console/session", "a session", http.send(
+                "POST /v1/console/session HTTP/1.1\r\nHost: weft\r\nConnection: close\r\nAuthorization: Bearer " + token + "\r\n\r\n"));
     }
 
     private void call(List<String[]> calls, Set<String> called) throws IOException {
@@ -197,6 +206,8 @@ class OpenApiTest {
                         "GET|/assets/{name}|/assets/app.js|",
                         "GET|/assets/{name}|/assets/other.js|",
                         "GET|/v1/page|/v1/page|",
+                        "POST|/v1/console/qr|/v1/console/qr|{\"text\":\"a\"}",
+                        "DELETE|/v1/console|/v1/console|",
                         "GET|/v1/plan|/v1/plan|",
                         "GET|/v1/plane|/v1/plane|",
                         "POST|/v1/plane/check|/v1/plane/check|{\"plane\":\"static\"}",

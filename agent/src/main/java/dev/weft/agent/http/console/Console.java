@@ -36,7 +36,7 @@ public final class Console {
             "POST /v1/(previews|invites|revocations|roles|rules/check|console/(session|qr))"
                     + "|POST /v1/(previews/)?(routes/(approve|remove)|guests(/[^/]+(/renew)?)?|names|rules(/keep)?)"
                     + "|PUT /v1/members/[^/]+/tags"
-                    + "|DELETE /v1/(console|(previews/)?(invites|guests|names)/[^/]+)");
+                    + "|DELETE /v1/(console|invites/[^/]+|(previews/)?(guests|names)/[^/]+)");
 
     private final Supplier<Snapshot> snapshot;
     private final Supplier<String> pageUrl;
