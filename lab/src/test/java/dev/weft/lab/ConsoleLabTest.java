@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An owner runs real agents from a real browser on node1, and packets show what each step has done. node2 routes a NAS. */
+/**
+ * An owner runs real agents from a real browser on node1, and packets show what each step has done. node2 routes a NAS.
+ */
 @Tag("lab")
 @Timeout(600)
 class ConsoleLabTest {
@@ -43,10 +45,8 @@ class ConsoleLabTest {
         network = new LivingNetwork("console", NAS, scratch);
         sites = new Sites(network);
         sites.lan(NAS, "192.168.1.20/24");
-        sites.plug(ROUTER, NAS, "192.168.1.2/24");
         sites.serve(NAS, "nas", 80, 445);
         sites.serve(1, "node1", 80);
-        sites.serve(ROUTER, "node2", 80);
         browser = Browser.start(scratch, network.lab.environment(), network.lab.inNode(1, List.of()));
         browser.window(1_280, 860, false);
     }
@@ -86,6 +86,8 @@ class ConsoleLabTest {
         assertThat(lines).hasSize(3).startsWith("sudo weft join - <<END").endsWith("END");
 
         network.enrol(ROUTER, lines.get(1));
+        sites.plug(ROUTER, NAS, "192.168.1.2/24");
+        sites.serve(ROUTER, "node2", 80);
         network.start(ROUTER);
 
         browser.awaitText("#sheet", "node2 has joined");
@@ -132,7 +134,10 @@ class ConsoleLabTest {
         String configuration = scan(browser.picture("console-code"));
         browser.press(Browser.ESCAPE);
         Path file = Files.writeString(scratch.resolve("phone.conf"), configuration);
-        sites.sh(PHONE, "grep -v ^DNS '" + file + "' >/run/weft.conf; wg-quick up /run/weft.conf >/run/wg-quick.log 2>&1 </dev/null");
+        sites.sh(
+                PHONE,
+                "grep -v ^DNS '" + file
+                        + "' >/run/weft.conf; wg-quick up /run/weft.conf >/run/wg-quick.log 2>&1 </dev/null");
 
         sites.awaitPage(PHONE, "192.168.1.20:445", "nas");
         String secret = configuration.replaceAll("(?s).*PrivateKey = (\\S+).*", "$1");
@@ -145,7 +150,8 @@ class ConsoleLabTest {
         BufferedImage image = ImageIO.read(screenshot.toFile());
         int width = image.getWidth();
         int height = image.getHeight();
-        RGBLuminanceSource pixels = new RGBLuminanceSource(width, height, image.getRGB(0, 0, width, height, null, 0, width));
+        RGBLuminanceSource pixels =
+                new RGBLuminanceSource(width, height, image.getRGB(0, 0, width, height, null, 0, width));
         return new QRCodeReader()
                 .decode(new BinaryBitmap(new HybridBinarizer(pixels)), Map.of(DecodeHintType.TRY_HARDER, true))
                 .getText();
@@ -206,17 +212,23 @@ class ConsoleLabTest {
     private void keepOthersOut(String usedLink) {
         String page = usedLink.replaceFirst("/#.*", "");
         String name = "{\"name\":\"forged\",\"addresses\":[\"192.168.1.9\"]}";
-        String token = browser.run("return localStorage.getItem('weft-console')").asText();
+        String token =
+                browser.run("return localStorage.getItem('weft-console')").asText();
 
         String asAnother = "setpriv --reuid 65534 --regid 65534 --clear-groups ";
-        assertThat(sites.sh(1, asAnother + "curl -s --noproxy '*' -H 'X-Weft-Console: 1' --json '" + name + "' " + page + "/v1/names"))
+        assertThat(sites.sh(
+                        1,
+                        asAnother + "curl -s --noproxy '*' -H 'X-Weft-Console: 1' --json '" + name + "' " + page
+                                + "/v1/names"))
                 .contains("403");
 
         browser.open(page.replace("127.0.0.1", "localhost") + "/healthz");
         assertThat(browser.await(
                                 "return (await fetch(arguments[0] + '/v1/names', {method: 'POST', body: arguments[2],"
                                         + " headers: {Authorization: 'Bearer ' + arguments[1], 'X-Weft-Console': '1'}})).status",
-                                page, token, name)
+                                page,
+                                token,
+                                name)
                         .asText())
                 .as("another origin, although it knows the token")
                 .startsWith("failed");
@@ -237,7 +249,11 @@ class ConsoleLabTest {
     }
 
     private void submit(String label) {
-        network.await(1, "the step that offers " + label, () -> browser.text("#sheet .primary").equals(label) || !browser.text("#sheet .problem").isEmpty());
+        network.await(
+                1,
+                "the step that offers " + label,
+                () -> browser.text("#sheet .primary").equals(label)
+                        || !browser.text("#sheet .problem").isEmpty());
         assertThat(browser.text("#sheet .problem")).isEmpty();
         browser.click("#sheet .primary");
     }

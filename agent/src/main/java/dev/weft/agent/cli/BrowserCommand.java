@@ -1,23 +1,23 @@
 package dev.weft.agent.cli;
-import dev.weft.agent.http.console.ConsoleJson;
-import java.net.URI;
-import java.time.Duration;
-import dev.weft.agent.cli.text.DurationConverter;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParameterException;
-import dev.weft.program.json.Json;
-import dev.weft.agent.os.HostName;
 
 import dev.weft.agent.cli.command.WeftCommand;
+import dev.weft.agent.cli.text.DurationConverter;
 import dev.weft.agent.http.client.NoPermissionException;
+import dev.weft.agent.http.console.ConsoleJson;
 import dev.weft.agent.http.json.PageJson;
 import dev.weft.agent.instance.FolderOwner;
+import dev.weft.agent.os.HostName;
 import dev.weft.agent.os.ProcessRunner;
 import dev.weft.controlplane.Endpoint;
 import dev.weft.program.command.CliException;
+import dev.weft.program.json.Json;
+import java.net.URI;
+import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** Prints the URL of the agent's page, or opens it. */
 @Command(
@@ -48,7 +48,7 @@ final class BrowserCommand extends WeftCommand {
             names = "--valid",
             paramLabel = "TIME",
             converter = DurationConverter.class,
- description = "How long that session lasts once the link is opened: up to 12h (default: 1h).")
+            description = "How long that session lasts once the link is opened: up to 12h (default: 1h).")
     private @Nullable Duration valid;
 
     @Option(names = "--end", description = "End all such sessions on this machine, and withdraw the unused links.")
@@ -89,15 +89,20 @@ final class BrowserCommand extends WeftCommand {
         out().flush();
         URI page = URI.create(link.url());
         err().println("Open this link within " + DurationConverter.text(Duration.ofSeconds(link.linkSeconds()))
-                + ". It works once, and the session ends after " + DurationConverter.text(Duration.ofSeconds(link.sessionSeconds()))
+                + ". It works once, and the session ends after "
+                + DurationConverter.text(Duration.ofSeconds(link.sessionSeconds()))
                 + " or with '" + command() + " page --end'.");
-        err().println("From another machine, forward the port first: ssh -L " + page.getAuthority() + ":" + page.getAuthority() + " " + HostName.read());
+        err().println("From another machine, forward the port first: ssh -L " + page.getAuthority() + ":"
+                + page.getAuthority() + " " + HostName.read());
     }
 
     private void endSessions() {
         ConsoleJson.Ended ended = ask(agent -> agent.delete("/v1/console", ConsoleJson.Ended.class));
-        out().println(json ? Json.pretty(ended)
-                : "Ended " + ended.sessions() + (ended.sessions() == 1 ? " session" : " sessions") + ". No link is valid any more.");
+        out().println(
+                        json
+                                ? Json.pretty(ended)
+                                : "Ended " + ended.sessions() + (ended.sessions() == 1 ? " session" : " sessions")
+                                        + ". No link is valid any more.");
     }
 
     private void openBrowser(String url) {

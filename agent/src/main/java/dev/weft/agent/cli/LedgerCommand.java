@@ -1,8 +1,7 @@
 package dev.weft.agent.cli;
-import picocli.CommandLine.Mixin;
-import dev.weft.agent.cli.command.OutputOptions;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.weft.agent.cli.command.OutputOptions;
 import dev.weft.agent.cli.command.WeftCommand;
 import dev.weft.agent.cli.text.NaturalOrder;
 import dev.weft.agent.cli.text.Query;
@@ -26,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 

@@ -5,7 +5,42 @@ import java.util.List;
 
 /** The files of the agent's page. The lab's page shares its style and wording. */
 public final class AgentPage {
-    static final List<String> ASSETS = List.of("activity.css", "activity.js", "admin.js", "app.js", "changes.js", "console.css", "detail.js", "editor.js", "fields.js", "findings.js", "guest-configuration.js", "guests.js", "icon.svg", "invites.js", "live.js", "map-layout.js", "map.css", "map.js", "members.js", "moments.js", "overview.js", "parts.js", "past.js", "place.js", "question.js", "reach.js", "routes.js", "rules.js", "sheet.js", "signing.js", "style.css", "tabs.js", "trust.js", "verdict.js", "words.js");
+    static final List<String> ASSETS = List.of(
+            "activity.css",
+            "activity.js",
+            "admin.js",
+            "app.js",
+            "changes.js",
+            "console.css",
+            "detail.js",
+            "editor.js",
+            "fields.js",
+            "findings.js",
+            "guest-configuration.js",
+            "guests.js",
+            "icon.svg",
+            "invites.js",
+            "live.js",
+            "map-layout.js",
+            "map.css",
+            "map.js",
+            "members.js",
+            "moments.js",
+            "overview.js",
+            "parts.js",
+            "past.js",
+            "place.js",
+            "question.js",
+            "reach.js",
+            "routes.js",
+            "rules.js",
+            "sheet.js",
+            "signing.js",
+            "style.css",
+            "tabs.js",
+            "trust.js",
+            "verdict.js",
+            "words.js");
 
     public static final PageFiles FILES = new PageFiles(AgentPage.class, "page/", ASSETS);
 

@@ -1,13 +1,13 @@
 package dev.weft.agent.http;
-import dev.weft.agent.http.console.Console;
-import dev.weft.agent.http.connection.AccessCheck;
-import dev.weft.agent.http.json.PageJson;
 
+import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Connectors;
 import dev.weft.agent.http.connection.SlowClients;
 import dev.weft.agent.http.connection.TcpListeners;
+import dev.weft.agent.http.console.Console;
 import dev.weft.agent.http.event.EventHub;
 import dev.weft.agent.http.event.EventRoutes;
+import dev.weft.agent.http.json.PageJson;
 import dev.weft.agent.http.monitoring.MembershipTimes;
 import dev.weft.agent.http.monitoring.Metrics;
 import dev.weft.agent.http.monitoring.OperationsRoutes;
@@ -75,7 +75,9 @@ final class HttpServer {
                 connector.addEventListener(slowClients.connections());
                 return connector;
             });
-            Console console = new Console(agent.controlPlane()::snapshot, () -> PageJson.at(ports.local()).url());
+            Console console = new Console(
+                    agent.controlPlane()::snapshot,
+                    () -> PageJson.at(ports.local()).url());
             // Longer responses are compressed for clients that support it.
             config.routes.before(context -> context.header("Vary", "Accept-Encoding"));
             config.routes.before(context -> AccessCheck.check(context, console::admits));

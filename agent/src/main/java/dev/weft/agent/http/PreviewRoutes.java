@@ -1,6 +1,6 @@
 package dev.weft.agent.http;
-import dev.weft.agent.http.connection.AccessCheck;
 
+import dev.weft.agent.http.connection.AccessCheck;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.json.PreviewJson;
 import dev.weft.agent.http.json.PreviewRequestJson;
@@ -44,7 +44,8 @@ final class PreviewRoutes {
 
     void register(RoutesConfig routes) {
         routes.post("/v1/previews", context -> {
-            PreviewRequestJson request = RequestBody.read(context, PreviewRequestJson.class, AgentServer.MAX_BODY_BYTES);
+            PreviewRequestJson request =
+                    RequestBody.read(context, PreviewRequestJson.class, AgentServer.MAX_BODY_BYTES);
             if (request.recovery() != null && !AccessCheck.isOnSocket(context)) {
                 throw new Problem(403, "the recovery phrase is not accepted from a browser: use 'weft recover'");
             }

@@ -1,6 +1,5 @@
 package dev.weft.agent.http;
 
-
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.http.event.EventRoutes;
 import dev.weft.agent.http.json.EmptyBodyJson;
@@ -47,8 +46,7 @@ final class Routes {
     }
 
     void register(RoutesConfig routes) {
-        
-        
+
         Answers.read(routes, "/v1/status", context -> Answers.json(context, Views.status(agent, snapshot())));
         Answers.read(routes, "/v1/members", context -> Answers.json(context, Views.members(agent)));
         Answers.read(routes, "/v1/members/{idOrName}", this::member);

@@ -1,12 +1,12 @@
 package dev.weft.agent.routing;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 import com.google.zxing.WriterException;
 import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
 import com.google.zxing.qrcode.encoder.ByteMatrix;
 import com.google.zxing.qrcode.encoder.Encoder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Draws a QR code, for the page or for a terminal. */
 public final class QrCode {
@@ -42,7 +42,10 @@ public final class QrCode {
         return Optional.of(rows);
     }
 
-    /** In block characters, two rows to a line. A text that is too long, by very many public routes, is left to be copied. */
+    /**
+     * In block characters, two rows to a line. A text that is too long, by very many public routes, is left to be
+     * copied.
+     */
     public static String forTerminal(String text) {
         return rows(text).map(QrCode::blocks).orElse(text);
     }

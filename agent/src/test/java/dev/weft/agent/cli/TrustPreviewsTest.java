@@ -1,7 +1,4 @@
 package dev.weft.agent.cli;
-import java.util.Map;
-import dev.weft.controlplane.rules.ReservedNames;
-import dev.weft.controlplane.Topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,11 +14,13 @@ import dev.weft.agent.testing.SampleLedger;
 import dev.weft.agent.testing.Samples;
 import dev.weft.controlplane.FeatureLevel;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.Topic;
 import dev.weft.controlplane.identity.JoinTerms;
 import dev.weft.controlplane.identity.RecoveryPhrase;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
 import dev.weft.controlplane.routing.Ranges;
+import dev.weft.controlplane.rules.ReservedNames;
 import dev.weft.program.command.ExitCode;
 import dev.weft.program.json.Json;
 import java.io.IOException;
@@ -31,6 +30,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
@@ -318,12 +318,17 @@ class TrustPreviewsTest {
 
     @Test
     void givenNameIsRefusedWithTheCommandThatRemovesIt() {
-        mesh.state(1, new Topic<Map<String, String>>(ReservedNames.TOPIC, true, fields -> fields, (key, fields) -> fields), "nas", Map.of("addresses", "192.168.1.20"));
+        mesh.state(
+                1,
+                new Topic<Map<String, String>>(ReservedNames.TOPIC, true, fields -> fields, (key, fields) -> fields),
+                "nas",
+                Map.of("addresses", "192.168.1.20"));
 
-        for (String command : List.of("revoke nas", "role set nas admin --dry-run", "invite --replace nas --dry-run", "tag set nas")) {
-            assertThat(runOn(1, command.split(" ", -1)).err()).as(command).contains("given to a host", "weft name remove nas");
+        for (String command : List.of(
+                "revoke nas", "role set nas admin --dry-run", "invite --replace nas --dry-run", "tag set nas")) {
+            assertThat(runOn(1, command.split(" ", -1)).err())
+                    .as(command)
+                    .contains("given to a host", "weft name remove nas");
         }
     }
-
-
 }

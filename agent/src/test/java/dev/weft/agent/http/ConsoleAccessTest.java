@@ -1,13 +1,17 @@
 package dev.weft.agent.http;
 
-import dev.weft.agent.cli.CommandRun;
-import dev.weft.agent.testing.FakeAgentNode;
-import dev.weft.agent.hosts.GivenNames;
-import dev.weft.agent.testing.MadeUpMesh;
-import dev.weft.agent.testing.SampleLedger;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weft.agent.cli.CommandRun;
+import dev.weft.agent.hosts.GivenNames;
+import dev.weft.agent.http.connection.ListenAddresses;
+import dev.weft.agent.http.console.ConsoleJson;
+import dev.weft.agent.testing.FakeAgentNode;
+import dev.weft.agent.testing.MadeUpMesh;
+import dev.weft.agent.testing.SampleLedger;
+import dev.weft.controlplane.Snapshot;
+import dev.weft.program.client.HttpReply;
+import dev.weft.program.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,11 +24,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import dev.weft.agent.http.connection.ListenAddresses;
-import dev.weft.agent.http.console.ConsoleJson;
-import dev.weft.controlplane.Snapshot;
-import dev.weft.program.client.HttpReply;
-import dev.weft.program.json.Json;
 
 /** Who may change what through the local TCP port. */
 @Timeout(60)
@@ -53,7 +52,8 @@ class ConsoleAccessTest {
     private HttpReply ask(String route, String token, String body, String... headers) throws IOException {
         List<String> sent = headers.length > 0 ? List.of(headers) : List.of("Host: localhost", "X-Weft-Console: 1");
         String request = route + " HTTP/1.1\r\nConnection: close\r\nContent-Length: " + body.length() + "\r\n"
-                + (token.isEmpty() ? "" : "Authorization: Bearer " + token + "\r\n") + String.join("\r\n", sent) + "\r\n\r\n" + body;
+                + (token.isEmpty() ? "" : "Authorization: Bearer " + token + "\r\n") + String.join("\r\n", sent)
+                + "\r\n\r\n" + body;
         try (Socket client = new Socket(local.getAddress(), local.getPort())) {
             client.setSoTimeout(10_000);
             client.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
@@ -63,7 +63,9 @@ class ConsoleAccessTest {
 
     private String link() throws IOException {
         String json = CommandRun.in(folder, "page", "--admin", "--json").out();
-        return Json.read(json.getBytes(StandardCharsets.UTF_8), ConsoleJson.NewLink.class).url().replaceFirst(".*#", "");
+        return Json.read(json.getBytes(StandardCharsets.UTF_8), ConsoleJson.NewLink.class)
+                .url()
+                .replaceFirst(".*#", "");
     }
 
     private String open(String link) throws IOException {
@@ -71,7 +73,8 @@ class ConsoleAccessTest {
     }
 
     private int nameHost(String token, String... headers) throws IOException {
-        return ask("POST /v1/names", token, "{\"name\":\"nas\",\"addresses\":[\"192.168.1.20\"]}", headers).status();
+        return ask("POST /v1/names", token, "{\"name\":\"nas\",\"addresses\":[\"192.168.1.20\"]}", headers)
+                .status();
     }
 
     /** Every route but those that read, with a value for each parameter. */
@@ -157,7 +160,8 @@ class ConsoleAccessTest {
     void plainMemberGetsNoLinkAndLosesItsSession() throws IOException {
         String session = open(link());
         Snapshot asOwner = agent.controlPlane.snapshot;
-        Snapshot asMember = new Snapshot(asOwner.version(), mesh.id(2), asOwner.standing(), asOwner.view(), asOwner.reach());
+        Snapshot asMember =
+                new Snapshot(asOwner.version(), mesh.id(2), asOwner.standing(), asOwner.view(), asOwner.reach());
         agent.controlPlane.snapshot = asMember;
 
         assertThat(CommandRun.in(folder, "page", "--admin").err()).contains("neither an owner nor an admin");
@@ -169,6 +173,7 @@ class ConsoleAccessTest {
     @Test
     void commandKeepsTheLinkOutOfProcessListsAndWithinItsLimit() {
         assertThat(CommandRun.in(folder, "page", "--admin", "--open").err()).contains("list of processes");
-        assertThat(CommandRun.in(folder, "page", "--admin", "--valid", "13h").err()).contains("12 h");
+        assertThat(CommandRun.in(folder, "page", "--admin", "--valid", "13h").err())
+                .contains("12 h");
     }
 }

@@ -141,8 +141,13 @@ class OpenApiTest {
         HttpReply link = http.send("POST", "/v1/console/links", "{}");
         check("POST", "/v1/console/links", "a link", link);
         String token = Json.tree(link.body()).get("url").asText().replaceFirst(".*#", "");
-        check("POST", "/v1/console/session", "a session", http.send(
-                "POST /v1/console/session HTTP/1.1\r\nHost: weft\r\nConnection: close\r\nAuthorization: Bearer " + token + "\r\n\r\n"));
+        check(
+                "POST",
+                "/v1/console/session",
+                "a session",
+                http.send(
+                        "POST /v1/console/session HTTP/1.1\r\nHost: weft\r\nConnection: close\r\nAuthorization: Bearer "
+                                + token + "\r\n\r\n"));
     }
 
     private void call(List<String[]> calls, Set<String> called) throws IOException {

@@ -1,12 +1,11 @@
 package dev.weft.program.http;
-import java.util.function.Predicate;
 
 import io.javalin.http.Context;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-
 
 /**
  * Rejects unauthorized requests to a loopback interface. A third-party page in the same browser has no token and cannot

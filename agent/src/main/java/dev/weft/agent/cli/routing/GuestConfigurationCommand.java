@@ -1,5 +1,4 @@
 package dev.weft.agent.cli.routing;
-import dev.weft.agent.routing.QrCode;
 
 import dev.weft.agent.cli.command.DryRunOptions;
 import dev.weft.agent.cli.command.WeftCommand;
@@ -9,6 +8,7 @@ import dev.weft.agent.cli.text.DeadlineConverter.Deadline;
 import dev.weft.agent.cli.text.PathConverter;
 import dev.weft.agent.http.json.GuestsJson;
 import dev.weft.agent.routing.GuestConfiguration;
+import dev.weft.agent.routing.QrCode;
 import dev.weft.controlplane.identity.BouncyCastleCrypto;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.controlplane.identity.PrivateKey32;

@@ -1,9 +1,9 @@
 package dev.weft.agent.http.connection;
-import java.util.function.Predicate;
 
 import dev.weft.program.http.Problem;
 import io.javalin.http.Context;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +47,8 @@ public final class AccessCheck {
                     "other members may read "
                             + String.join(", ", MESH_PATHS.stream().sorted().toList()) + " here, and nothing else");
         }
-        if (!READING.contains(context.method().name()) && !(accessPoint == AccessPoint.LOCAL && admitted.test(context))) {
+        if (!READING.contains(context.method().name())
+                && !(accessPoint == AccessPoint.LOCAL && admitted.test(context))) {
             throw new Problem(
                     403, "this port is for reading; " + context.method() + " works on the agent's Unix socket");
         }

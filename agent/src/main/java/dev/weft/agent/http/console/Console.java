@@ -3,8 +3,8 @@ package dev.weft.agent.http.console;
 import dev.weft.agent.http.connection.Answers;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.routing.QrCode;
-import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.Role;
+import dev.weft.controlplane.Snapshot;
 import dev.weft.controlplane.identity.Entropy;
 import dev.weft.program.http.Problem;
 import dev.weft.program.http.RequestBody;
@@ -25,15 +25,16 @@ public final class Console {
     private static final Duration MAX_SESSION = Duration.ofHours(12);
     private static final int MAX_BODY_BYTES = 8 * 1024;
     private static final String SESSION = "/v1/console/session";
-    private static final String ENDED = "the link was used or has expired, or the session has ended; 'sudo weft page --admin' prints a new link";
+    private static final String ENDED =
+            "the link was used or has expired, or the session has ended; 'sudo weft page --admin' prints a new link";
     private static final Logger LOG = LoggerFactory.getLogger(Console.class);
 
     /**
-     * All that a session may change, or preview. What concerns the machine itself, the recovery phrase or further links stays
-     * with the Unix socket.
+     * All that a session may change, or preview. What concerns the machine itself, the recovery phrase or further links
+     * stays with the Unix socket.
      */
-    private static final Pattern ALLOWED = Pattern.compile(
-            "POST /v1/(previews|invites|revocations|roles|rules/check|console/(session|qr))"
+    private static final Pattern ALLOWED =
+            Pattern.compile("POST /v1/(previews|invites|revocations|roles|rules/check|console/(session|qr))"
                     + "|POST /v1/(previews/)?(routes/(approve|remove)|guests(/[^/]+(/renew)?)?|names|rules(/keep)?)"
                     + "|PUT /v1/members/[^/]+/tags"
                     + "|DELETE /v1/(console|invites/[^/]+|(previews/)?(guests|names)/[^/]+)");
@@ -63,7 +64,8 @@ public final class Console {
      */
     public boolean admits(Context context) {
         if (TokenAccess.tokenOf(context).isEmpty()
-                || !ALLOWED.matcher(context.method().name() + " " + context.path()).matches()) {
+                || !ALLOWED.matcher(context.method().name() + " " + context.path())
+                        .matches()) {
             return false;
         }
         if (role() == Role.MEMBER) {
@@ -91,12 +93,15 @@ public final class Console {
 
     private void link(Context context) throws IOException {
         long seconds = Objects.requireNonNullElse(
-                RequestBody.read(context, ConsoleJson.LinkRequest.class, MAX_BODY_BYTES).sessionSeconds(),
+                RequestBody.read(context, ConsoleJson.LinkRequest.class, MAX_BODY_BYTES)
+                        .sessionSeconds(),
                 DEFAULT_SESSION.toSeconds());
         if (seconds < 1 || seconds > MAX_SESSION.toSeconds()) {
             throw Problem.ofField("sessionSeconds", "a session lasts from 1 s to " + MAX_SESSION.toHours() + " h");
         } else if (role() == Role.MEMBER) {
-            throw new Problem(409, "this machine is neither an owner nor an admin, so its page can change nothing; 'weft role' lists those that are");
+            throw new Problem(
+                    409,
+                    "this machine is neither an owner nor an admin, so its page can change nothing; 'weft role' lists those that are");
         }
         String url = pageUrl.get() + "#" + sessions.link(Duration.ofSeconds(seconds));
         Answers.json(context, new ConsoleJson.NewLink(url, Sessions.LINK_LIFETIME.toSeconds(), seconds));
@@ -122,7 +127,8 @@ public final class Console {
     }
 
     private static void draw(Context context) throws IOException {
-        String text = RequestBody.read(context, ConsoleJson.CodeRequest.class, MAX_BODY_BYTES).text();
+        String text = RequestBody.read(context, ConsoleJson.CodeRequest.class, MAX_BODY_BYTES)
+                .text();
         if (text == null || text.isEmpty()) {
             throw Problem.ofField("text", "the text is missing");
         }

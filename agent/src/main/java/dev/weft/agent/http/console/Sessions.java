@@ -25,8 +25,8 @@ final class Sessions {
     private final Deque<Token> sessions = new ArrayDeque<>();
 
     /**
-     * A secret that ends by whichever clock gets there first: the monotonic one stands still while a laptop sleeps, and the
-     * other can be set back.
+     * A secret that ends by whichever clock gets there first: the monotonic one stands still while a laptop sleeps, and
+     * the other can be set back.
      *
      * @param session how long the session lasts
      */
@@ -76,13 +76,18 @@ final class Sessions {
         random.nextBytes(bytes);
         String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
         tokens.addLast(new Token(
-                secret, clock.monotonicMillis() + lifetime.toMillis(), clock.epochSeconds() + lifetime.toSeconds(), session));
+                secret,
+                clock.monotonicMillis() + lifetime.toMillis(),
+                clock.epochSeconds() + lifetime.toSeconds(),
+                session));
         return secret;
     }
 
     private Optional<Token> find(Deque<Token> tokens, String secret) {
         dropEnded(tokens);
-        return tokens.stream().filter(token -> TokenAccess.isSame(token.secret(), secret)).findFirst();
+        return tokens.stream()
+                .filter(token -> TokenAccess.isSame(token.secret(), secret))
+                .findFirst();
     }
 
     private void dropEnded(Deque<Token> tokens) {

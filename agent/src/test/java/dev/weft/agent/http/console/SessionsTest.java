@@ -98,7 +98,10 @@ class SessionsTest {
 
     @Test
     void oneSessionTooManyEndsTheOldest() {
-        List<String> all = Stream.generate(this::session).limit(Sessions.MAX_TOKENS + 1).toList();
-        assertThat(all).filteredOn(session -> sessions.timeLeft(session).isEmpty()).containsExactly(all.get(0));
+        List<String> all =
+                Stream.generate(this::session).limit(Sessions.MAX_TOKENS + 1).toList();
+        assertThat(all)
+                .filteredOn(session -> sessions.timeLeft(session).isEmpty())
+                .containsExactly(all.get(0));
     }
 }
