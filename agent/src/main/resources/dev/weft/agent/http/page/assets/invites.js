@@ -58,7 +58,8 @@ export function showToken({ token, name, validitySeconds, uses, notes: remarks }
       arrival.className = 'problem';
       arrival.replaceChildren(`The invite is ${state}.`);
     }
-    return state !== 'open';
+    // A machine goes by its id until it has announced its name.
+    return state !== 'open' && !joined.some((one) => one.id.startsWith(one.name));
   });
 }
 
