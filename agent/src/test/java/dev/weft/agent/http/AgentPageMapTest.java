@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weft.agent.testing.MadeUpMesh;
+import dev.weft.agent.testing.Samples;
 import dev.weft.chat.browser.Browser;
 import dev.weft.controlplane.TunnelReport;
 import dev.weft.controlplane.TunnelReport.State;
+import dev.weft.controlplane.identity.IpPrefix;
 import dev.weft.controlplane.identity.NodeId;
+import dev.weft.controlplane.routing.Gateway;
 import dev.weft.controlplane.routing.Guest;
 import dev.weft.controlplane.routing.Offer;
-import dev.weft.agent.testing.Samples;
-import dev.weft.controlplane.identity.IpPrefix;
-import dev.weft.controlplane.routing.Gateway;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 class AgentPageMapTest extends PageInBrowser {
     private static final String CAPTION = ".map-caption";
-    private static final String PLACES = "return [...document.querySelectorAll('.map-member')].map(e => e.style.cssText)";
+    private static final String PLACES =
+            "return [...document.querySelectorAll('.map-member')].map(e => e.style.cssText)";
     /** The texts of the labels that overlap another one or leave the map. */
     private static final String MISPLACED = """
             const stage = document.querySelector('.map-stage').getBoundingClientRect();
@@ -36,7 +37,8 @@ class AgentPageMapTest extends PageInBrowser {
                 || all.some(([f, b]) => e !== f && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom))
               .map(([e]) => e.textContent)""";
 
-    private final MadeUpMesh mesh = new MadeUpMesh("office", "gate", Instant.now().minus(Duration.ofDays(9)));
+    private final MadeUpMesh mesh =
+            new MadeUpMesh("office", "gate", Instant.now().minus(Duration.ofDays(9)));
     private final Map<NodeId, TunnelReport> reports = new HashMap<>();
     private int guests;
 
@@ -54,7 +56,8 @@ class AgentPageMapTest extends PageInBrowser {
         openMap(Map.of(), "Tunnels: 2 direct, 1 relayed. 3 of 3 members reported.");
 
         browser.awaitText(".map-stage", "awaits approval");
-        assertThat(browser.text(".map-stage")).contains("192.168.1.0/24", "exit, approved", "phone", "this machine, relay");
+        assertThat(browser.text(".map-stage"))
+                .contains("192.168.1.0/24", "exit, approved", "phone", "this machine, relay");
         assertThat(browser.count(".map-lines .relayed")).as("two legs").isEqualTo(2);
         checkEachLook("map-3");
 
@@ -78,7 +81,7 @@ class AgentPageMapTest extends PageInBrowser {
 
     @Test
     void twelveMembersShowOnlyWhatWasReported() throws Exception {
-        List.of("mail", "build-1", "build-2", "backup", "camera", "laptop-ana", "wiki", "nas", "printer", "שרת-הגיבוי")
+        List.of("mail", "build-1", "build-2", "backup", "camera", "laptop-ana", "wiki", "nas", "printer", "till")
                 .forEach(mesh::join);
         mesh.join("workstation-in-the-far-corner-of-the-second-floor");
         mesh.route(9, lan("192.168.1.0/24"));
@@ -97,13 +100,20 @@ class AgentPageMapTest extends PageInBrowser {
 
         browser.awaitText(".map-stage", "5 more guests");
         assertThat(browser.text(member(10))).contains("printer", "no report");
+        // The ledger admits no such name, so it is put into the agent's answers.
+        browser.run("const ask = fetch; window.fetch = async (...what) =>"
+                + " new Response((await (await ask(...what)).text()).replaceAll('\"till\"', '\"<b>שרת</b>\"'))");
+        browser.awaitText(member(11), "<b>שרת</b>");
         checkEachLook("map-12");
         browser.click(member(2));
         assertThat(browser.text(CAPTION)).contains("It reaches laptop-ana via wiki. Its tunnel to camera is down.");
         browser.picture("map-12-selected");
         browser.click(member(4));
-        assertThat(browser.text(CAPTION)).contains("build-2 is offline. It did not report", "Its tunnel to gate is down.");
-        assertThat(browser.count(".map-lines .map-line")).as("nobody else has said anything of it").isOne();
+        assertThat(browser.text(CAPTION))
+                .contains("build-2 is offline. It did not report", "Its tunnel to gate is down.");
+        assertThat(browser.count(".map-lines .map-line"))
+                .as("nobody else has said anything of it")
+                .isOne();
         browser.press(Browser.ESCAPE);
         browser.awaitText(CAPTION, "Select a member");
         assertThat(browser.console()).isEmpty();
@@ -154,7 +164,9 @@ class AgentPageMapTest extends PageInBrowser {
         agent.controlPlane.tunnelReports = reports;
         browser.window(1_280, 800, false);
         open("");
-        assertThat(agent.controlPlane.surveys).as("no survey before the map is opened").hasValue(0);
+        assertThat(agent.controlPlane.surveys)
+                .as("no survey before the map is opened")
+                .hasValue(0);
         browser.click("#tabs [data-view=map]");
         browser.awaitText(".map header", summary);
     }
