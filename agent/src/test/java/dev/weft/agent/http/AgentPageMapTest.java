@@ -173,7 +173,7 @@ class AgentPageMapTest extends PageInBrowser {
 
     /** Ends in the wide, light window. */
     private void checkEachLook(String picture) throws IOException {
-        for (int width : List.of(390, 760, 1_280)) {
+        for (int width : List.of(390, 960, 1_280)) {
             browser.window(width, 800, width == 390);
             browser.await("for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame)");
             assertThat(browser.run(MISPLACED)).as("misplaced at %d px", width).isEmpty();

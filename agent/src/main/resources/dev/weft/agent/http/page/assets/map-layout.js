@@ -2,7 +2,7 @@
 // behind them further out; a narrow window gets one column instead. Every member has a row of its own, so no names overlap.
 // Places follow from the order of the members and the width alone, never from a state, so a failure moves nobody.
 
-const MIN_RING_WIDTH = 700;
+const MIN_RING_WIDTH = 900;
 const MARGIN = 20;
 /** By the number of members: the diameter of a member's mark, and the least height of its row in a ring and in a column. */
 const SCALES = [
