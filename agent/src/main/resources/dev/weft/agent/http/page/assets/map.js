@@ -29,10 +29,10 @@ const ROUTES = {
   unapproved: ['doubt', 'awaits approval'],
   blocked: ['bad', 'blocked'],
   carrying: ['good', 'in use'],
-  local: ['plain', 'reached locally'],
+  local: ['neutral', 'reached locally'],
 };
 const GUESTS = { expired: 'expired', stranded: 'gateway lost its key' };
-const LEVELS = ['doubt', 'bad', 'good', 'plain'];
+const LEVELS = ['doubt', 'bad', 'good', 'neutral'];
 const ICONS = {
   member: 'M5 5h14v10H5zM9 19h6M12 15v4',
   dead: 'M7 7l10 10M17 7 7 17',
@@ -274,14 +274,14 @@ class NetworkMap {
 function routeLeaf({ range, lan, state }, routes) {
   const isExit = range === 'exit';
   const isSpare = !isExit && state === 'standby' && routes.some((other) => other.range === range && other.state === 'carrying');
-  const [level, word] = ROUTES[state] ?? ['plain', isSpare ? 'standby' : 'approved'];
+  const [level, word] = ROUTES[state] ?? ['neutral', isSpare ? 'standby' : 'approved'];
   return isExit ? { kind: 'exit', name: 'Internet', level, note: `exit, ${word}`, remark: word }
     : { kind: 'lan', name: range, level, note: word, remark: lan ? `${word}, really ${lan}` : word };
 }
 
 function guestLeaf({ name, state, latestHandshake }) {
   const remark = state !== 'valid' ? GUESTS[state] ?? state : latestHandshake === 'never' ? 'no handshake' : '';
-  return { kind: 'guest', name, level: state === 'valid' ? 'plain' : 'bad', note: remark ? `guest, ${remark}` : 'guest', remark };
+  return { kind: 'guest', name, level: state === 'valid' ? 'neutral' : 'bad', note: remark ? `guest, ${remark}` : 'guest', remark };
 }
 
 /** What needs attention stays in sight; the rest becomes one leaf. */
@@ -291,7 +291,7 @@ function fold(leaves, kind, noun) {
   const rest = sorted.slice(MAX_LEAVES - 1);
   const troubled = rest.filter(({ level }) => level === 'doubt' || level === 'bad');
   const note = troubled.length > 0 ? `${troubled.length} not usable` : '';
-  return [...sorted.slice(0, MAX_LEAVES - 1), { kind, name: `${rest.length} more ${noun}s`, level: troubled[0]?.level ?? 'plain', note }];
+  return [...sorted.slice(0, MAX_LEAVES - 1), { kind, name: `${rest.length} more ${noun}s`, level: troubled[0]?.level ?? 'neutral', note }];
 }
 
 const byUrgency = (leaves) => leaves.toSorted((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level));
