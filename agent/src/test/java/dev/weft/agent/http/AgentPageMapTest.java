@@ -81,7 +81,7 @@ class AgentPageMapTest extends PageInBrowser {
 
     @Test
     void twelveMembersShowOnlyWhatWasReported() throws Exception {
-        List.of("mail", "build-1", "build-2", "backup", "camera", "laptop-ana", "wiki", "nas", "printer", "שרת-הגיבוי")
+        List.of("mail", "build-1", "build-2", "backup", "camera", "laptop-ana", "wiki", "nas", "printer", "till")
                 .forEach(mesh::join);
         mesh.join("workstation-in-the-far-corner-of-the-second-floor");
         mesh.route(9, lan("192.168.1.0/24"));
@@ -100,6 +100,10 @@ class AgentPageMapTest extends PageInBrowser {
 
         browser.awaitText(".map-stage", "5 more guests");
         assertThat(browser.text(member(10))).contains("printer", "no report");
+        // The ledger admits no such name, so it is put into the agent's answers.
+        browser.run("const ask = fetch; window.fetch = async (...what) =>"
+                + " new Response((await (await ask(...what)).text()).replaceAll('\"till\"', '\"<b>שרת</b>\"'))");
+        browser.awaitText(member(11), "<b>שרת</b>");
         checkEachLook("map-12");
         browser.click(member(2));
         assertThat(browser.text(CAPTION)).contains("It reaches laptop-ana via wiki. Its tunnel to camera is down.");
@@ -169,7 +173,7 @@ class AgentPageMapTest extends PageInBrowser {
 
     /** Ends in the wide, light window. */
     private void checkEachLook(String picture) throws IOException {
-        for (int width : List.of(390, 760, 1_280)) {
+        for (int width : List.of(390, 960, 1_280)) {
             browser.window(width, 800, width == 390);
             browser.await("for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame)");
             assertThat(browser.run(MISPLACED)).as("misplaced at %d px", width).isEmpty();
