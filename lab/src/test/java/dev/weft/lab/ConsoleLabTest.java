@@ -70,6 +70,7 @@ class ConsoleLabTest {
         nameTheNas();
         addAPhone();
         tightenTheRules();
+        lookAtEachView();
         tagTheRouter();
         revokeTheRouter();
         assertThat(browser.console()).isEmpty();
@@ -165,7 +166,7 @@ class ConsoleLabTest {
         assertThat(browser.count(".lines .fault:nth-child(2)")).isOne();
         browser.picture("console-fault");
         browser.press(Browser.BACKSPACE);
-        browser.awaitText("#rules-verdict .loses", "nas");
+        browser.awaitText("#rules-verdict", "phone loses access to nas");
         browser.picture("console-effects");
 
         browser.click("#view-rules .actions .primary");
@@ -184,6 +185,28 @@ class ConsoleLabTest {
         closeWhenInForce();
         browser.awaitNoText(".trial", "on trial");
         assertThat(sites.fetch(PHONE, "192.168.1.20:445")).isEmpty();
+    }
+
+    private void lookAtEachView() throws IOException {
+        Map<String, String> texts = Map.of(
+                "machines", "node2.weft",
+                "map", "in use",
+                "phones", "Valid",
+                "routes", "nas.weft",
+                "rules", "Signed by node1",
+                "activity", "added the guest phone");
+        for (int width : List.of(390, 1_280)) {
+            browser.window(width, 860, false);
+            browser.dark(width == 390);
+            for (Map.Entry<String, String> view : texts.entrySet()) {
+                browser.click("#tabs [data-view=" + view.getKey() + "]");
+                browser.awaitText("#view-" + view.getKey(), view.getValue());
+                browser.picture("console-" + view.getKey() + "-" + width);
+                assertThat(browser.run("const main = document.querySelector('main'); return main.scrollWidth - main.clientWidth").asInt())
+                        .as("%s at %d px", view.getKey(), width)
+                        .isZero();
+            }
+        }
     }
 
     private void tagTheRouter() {
