@@ -1,13 +1,11 @@
 package dev.weft.lab;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.zxing.common.BitMatrix;
+import com.google.zxing.qrcode.decoder.Decoder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.zxing.BinaryBitmap;
-import com.google.zxing.DecodeHintType;
-import com.google.zxing.RGBLuminanceSource;
 import com.google.zxing.ReaderException;
-import com.google.zxing.common.HybridBinarizer;
-import com.google.zxing.qrcode.QRCodeReader;
 import dev.weft.chat.browser.Browser;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -32,6 +30,7 @@ class ConsoleLabTest {
     private static final int ROUTER = 2;
     private static final int PHONE = 3;
     private static final int NAS = 4;
+    private static final int QR_BORDER = 4;
 
     @TempDir
     private Path scratch;
@@ -146,16 +145,25 @@ class ConsoleLabTest {
         browser.awaitText("#guests", "Valid");
     }
 
-    /** Reads the QR code in a screenshot, as a camera would. */
-    private static String scan(Path screenshot) throws IOException, ReaderException {
+    /** Reads the QR code from the pixels of a screenshot. A search for it would miss some random codes, so the page says where it is. */
+    private String scan(Path screenshot) throws IOException, ReaderException {
         BufferedImage image = ImageIO.read(screenshot.toFile());
-        int width = image.getWidth();
-        int height = image.getHeight();
-        RGBLuminanceSource pixels =
-                new RGBLuminanceSource(width, height, image.getRGB(0, 0, width, height, null, 0, width));
-        return new QRCodeReader()
-                .decode(new BinaryBitmap(new HybridBinarizer(pixels)), Map.of(DecodeHintType.TRY_HARDER, true))
-                .getText();
+        JsonNode place = browser.run("const code = document.querySelector('.qr'), box = code.getBoundingClientRect();"
+                + " return {x: box.x, y: box.y, width: box.width, modules: code.viewBox.baseVal.width}");
+        int modules = place.get("modules").asInt();
+        double step = place.get("width").asDouble() / modules;
+        BitMatrix code = new BitMatrix(modules - 2 * QR_BORDER);
+        for (int y = 0; y < code.getHeight(); y++) {
+            for (int x = 0; x < code.getWidth(); x++) {
+                int pixel = image.getRGB(
+                        (int) (place.get("x").asDouble() + (QR_BORDER + x + 0.5) * step),
+                        (int) (place.get("y").asDouble() + (QR_BORDER + y + 0.5) * step));
+                if ((pixel & 0xff) < 128) {
+                    code.set(x, y);
+                }
+            }
+        }
+        return new Decoder().decode(code).getText();
     }
 
     private void tightenTheRules() throws IOException {

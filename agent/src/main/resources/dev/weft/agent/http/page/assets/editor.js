@@ -82,6 +82,7 @@ export class Editor {
     const answer = await check(text).catch((error) => ({ faults: [{ line: 0, message: error.message }] }));
     if (text !== this.#text.value) return;
     for (const { line } of answer.faults) this.#lines.children[line - 1]?.classList.add('fault');
+    for (const signer of this.#buttons.slice(0, -1)) signer.disabled = answer.faults.some(({ line }) => line > 0);
     this.#text.ariaInvalid = `${answer.faults.length > 0}`;
     this.#verdict.replaceChildren(...(answer.faults.length === 0 ? effects(answer) : answer.faults.map(({ line, message }) =>
       el('p', 'problem', line > 0 ? button('plain', () => this.#select(line), `Line ${line}:`) : '', ' ', ...withCommands(message)))));

@@ -4,7 +4,7 @@ import { role, send } from './admin.js';
 import { byId, el, isolated } from './dom.js';
 import { choice, items, moreOptions, tagsField, textField } from './fields.js';
 import { read } from './live.js';
-import { action, heading, locked, notes, redraw, table } from './parts.js';
+import { action, heading, locked, redraw, table } from './parts.js';
 import { openSheet, paragraph, pasteable } from './sheet.js';
 import { poll, rehearsed, reviewAtOnce } from './signing.js';
 import * as words from './words.js';
@@ -40,13 +40,13 @@ function invite() {
 }
 
 /** Shows a token once, in the step that `open(content)` makes, and tells who arrives with it. */
-export function showToken({ token, name, validitySeconds, uses, notes: remarks }, open) {
+export function showToken({ token, name, validitySeconds, uses }, open) {
   const arrival = Object.assign(el('p', 'waiting', 'Waiting for the machine to join …'), { role: 'status' });
   const step = open([
     // From standard input, so that other users of that machine do not see it among the processes.
     pasteable(`sudo weft join - <<END\n${token}\nEND`),
     paragraph(`Whoever has these lines can join, so they are shown only once. Invite ${name} is valid for ${words.span(validitySeconds)}, for ${words.count(uses, 'machine')}.`, 'soft'),
-    ...notes(remarks),
+    paragraph("The machine must be able to reach a member by UDP. If this network is behind a router, a machine outside it needs a port forward and the setting 'publicEndpoint' here.", 'soft'),
     arrival,
   ]);
   poll(step, async () => {

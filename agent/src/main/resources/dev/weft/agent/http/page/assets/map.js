@@ -29,6 +29,7 @@ const ROUTES = {
   unapproved: ['doubt', 'awaits approval'],
   blocked: ['bad', 'blocked'],
   carrying: ['good', 'in use'],
+  standby: ['neutral', 'stands by'],
   local: ['neutral', 'reached locally'],
 };
 const GUESTS = { expired: 'expired', stranded: 'gateway lost its key' };

@@ -61,7 +61,7 @@ function offers(waiting) {
 
 function approved(routes, members) {
   return routes.length === 0 ? el('p', 'empty', 'No route or exit is approved.')
-    : table(['Leads to', 'Router', 'From this machine', 'Approved by', ''], routes.map((route) => [
+    : table(['Leads to', 'Router', 'State here', 'Approved by', ''], routes.map((route) => [
       destination(route), route.router.name, state(route, members), route.approvedBy.name,
       action('owner', 'Withdraw', subject(route), () => withdraw(route), 'quiet refused')]));
 }

@@ -22,7 +22,7 @@ export function access(member, rules) {
 
 function origin({ entry, author, since, binds }) {
   if (entry === '') return "From this machine's settings. They apply only to this machine.";
-  return `Signed by ${author} on ${words.time(since)}. They apply to ${words.some(binds) || 'no member'}.`;
+  return `Signed by ${author} on ${words.time(since)}.${binds.length > 0 ? ` They limit who reaches ${words.some(binds)}.` : ''}`;
 }
 
 function inForce(rules, members) {
