@@ -20,6 +20,7 @@ public final class AgentPage {
             "guests.js",
             "icon.svg",
             "invites.js",
+            "laggards.js",
             "live.js",
             "map-layout.js",
             "map.css",

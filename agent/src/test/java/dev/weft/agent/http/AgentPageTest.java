@@ -182,6 +182,27 @@ class AgentPageTest extends PageInBrowser {
     }
 
     @Test
+    void onlineMemberThatKeepsNotConfirmingIsAProblem() {
+        show(office(), TUNNELS);
+        open("");
+        String verdicts = browser.await("""
+                        const { laggards } = await import('/assets/laggards.js');
+                        const { judge } = await import('/assets/words.js');
+                        const services = [{ name: 'weft-mesh', attributes: { version: '0.4.0' } }];
+                        const members = [{ id: 'stuck', status: 'alive', services }, { id: 'off', status: 'dead', services },
+                          { id: 'old', status: 'alive', services: [] }];
+                        const after = (millis, unconfirmed) => {
+                          performance.now = () => millis;
+                          return [...laggards(members, unconfirmed)].join();
+                        };
+                        const all = ['stuck', 'off', 'old'];
+                        return [after(0, all), after(29000, all), after(31000, all), after(32000, []), after(33000, all),
+                          judge({ status: 'alive', lagging: true }).level].join('|');
+                        """).asText();
+        assertThat(verdicts).isEqualTo("||stuck|||doubt");
+    }
+
+    @Test
     void backgroundTabSendsNoRequests() {
         show(office(), TUNNELS);
         open("");

@@ -128,8 +128,8 @@ class OpenApiTest {
         agent.controlPlane.follow(mesh);
         check("GET", "/v1/ledger", "a fact", http.get("/v1/ledger?kind=stated"));
         check("GET", "/v1/ledger", "the newest", http.get("/v1/ledger?newest=true&limit=1"));
-        call(decisions(), called);
         checkSession();
+        call(decisions(), called);
         called.addAll(List.of("POST /v1/console/links", "POST /v1/console/session", "GET /v1/events"));
         checkEvents();
 

@@ -48,7 +48,7 @@ public final class InviteCommand extends WeftCommand {
     private int uses;
 
     @Option(
-            names = {"--valid", "--expires"},
+            names = "--valid",
             paramLabel = "TIME",
             defaultValue = "1h",
             converter = DeadlineConverter.class,

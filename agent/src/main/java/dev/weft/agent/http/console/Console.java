@@ -1,6 +1,7 @@
 package dev.weft.agent.http.console;
 
 import dev.weft.agent.http.connection.Answers;
+import dev.weft.agent.http.json.EmptyBodyJson;
 import dev.weft.agent.os.Clock;
 import dev.weft.agent.routing.QrCode;
 import dev.weft.controlplane.Role;
@@ -109,6 +110,7 @@ public final class Console {
 
     /** Answers a link with its new session, and a session with itself. */
     private void session(Context context) throws IOException {
+        RequestBody.read(context, EmptyBodyJson.class, MAX_BODY_BYTES);
         String given = TokenAccess.tokenOf(context);
         String token = sessions.open(given).orElse(given);
         Duration left = sessions.timeLeft(token).orElseThrow(() -> new Problem(401, ENDED));

@@ -82,7 +82,7 @@ class OfflineCommandsTest {
         "invite --endpoint 127.0.0.1, no other machine can reach",
         "init --endpoint 203.0.113.777, neither an IP address nor a host name",
         "invite --uses many, --uses",
-        "invite --valid 1y, not a duration",
+        "invite --valid 1y, neither a duration nor a time",
         "join, give a token",
         "join - --token-file x, give a token",
         "agent --log-format xml, xml",

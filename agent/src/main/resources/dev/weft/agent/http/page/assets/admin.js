@@ -9,6 +9,8 @@ import * as words from './words.js';
 const ANSWER_WITHIN_MILLIS = 45_000;
 const session = new Session('weft-console', 'X-Weft-Console');
 let resuming = Promise.resolve();
+/** The step that says how to get a session. */
+let explanation = null;
 
 /** `admin` or `owner` in a session, and else `none`. */
 export const role = () => byId('app').dataset.role;
@@ -47,6 +49,7 @@ async function holds() {
     const answer = await session.request('POST', '/v1/console/session', { signal: AbortSignal.timeout(ANSWER_WITHIN_MILLIS) });
     const { token, secondsLeft, role: given } = await answer.json();
     session.keep(token);
+    if (explanation?.isShown) explanation.close();
     byId('app').dataset.role = given;
     say(byId('session'), `${given === 'owner' ? 'Owner' : 'Admin'} for ${words.span(secondsLeft)}`);
     byId('ended').hidden = true;
@@ -67,7 +70,7 @@ function showEnded(why) {
 /** Says how to get a session, or offers to end this one. */
 export function explainSession() {
   if (role() === 'none') {
-    openSheet('Make changes from this page',
+    explanation = openSheet('Make changes from this page',
       paragraph('This page is read-only. To invite machines, add phones, approve routes and sign rules, run this on the machine that serves it, which must be an owner or an admin:'),
       pasteable('sudo weft page --admin'),
       paragraph('Then open the link that it prints. The link works once, and the session ends by itself.'));

@@ -7,6 +7,7 @@ import { byId, say } from './dom.js';
 import { showFindings } from './findings.js';
 import * as guestsView from './guests.js';
 import * as invites from './invites.js';
+import { laggards } from './laggards.js';
 import { follow } from './live.js';
 import * as map from './map.js';
 import { MemberTable } from './members.js';
@@ -75,10 +76,12 @@ async function restore() {
 
 follow({
   fresh(toldMembers, toldStatus, rules, guests) {
+    const lagging = laggards(toldMembers, rules?.unconfirmed ?? []);
     members = toldMembers.map((member) => ({
       ...member,
       version: member.self ? toldStatus.version : words.version(member),
       access: rulesView.access(member, rules),
+      lagging: lagging.has(member.id),
       warnings: toldStatus.warnings.filter((warning) => warning.id === member.id).map((warning) => warning.text),
     }));
     resume();
@@ -91,7 +94,9 @@ follow({
     say(byId('node'), `seen from ${status.node.name ?? 'this machine'}`);
     show();
     tabs.show({ members, status, rules, guests });
-    tabs.count('routes', status.findings.filter(({ code }) => code === 'route-unapproved').length, 'waiting for approval');
+    const offers = status.findings.filter(({ code }) => code === 'route-unapproved').length;
+    tabs.mark('routes', offers > 0 ? `${offers}` : '', 'Waiting for approval');
+    tabs.mark('rules', rules?.rules.some((signed) => signed.trialSecondsLeft > 0) ? 'trial' : '', 'The rules lapse unless they are kept');
     past.heard(status.ledger.digest);
     if (isFirst) restore();
   },

@@ -43,7 +43,7 @@ export class Editor {
 
   constructor() {
     this.element = el('section', 'part for-admin',
-      heading('Change the rules', 'Once a line allows something to a machine, that machine accepts only what some line allows. Others stay open.'),
+      heading('Change the rules', 'Once a line allows something to a machine, that machine accepts only what some line allows. A line about a host behind a router closes the rest of its network too.'),
       this.#overtaken, el('div', 'editor', this.#lines, this.#text), this.#verdict, el('div', 'actions', ...this.#buttons));
     this.#text.setAttribute('aria-describedby', this.#verdict.id);
     this.#text.addEventListener('input', () => this.#edited());

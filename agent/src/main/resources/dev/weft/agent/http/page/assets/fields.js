@@ -19,7 +19,7 @@ export function checkbox(name, label, checked = false) {
   return el('label', 'tick', Object.assign(el('input'), { name, type: 'checkbox', checked }), label);
 }
 
-export const tagsField = (tags = []) => textField('tags', 'Tags', 'For the access rules; separate them with commas.', { value: tags.join(', ') });
+export const tagsField = (tags = [], hint = 'Words by which the access rules can name it, such as: servers, backup') => textField('tags', 'Tags', hint, { value: tags.join(', ') });
 
 /** The items of a field that holds a list. */
 export const items = (text = '') => text.split(/[\s,;]+/).filter(Boolean);

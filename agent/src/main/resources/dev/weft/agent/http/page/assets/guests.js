@@ -28,10 +28,10 @@ function connectionFields(members, guest) {
       'The machine that the device connects to. It must be reachable from wherever the device is, and can read its traffic.'),
     choice('expiry', 'Expires', [['', guest ? 'As before' : 'Never'], ...EXPIRIES]),
     tagsField(guest?.tags),
+    checkbox('dns', "Let it use names in .weft. All its DNS then goes to the gateway, and fails while that machine's agent is stopped.", true),
     moreOptions(
       textField('endpoint', 'Public address of the gateway', 'HOST or HOST:PORT, if the gateway is behind a port forward.'),
-      checkbox('exit', 'Send all of its traffic through the gateway, which must be an exit', guest?.exit),
-      checkbox('dns', 'Let it look up names in .weft, by sending all its DNS to the gateway', true)),
+      checkbox('exit', 'Send all of its traffic through the gateway, which must be an exit', guest?.exit)),
   ];
 }
 

@@ -26,10 +26,11 @@ export const terms = (values) => ({ validitySeconds: Number(values.validity), ad
 function invite() {
   openSheet('Invite a machine',
     paragraph('For a Linux machine on which Weft is installed. A phone, a Mac or a Windows PC is added under Phones.', 'soft'),
-    roleField('member'), validityField(), tagsField(),
+    roleField('member'), validityField(),
     moreOptions(
+      tagsField([], 'The rules must have them already. You can also set tags once the machine has joined.'),
       textField('uses', 'Number of machines', '', { type: 'number', min: 1, max: 10_000, value: 1, required: true }),
-      choice('absence', 'Remove them by themselves', ABSENCES, '', 'For short-lived machines, such as CI runners.')),
+      choice('absence', 'Remove them automatically', ABSENCES, '', 'For short-lived machines, such as CI runners.')),
   ).offer('Create the invite', async (values) => {
     const issued = await send('POST', '/v1/invites', {
       ...terms(values), uses: Number(values.uses), tags: items(values.tags), ephemeralSeconds: Number(values.absence) || undefined,

@@ -8,7 +8,7 @@ import { paragraph } from './sheet.js';
 import * as words from './words.js';
 
 function answer({ from, to, port, protocol, allowed, ports, decidedBy, obstacle, path, caveats }) {
-  const which = port > 0 ? ` on port ${port}${protocol && `/${protocol}`}` : allowed ? (ports === 'all' ? ' on every port' : ` on ${ports}`) : '';
+  const which = port > 0 ? ` on port ${port}${protocol && `/${protocol}`}` : allowed ? (ports === 'all' ? ' on every port' : ` on port ${ports}`) : '';
   return [
     el('p', allowed ? 'good' : 'problem', allowed ? 'Yes: ' : 'No: ', isolated(from), allowed ? ' may reach ' : ' may not reach ', isolated(to), `${which}.`),
     obstacle ? paragraph(words.sentence(obstacle)) : decidedBy ? decision(decidedBy) : paragraph('No rule applies to it.'),
@@ -36,11 +36,11 @@ export class Question {
     form.addEventListener('submit', async (event) => {
       event.preventDefault();
       const { from, to, port: typed } = Object.fromEntries(new FormData(form));
-      const [port, protocol] = typed.trim().split('/');
+      const [port, protocol] = typed.trim().replace(/^(any|all)$/i, '').split('/');
       const query = new URLSearchParams(Object.entries({ from: from.trim(), to: to.trim(), port, protocol }).filter(([, value]) => value));
       this.#result.replaceChildren(...await read(`/v1/access?${query}`).then(answer, (error) => [paragraph(words.sentence(error.message), 'problem')]));
     });
-    this.element = el('section', 'part', heading('May one reach another?'), form, this.#result, this.#names);
+    this.element = el('section', 'part', heading('May one reach another?', 'The answer follows the rules in force, not a draft.'), form, this.#result, this.#names);
   }
 
   /** An answer holds only for the rules that gave it. */

@@ -35,7 +35,7 @@ export function rehearsed(change, method, path, body) {
  * `change.render(preview)` a preview of another shape, and `change.isFinal` marks what cannot be undone.
  */
 export async function review(title, label, change, preview = null) {
-  const { render = differences, done = () => report('Signed') } = change;
+  const { render = differences, done = () => report(`Signed: ${title}`) } = change;
   const shown = preview ?? await change.preview();
   const again = preview && paragraph('The network has changed meanwhile, so nothing is signed yet. This is the new preview.', 'note');
   openSheet(title, again ?? '', ...render(shown)).offer(label, async () => {

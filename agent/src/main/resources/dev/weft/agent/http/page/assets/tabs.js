@@ -50,11 +50,11 @@ export class Tabs {
     Promise.resolve(this.#shows[name](news)).catch((error) => console.warn(error.message));
   }
 
-  /** Shows on a tab how many things there need attention. */
-  count(name, number, what) {
+  /** Shows on a tab that something there needs attention; an empty text says that nothing does. */
+  mark(name, text, title) {
     const badge = this.#links[name].querySelector('.badge');
-    say(badge, number > 0 ? `${number}` : '');
-    badge.title = `${number} ${what}`;
+    say(badge, text);
+    badge.title = title;
   }
 
   #follow() {

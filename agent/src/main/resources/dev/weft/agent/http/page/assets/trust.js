@@ -60,7 +60,7 @@ function revoke(member) {
 function replace(member) {
   const title = `Replace ${member.name}`;
   openSheet(title,
-    el('p', '', 'The machine is revoked now. The one that joins with the new invite takes over its name, addresses, tags and routes.'),
+    el('p', '', 'This revokes the machine, and gives you an invite. The machine that joins with it takes over its name, addresses, tags and routes.'),
     roleField('member'), validityField(), sinceField(member),
   ).offer('Preview', (values) => {
     const body = { ...terms(values), replace: member.id, since: since(values) };

@@ -50,6 +50,7 @@ export function judge(member) {
   if (tunnel === 'down') return { level: 'bad', why: `tunnel down, ${label}` };
   if (tunnel === 'none') return { level: 'bad', why: `no WireGuard peer, ${label}` };
   if (member.status === 'suspect') return { level: 'doubt', why: label };
+  if (member.lagging) return { level: 'doubt', why: 'does not confirm the decisions' };
   if (member.forked) return { level: 'doubt', why: 'forked' };
   if (member.self && member.status === 'unknown' && moment !== null) return { level: 'doubt', why: 'off or disconnected' };
   return { level: 'fine', why: '' };
