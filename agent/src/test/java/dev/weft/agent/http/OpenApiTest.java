@@ -356,6 +356,8 @@ class OpenApiTest {
                 "PreviewRequest",
                 "RoleRequest",
                 "TagsRequest",
+                "ConsoleLinkRequest",
+                "QrCodeRequest",
                 "RecoveryRequest",
                 "RecoveryKeyRequest");
         List<String> names = new ArrayList<>();
