@@ -1,11 +1,11 @@
 package dev.weft.lab;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.google.zxing.common.BitMatrix;
-import com.google.zxing.qrcode.decoder.Decoder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.zxing.ReaderException;
+import com.google.zxing.common.BitMatrix;
+import com.google.zxing.qrcode.decoder.Decoder;
 import dev.weft.chat.browser.Browser;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -145,7 +145,10 @@ class ConsoleLabTest {
         browser.awaitText("#guests", "Valid");
     }
 
-    /** Reads the QR code from the pixels of a screenshot. A search for it would miss some random codes, so the page says where it is. */
+    /**
+     * Reads the QR code from the pixels of a screenshot. A search for it would miss some random codes, so the page says
+     * where it is.
+     */
     private String scan(Path screenshot) throws IOException, ReaderException {
         BufferedImage image = ImageIO.read(screenshot.toFile());
         JsonNode place = browser.run("const code = document.querySelector('.qr'), box = code.getBoundingClientRect();"
@@ -155,9 +158,8 @@ class ConsoleLabTest {
         BitMatrix code = new BitMatrix(modules - 2 * QR_BORDER);
         for (int y = 0; y < code.getHeight(); y++) {
             for (int x = 0; x < code.getWidth(); x++) {
-                int pixel = image.getRGB(
-                        (int) (place.get("x").asDouble() + (QR_BORDER + x + 0.5) * step),
-                        (int) (place.get("y").asDouble() + (QR_BORDER + y + 0.5) * step));
+                int pixel = image.getRGB((int) (place.get("x").asDouble() + (QR_BORDER + x + 0.5) * step), (int)
+                        (place.get("y").asDouble() + (QR_BORDER + y + 0.5) * step));
                 if ((pixel & 0xff) < 128) {
                     code.set(x, y);
                 }
@@ -210,7 +212,9 @@ class ConsoleLabTest {
                 browser.click("#tabs [data-view=" + view.getKey() + "]");
                 browser.awaitText("#view-" + view.getKey(), view.getValue());
                 browser.picture("console-" + view.getKey() + "-" + width);
-                assertThat(browser.run("const main = document.querySelector('main'); return main.scrollWidth - main.clientWidth").asInt())
+                assertThat(browser.run(
+                                        "const main = document.querySelector('main'); return main.scrollWidth - main.clientWidth")
+                                .asInt())
                         .as("%s at %d px", view.getKey(), width)
                         .isZero();
             }

@@ -60,8 +60,10 @@ class AccessExplanationTest {
         addPhone(null, false);
         mesh.leave(router);
 
-        assertBlocked(explain("phone", "node3"), "has been replaced or revoked, or has left", "weft guest renew phone --via");
-        assertBlocked(explain("node3", "phone"), "has been replaced or revoked, or has left", "weft guest renew phone --via");
+        assertBlocked(
+                explain("phone", "node3"), "has been replaced or revoked, or has left", "weft guest renew phone --via");
+        assertBlocked(
+                explain("node3", "phone"), "has been replaced or revoked, or has left", "weft guest renew phone --via");
     }
 
     @Test
