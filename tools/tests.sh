@@ -164,7 +164,7 @@ selected_passes() { # options of Maven, among them -Dtest, -Dgroups or -Dexclude
     done
     wanted+=${unwanted:+" & !($unwanted)"}
     pass unit 1 "!lab${wanted//,/|}" "" "$@"
-    lab_pass lab 1 "lab${wanted//,/|}" "" "$@"
+    lab_pass lab 1 "lab${wanted//,/|}" "" -Dlab.long=true "$@"
 }
 
 summary() { "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp lab/target/test-classes dev.weft.house.RunSummary "$@"; }
@@ -175,7 +175,7 @@ second_try() { # options of Maven
     failed=$(summary failed "$reports"/lab*)
     [[ -n $failed ]] || return 0
     say "Once more, alone: $failed"
-    lab_pass second-try 1 'lab & !soak' "${failed//.//}" "$@"
+    lab_pass second-try 1 'lab & !soak' "${failed//.//}" -Dlab.long=true "$@"
 }
 
 # Maven's own last lines are advice about Maven; these say what became of the tests.

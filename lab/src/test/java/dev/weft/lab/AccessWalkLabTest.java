@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("lab")
 @Timeout(3_600)
+@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
 class AccessWalkLabTest {
     private static final int FOUNDER = 1;
     private static final List<Integer> HOSTS = List.of(1, 2, 3, 4);

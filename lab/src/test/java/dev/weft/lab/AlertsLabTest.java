@@ -24,10 +24,12 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Each alert of the package fires for a real fault, and ends after it. All faults are there at once, to save time. */
 @WithLab(nodes = 4)
 @Timeout(300)
+@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
 class AlertsLabTest {
     private static final List<Integer> ALL = List.of(1, 2, 3, 4);
     private static final String STATE = "/var/lib/weft/weft";

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("lab")
 @Timeout(420)
+@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
 class LostMachineLabTest {
     private static final String RULE = "allow all to node3 port 7001";
     private static final String[] ONLY_7001 = {"7001/tcp", "7001/udp"};

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("lab")
 @Timeout(7_200)
+@EnabledIfSystemProperty(named = "lab.long", matches = "true", disabledReason = "a part of './run check'")
 class ProductWalkLabTest {
     @Test
     void packetsListsAndPreviewsAgreeWithTheModelOfTheManual(@TempDir Path scratch) throws IOException {

@@ -245,7 +245,7 @@ class TrustPreviewsTest {
         assertThat(runOn(
                                 1,
                                 "invite",
-                                "--expires",
+                                "--valid",
                                 LocalDate.now(ZoneOffset.UTC).plusDays(10).toString())
                         .err())
                 .contains("valid until");

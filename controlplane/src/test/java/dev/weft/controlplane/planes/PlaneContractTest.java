@@ -81,13 +81,16 @@ class PlaneContractTest {
     void listenersHearEveryChangeOnceAndInOrder(PlaneKind kind) throws IOException {
         begin(kind);
         List<Snapshot> heard = new CopyOnWriteArrayList<>();
-        List<MembershipEvent> events = new CopyOnWriteArrayList<>();
+        List<List<MembershipEvent>> calls = new CopyOnWriteArrayList<>();
+        long versionBefore = first.planes().snapshot().version();
         Subscription subscription = first.planes().subscribe((snapshot, reported) -> {
             heard.add(snapshot);
-            events.addAll(reported);
+            calls.add(reported);
         });
-        assertThat(heard).containsExactly(first.planes().snapshot());
-        assertThat(events).isEmpty();
+        // The other machine may announce itself at any time, so only the first call is certain.
+        assertThat(heard.get(0).version())
+                .isBetween(versionBefore, first.planes().snapshot().version());
+        assertThat(calls.get(0)).isEmpty();
         for (int port = 1; port <= 5; port++) {
             Snapshot announced = get(first.planes().announce(first.facts(new Service("web", port, Map.of()))));
             assertThat(announced.view().member(announced.self()).orElseThrow().services())
@@ -98,7 +101,7 @@ class PlaneContractTest {
         for (int i = 1; i < heard.size(); i++) {
             assertThat(heard.get(i).version() - heard.get(i - 1).version()).isBetween(0L, 1L);
         }
-        assertThat(events)
+        assertThat(calls.stream().flatMap(List::stream))
                 .hasSizeGreaterThanOrEqualTo(5)
                 .allMatch(event -> event.kind() == MembershipEvent.Kind.UPDATED);
         subscription.close();

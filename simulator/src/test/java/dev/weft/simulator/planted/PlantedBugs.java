@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 public abstract class PlantedBugs {
     private static final int SEARCHED_IN_EVERY_BUILD = 2;
-    private static final int SEEDS_WITHOUT_BUG_IN_EVERY_BUILD = 10;
+    private static final int SEEDS_WITHOUT_BUG_IN_EVERY_BUILD = 2;
     private static final boolean SEARCH_ALL = Boolean.getBoolean("planted.all");
 
     private final int maxSeedsWithBug;

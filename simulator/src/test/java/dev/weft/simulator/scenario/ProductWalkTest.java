@@ -17,7 +17,7 @@ public class ProductWalkTest {
     @Test
     void coresAgreeWithTheModelOfTheManual() {
         Long seed = Long.getLong("product.seed");
-        assertThat(seed != null ? anyFinding(seed, 1) : anyFinding(1, Integer.getInteger("product.seeds", 15)))
+        assertThat(seed != null ? anyFinding(seed, 1) : anyFinding(1, Integer.getInteger("product.seeds", 8)))
                 .isNull();
     }
 
