@@ -17,6 +17,7 @@ classes() {
         awk '{ user = $1; sub(/^. /, ""); users[$0] = users[$0] user } END { for (name in users) print users[name], name }' |
         LC_ALL=C sort -k 2 >"$list"
     as_root rm -rf "$folder"
+    grep -q '^a' "$list" || fail "no run was taken for an agent's, so agents would start slowly" "see with_users in tools/classes.sh"
     say "$(wc -l <"$list") lines in $list"
 }
 
@@ -24,7 +25,7 @@ with_users() { # files of one run each; before each line who needs it: an agent 
     local file user
     for file; do
         user=c
-        ! grep -q '^dev/weft/agent/AgentDaemon$' "$file" || user=a
+        ! grep -q '^dev/weft/agent/.*/AgentDaemon$' "$file" || user=a
         ! grep -q '^dev/weft/chat/' "$file" || user=t
         sed "s/^/$user /" "$file"
     done
