@@ -79,6 +79,7 @@ public final class Walk {
                     () -> addGuest(owner()),
                     () -> changeGuest(owner()),
                     this::claimName,
+                    this::loseLastHolderOfTag,
                     this::changeRole,
                     this::revoke,
                     this::replace,
@@ -287,13 +288,36 @@ public final class Walk {
         assertThat(product.resolveWhileClaimed(machine, "nas")).isEqualTo(model.names.get("nas"));
     }
 
+    /** The rules restrict a tag that only guests have, and then those guests go. */
+    private void loseLastHolderOfTag() {
+        any(TAGS.stream()
+                        .filter(tag -> model.machines().stream()
+                                .noneMatch(machine -> machine.tags().contains(tag)))
+                        .toList())
+                .ifPresent(tag -> {
+                    int owner = owner();
+                    while (!model.guests.isEmpty()) {
+                        removeGuest(owner);
+                    }
+                    configure(owner, "guest" + (configurations + 1), 0, List.of(tag));
+                    settle();
+                    sign(owner, tag);
+                    check();
+                    removeGuest(owner);
+                });
+    }
+
     private void sign(int owner) {
+        sign(owner, pick(TAGS));
+    }
+
+    private void sign(int owner, String restricted) {
         List<String> senders = new ArrayList<>(List.of("tag:red", "tag:blue"));
         model.machines().forEach(machine -> senders.add("@" + machine.place()));
         senders.addAll(model.guests.keySet());
         List<String> receivers = new ArrayList<>(senders);
         receivers.addAll(List.of("all", "route:exit", Model.LAN_HOSTS.get(0), Model.PUBLIC_HOSTS.get(0)));
-        List<Line> file = new ArrayList<>(List.of(new Line(false, "tag:" + pick(TAGS), pick(receivers), 0)));
+        List<Line> file = new ArrayList<>(List.of(new Line(false, "tag:" + restricted, pick(receivers), 0)));
         senders.add("all");
         for (int left = random.nextInt(4); left > 0; left--) {
             file.add(new Line(random.nextInt(4) > 0, pick(senders), pick(receivers), pick(List.of(0, 0, 7_001))));
