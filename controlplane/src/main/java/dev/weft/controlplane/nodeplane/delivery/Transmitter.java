@@ -224,12 +224,20 @@ public final class Transmitter {
             return;
         }
         String kind = packet.message().kind().word();
+        if (packet.message() instanceof Ping ping) {
+            sealed.shortForm().sent(peer, ping);
+        }
         Optional<byte[]> inShort = packet.entries().isEmpty() ? shortForm.apply(key.get()) : Optional.empty();
         inShort.or(() -> sealed.seal(peer, key.get(), PacketCodec.encode(packet)))
                 .ifPresent(datagram -> to.forEach(address -> {
                     outbox.count("entries.sent", packet.entries().size());
                     outbox.send(kind, address, datagram, probe);
                 }));
+    }
+
+    /** Whether a datagram has come from the peer in this run. */
+    public boolean wasHeard(NodeId peer) {
+        return addresses.wasHeard(peer);
     }
 
     /** Sends an introduction, unless one was sent a moment ago. */

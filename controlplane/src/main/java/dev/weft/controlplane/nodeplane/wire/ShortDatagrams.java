@@ -74,12 +74,18 @@ public final class ShortDatagrams {
         }
     }
 
+    /** Records a ping. The answer to a long one may be short too. */
+    public void sent(NodeId peer, Ping ping) {
+        asked.put(peer, ping);
+    }
+
     /** Empty when the peer may not be able to read it. */
     public Optional<byte[]> ping(NodeId peer, PublicKey32 peerKey, Ping ping) {
         if (ping.probeId() > MAX_PROBE_ID || !isReader(peer)) {
             return Optional.empty();
         }
-        asked.put(peer, ping);
+
+        sent(peer, ping);
         ByteBuffer text = ByteBuffer.allocate(FULL_BYTES).putInt((int) ping.probeId());
         return seal(PING, peer, peerKey, text.putLong(ping.digest()).array());
     }
