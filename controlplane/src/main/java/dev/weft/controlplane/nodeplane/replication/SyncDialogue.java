@@ -125,7 +125,7 @@ public final class SyncDialogue implements EntryIntake.Needs {
             List<Packet> beyond = engine.beyond(heads, starts.room(peer, clock.millis()));
             send(peer, from, beyond.isEmpty() && missing.isEmpty() ? engine.nothing() : beyond);
             // Entries just requested from another peer would arrive twice.
-            if (!starts.isAsking(clock.millis())) {
+            if (!starts.isAsking(clock.millis()) || starts.isAsking(peer, clock.millis())) {
                 offered(peer, from, missing);
             }
         }
